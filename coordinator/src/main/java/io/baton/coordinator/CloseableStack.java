@@ -11,18 +11,18 @@ import org.slf4j.LoggerFactory;
 final class CloseableStack implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
 
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
   synchronized <T extends AutoCloseable> T add(T resource) {
-    opened.push(resource);
+    resources.push(resource);
     return resource;
   }
 
   @Override
   public synchronized void close() {
-    while (!opened.isEmpty()) {
+    while (!resources.isEmpty()) {
       try {
-        opened.pop().close();
+        resources.pop().close();
       } catch (Exception e) {
         LOG.warn("failed to close a resource: {}", e.toString());
       }

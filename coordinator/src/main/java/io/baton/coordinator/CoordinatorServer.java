@@ -65,7 +65,7 @@ final class CoordinatorServer {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
   private static final int DRIFT_PERMILLE = 10;
   private static final long SETTLE_MILLIS = 30;
-  private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final ServerConfig config;
   private final ServerMode mode;
@@ -73,8 +73,8 @@ final class CoordinatorServer {
   private final FaultHandler faults;
   private final LogLevelController levels;
   private final CloseableStack resources = new CloseableStack();
-  private volatile Runnable handover = () -> {};
-  private volatile int foundersLevel = FeatureLevel.FIRST;
+  private volatile Runnable beforeClose = () -> {};
+  private volatile int bootstrapLevel = FeatureLevel.FIRST;
 
   CoordinatorServer(
       ServerConfig config,
@@ -100,10 +100,10 @@ final class CoordinatorServer {
     Path data = raft.directory();
     DataDirectory directory =
         resources.add(
-            in(data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
-    DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, bounds()));
+            inDirectory(data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
+    DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, diskBounds()));
     RocksStore store =
-        resources.add(in(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
+        resources.add(inDirectory(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
     if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
       throw new UnusableDirectoryException("the restore into " + data + " did not finish; run it again");
     }
@@ -112,8 +112,8 @@ final class CoordinatorServer {
         new CoreThread(
             config.advanced().coreQueue(),
             ticker,
-            broken -> {
-              throw faults.fatal("the core thread failed", broken);
+            error -> {
+              throw faults.fatal("the core thread failed", error);
             });
     resources.add(core::stop);
     PeerClients peers = resources.add(new PeerClients(raft, trust));
@@ -127,7 +127,7 @@ final class CoordinatorServer {
             config.node().id(),
             config.timing().electionMax().toMillis(),
             DRIFT_PERMILLE,
-            InFlightLimit.USUAL,
+            InFlightLimit.DEFAULT,
             mode.createsGroups());
     FailoverHooks hooks =
         resources.add(
@@ -141,25 +141,25 @@ final class CoordinatorServer {
             System::currentTimeMillis,
             metrics.log(),
             store,
-            () -> founding(directory),
+            () -> bootstrapCommands(directory),
             () -> disk.level() != DiskSpaceGuard.Level.OK,
-            new EventLogger(ticker).and(hooks::changed).and(metrics::changed));
-    CoordinatorCore node = on(core, () -> new CoordinatorCore(settings, ports, store.reload()));
-    CoreThreadQueries reads = new CoreThreadQueries(node, core);
-    RatisVoterChanges membership =
-        resources.add(new RatisVoterChanges(raft, directory, log, peers, reads::submit));
+            new EventLogger(ticker).withListener(hooks::onEvent).withListener(metrics::onEvent));
+    CoordinatorCore node = callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
+    CoreThreadQueries queries = new CoreThreadQueries(node, core);
+    RatisVoterChanges voterChanges =
+        resources.add(new RatisVoterChanges(raft, directory, log, peers, queries::submit));
     PeerService peerService = new PeerService(raft, directory, store, trust);
 
-    CoordinatorEntry own = config.own();
+    CoordinatorEntry own = config.localEntry();
     ReadinessMonitor readiness = resources.add(new ReadinessMonitor(node, core));
-    AuthInterceptor gate =
+    AuthInterceptor auth =
         new AuthInterceptor(trust, config.limits(), node::access, AuditLog.open());
     PageAuthorizer pages =
-        new PageAuthorizer(trust.credentials(), (name, page) -> gate.greets(name), AuditLog.open());
+        new PageAuthorizer(trust.credentials(), (name, page) -> auth.canSeeIdentity(name), AuditLog.open());
     OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
     PageAuthorizer viewers =
         new PageAuthorizer(
-            trust.credentials(), (name, page) -> gate.mayView(name), AuditLog.open());
+            trust.credentials(), (name, page) -> auth.canView(name), AuditLog.open());
     ops.route(
         MetricsPage.PATH,
         viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
@@ -180,22 +180,22 @@ final class CoordinatorServer {
     OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
     ApiServer api =
         resources.add(
-            opened(
+            openPort(
                 "API",
                 own.api().bind(),
                 bind ->
                     ApiServer.start(
                         bind,
                         identity,
-                        gate,
+                        auth,
                         node,
                         core,
-                        membership,
+                        voterChanges,
                         backups,
                         System::currentTimeMillis,
                         CoordinatorServer::hash,
                         List.of(
-                            peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
+                            peerService, doctor, new LoggingEndpoint(own.id(), auth, levels)))));
 
     ops.route(
         "/ui",
@@ -206,20 +206,20 @@ final class CoordinatorServer {
                 trust,
                 List.of(own.http().advertise().host(), own.http().bind().host()))));
 
-    disk.watch(faults);
-    foundersLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
-    in(data, () -> log.start(metrics.listener(node), reads::entities, core::served));
-    core.drive(node::tick, node::nextTickNanos);
-    peerService.serve(reads::registryEntry);
-    peerService.testifyBy(log::testify);
-    handover =
+    disk.startMonitoring(faults);
+    bootstrapLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
+    inDirectory(data, () -> log.start(metrics.listener(node), queries::entities, core::completedClientTasks));
+    core.scheduleTicks(node::tick, node::nextTickNanos);
+    peerService.setRegistry(queries::registryEntry);
+    peerService.setPeerDownCheck(log::checkPeerDown);
+    beforeClose =
         () -> {
           readiness.close();
-          handOver(node, core, log);
+          drainAndTransferLeadership(node, core, log);
         };
-    api.serving();
-    readiness.serving(api::ready);
-    resources.add(new PeerRevisionPoller(log, peers, reads::witnessed));
+    api.startServing();
+    readiness.start(api::ready);
+    resources.add(new PeerRevisionPoller(log, peers, queries::onPeerRevision));
     config
         .backup()
         .ifPresent(
@@ -236,27 +236,27 @@ final class CoordinatorServer {
    * Shuts down gracefully: rejects new work, transfers leadership and closes all components. Blocks for up to about two seconds for the transfer, plus the time that Ratis needs to close.
    */
   void stop() {
-    handover.run();
+    beforeClose.run();
     resources.close();
   }
 
   // ------------------------------------------------------------------ startup helpers
 
-  private DiskSpaceGuard.Bounds bounds() {
+  private DiskSpaceGuard.Bounds diskBounds() {
     return new DiskSpaceGuard.Bounds(
         config.advanced().disk().watermarkBytes(), config.advanced().disk().floorBytes());
   }
 
-  private List<Command> founding(DataDirectory directory) {
+  private List<Command> bootstrapCommands(DataDirectory directory) {
     if (!directory.restoredFrom().isEmpty()) {
       return List.of(
           new ClusterCommand.Restore(
-              directory.restoredCluster(),
+              directory.restoredClusterId(),
               Instant.now().getEpochSecond(),
               BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config))));
     }
     return BootstrapPolicy.commands(
-        foundersLevel,
+        bootstrapLevel,
         System.currentTimeMillis(),
         directory.marker(),
         UUID.randomUUID().toString(),
@@ -271,7 +271,7 @@ final class CoordinatorServer {
 
   private OpsServer openOps(HostPort bind, PageAuthorizer pages, ReadinessMonitor readiness)
       throws IOException {
-    return opened(
+    return openPort(
         "HTTP",
         bind,
         address ->
@@ -281,13 +281,13 @@ final class CoordinatorServer {
                 config.node().id(),
                 version,
                 pages,
-                readiness::obstacle));
+                readiness::notReadyReason));
   }
 
   /**
    * A startup step that accesses a directory and returns a result.
    */
-  private interface Work<T> {
+  private interface DirectoryTask<T> {
     T run() throws IOException;
   }
 
@@ -301,18 +301,18 @@ final class CoordinatorServer {
   /**
    * Runs a step and makes sure that an I/O error names both the path and the reason, because the JDK often omits one of them. Unusable-directory and bind errors already name both.
    */
-  private static <T> T in(Path directory, Work<T> work) throws IOException {
+  private static <T> T inDirectory(Path directory, DirectoryTask<T> work) throws IOException {
     try {
       return work.run();
     } catch (UnusableDirectoryException | BindException e) {
       throw e;
     } catch (IOException e) {
-      throw new IOException(FileErrors.at(directory, e), e);
+      throw new IOException(FileErrors.format(directory, e), e);
     }
   }
 
-  private static void in(Path directory, StartAction step) throws IOException {
-    in(
+  private static void inDirectory(Path directory, StartAction step) throws IOException {
+    inDirectory(
         directory,
         () -> {
           step.run();
@@ -323,13 +323,13 @@ final class CoordinatorServer {
   /**
    * Starts a server on an address.
    */
-  private interface Opening<T> {
-    T at(InetSocketAddress address) throws IOException;
+  private interface PortOpener<T> {
+    T open(InetSocketAddress address) throws IOException;
   }
 
-  private static <T> T opened(String name, HostPort bind, Opening<T> opening) throws IOException {
+  private static <T> T openPort(String name, HostPort bind, PortOpener<T> opener) throws IOException {
     try {
-      return opening.at(bind.resolve());
+      return opener.open(bind.resolve());
     } catch (IOException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
@@ -337,13 +337,13 @@ final class CoordinatorServer {
     }
   }
 
-  private static <T> T on(CoreThread core, Supplier<T> work) {
+  private static <T> T callOnCore(CoreThread core, Supplier<T> work) {
     return CompletableFuture.supplyAsync(work, core).join();
   }
 
   // ------------------------------------------------------------------ shutdown
 
-  private static void handOver(CoordinatorCore node, CoreThread core, RatisLog log) {
+  private static void drainAndTransferLeadership(CoordinatorCore node, CoreThread core, RatisLog log) {
     core.execute(node::drain);
     if (log.status().role() != LogStatus.RaftRole.LEADER) {
       return;
@@ -353,8 +353,8 @@ final class CoordinatorServer {
       // Let in-flight writes finish first, because a transfer often fails during writes.
       TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
       log.transferLeadership("shutting down");
-      long deadline = System.nanoTime() + HANDOVER_NANOS;
-      while (isLeader(log) && !alone(log) && System.nanoTime() < deadline) {
+      long deadline = System.nanoTime() + TRANSFER_TIMEOUT_NANOS;
+      while (isLeader(log) && !hasNoPeers(log) && System.nanoTime() < deadline) {
         TimeUnit.MILLISECONDS.sleep(10);
       }
     } catch (InterruptedException e) {
@@ -366,7 +366,7 @@ final class CoordinatorServer {
     return log.status().role() == LogStatus.RaftRole.LEADER;
   }
 
-  private static boolean alone(RatisLog log) {
+  private static boolean hasNoPeers(RatisLog log) {
     return log.status().peers().isEmpty();
   }
 }

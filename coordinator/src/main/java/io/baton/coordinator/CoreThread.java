@@ -16,31 +16,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoreThread implements CoreQueue {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long SHORTEST_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long MIN_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private static final int RUNS_A_LOOK = 16;
+  private static final int TASKS_PER_CLOCK_CHECK = 16;
 
   private final LinkedBlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
-  private final AtomicInteger clients = new AtomicInteger();
-  private final int maxClients;
+  private final AtomicInteger queuedClientTasks = new AtomicInteger();
+  private final int maxClientTasks;
   private final Ticker ticker;
   private final Thread thread;
-  private final Consumer<Throwable> broken;
-  private @Nullable Driven driven;
-  private final AtomicLong served = new AtomicLong();
+  private final Consumer<Throwable> errorHandler;
+  private @Nullable TickSchedule tickSchedule;
+  private final AtomicLong completedClientTasks = new AtomicLong();
   private volatile boolean stopped;
 
-  private record Driven(Runnable tick, LongSupplier nextTickNanos) {}
+  private record TickSchedule(Runnable tick, LongSupplier nextTickNanos) {}
 
   /**
    * Starts the thread.
-   * @param maxClients the maximum number of queued client tasks
-   * @param broken receives any uncaught exception, after which the thread exits
+   * @param maxClientTasks the maximum number of queued client tasks
+   * @param errorHandler receives any uncaught exception, after which the thread exits
    */
-  CoreThread(int maxClients, Ticker ticker, Consumer<Throwable> broken) {
-    this.maxClients = maxClients;
+  CoreThread(int maxClientTasks, Ticker ticker, Consumer<Throwable> errorHandler) {
+    this.maxClientTasks = maxClientTasks;
     this.ticker = ticker;
-    this.broken = broken;
+    this.errorHandler = errorHandler;
     this.thread = new Thread(this::run, "baton-core");
     thread.start();
   }
@@ -48,8 +48,8 @@ final class CoreThread implements CoreQueue {
   /**
    * Schedules {@code tick} to run whenever it is due, and at least every 50 ms.
    */
-  void drive(Runnable tick, LongSupplier nextTickNanos) {
-    execute(() -> driven = new Driven(tick, nextTickNanos));
+  void scheduleTicks(Runnable tick, LongSupplier nextTickNanos) {
+    execute(() -> tickSchedule = new TickSchedule(tick, nextTickNanos));
   }
 
   @Override
@@ -59,15 +59,15 @@ final class CoreThread implements CoreQueue {
 
   @Override
   public boolean offer(Runnable work) {
-    if (clients.incrementAndGet() > maxClients) {
-      clients.decrementAndGet();
+    if (queuedClientTasks.incrementAndGet() > maxClientTasks) {
+      queuedClientTasks.decrementAndGet();
       return false;
     }
     queue.add(
         () -> {
-          clients.decrementAndGet();
+          queuedClientTasks.decrementAndGet();
           work.run();
-          served.incrementAndGet();
+          completedClientTasks.incrementAndGet();
         });
     return true;
   }
@@ -75,31 +75,31 @@ final class CoreThread implements CoreQueue {
   /**
    * Returns the number of client tasks completed so far. May be called from any thread.
    */
-  long served() {
-    return served.get();
+  long completedClientTasks() {
+    return completedClientTasks.get();
   }
 
   private void run() {
     try {
-      long ticked = ticker.nanos();
+      long lastTickNanos = ticker.nanos();
       int runs = 0;
       while (!stopped) {
         Runnable work = queue.poll();
         if (work == null) {
-          work = queue.poll(due(ticked) - ticker.nanos(), TimeUnit.NANOSECONDS);
+          work = queue.poll(nextDueNanos(lastTickNanos) - ticker.nanos(), TimeUnit.NANOSECONDS);
           runs = 0;
         }
         if (work != null) {
           work.run();
         }
         // Reading the clock costs as much as some tasks, so do not read it after every task.
-        if (runs++ % RUNS_A_LOOK == 0 && isPast(due(ticked))) {
-          ticked = ticker.nanos();
+        if (runs++ % TASKS_PER_CLOCK_CHECK == 0 && isPast(nextDueNanos(lastTickNanos))) {
+          lastTickNanos = ticker.nanos();
           tick();
         }
       }
     } catch (Throwable e) {
-      broken.accept(e);
+      errorHandler.accept(e);
     }
   }
 
@@ -111,20 +111,20 @@ final class CoreThread implements CoreQueue {
   }
 
   private void tick() {
-    if (driven != null) {
-      driven.tick().run();
+    if (tickSchedule != null) {
+      tickSchedule.tick().run();
     }
   }
 
   /**
    * Returns when the next tick is due. Ticks are at least 1 ms apart, so that a tick that cannot make progress yet does not spin.
    */
-  private long due(long tickedNanos) {
-    long latest = tickedNanos + TICK_NANOS;
-    if (driven == null) {
+  private long nextDueNanos(long lastTickNanos) {
+    long latest = lastTickNanos + TICK_NANOS;
+    if (tickSchedule == null) {
       return latest;
     }
-    long wanted = Math.max(driven.nextTickNanos().getAsLong(), tickedNanos + SHORTEST_TICK_NANOS);
+    long wanted = Math.max(tickSchedule.nextTickNanos().getAsLong(), lastTickNanos + MIN_TICK_NANOS);
     return Math.min(latest, wanted);
   }
 

@@ -44,9 +44,9 @@ final class CoreThreadQueries {
    */
   CompletableFuture<CoordinatorRegistry.Entry> registryEntry(String id) {
     CompletableFuture<CoordinatorRegistry.Entry> entry = new CompletableFuture<>();
-    boolean taken =
+    boolean accepted =
         core.offer(() -> api.read(false, view -> entry(view, id), ResponseHandler.into(entry)));
-    return taken ? entry : CompletableFuture.failedFuture(new IllegalStateException("overloaded"));
+    return accepted ? entry : CompletableFuture.failedFuture(new IllegalStateException("overloaded"));
   }
 
   private static CoordinatorRegistry.Entry entry(StateView view, String id) {
@@ -59,7 +59,7 @@ final class CoreThreadQueries {
   /**
    * Checks the revision that another coordinator has applied, to detect a rolled-back data directory. May be called from any thread.
    */
-  void witnessed(String coordinator, String clusterId, long revision) {
+  void onPeerRevision(String coordinator, String clusterId, long revision) {
     core.execute(
         () ->
             RollbackDetector.check(

@@ -69,12 +69,12 @@ final class DevMode {
    * Returns the YAML configuration of a single-coordinator cluster.
    */
   static String configuration(String api) throws UsageException {
-    Matcher form = API.matcher(api);
-    if (!form.matches() || Integer.parseInt(form.group(2)) > 65_533) {
+    Matcher matcher = API.matcher(api);
+    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_533) {
       throw new UsageException("--api: '" + api + "' is not host:port");
     }
-    String host = form.group(1);
-    int port = Integer.parseInt(form.group(2));
+    String host = matcher.group(1);
+    int port = Integer.parseInt(matcher.group(2));
     return """
     cluster: dev
     node: {id: dev}

@@ -17,34 +17,34 @@ import org.slf4j.LoggerFactory;
  */
 final class EventLogger implements EventJournal {
   private static final Logger LOG = LoggerFactory.getLogger("baton");
-  private static final int A_SECOND = 200;
+  private static final int MAX_EVENTS_PER_SECOND = 200;
 
   private final Ticker ticker;
-  private long beginNanos;
-  private int written;
+  private long windowStartNanos;
+  private int eventsInWindow;
 
   EventLogger(Ticker ticker) {
     this.ticker = ticker;
-    this.beginNanos = ticker.nanos();
+    this.windowStartNanos = ticker.nanos();
   }
 
   @Override
-  public void changed(HistoryEvent event) {
-    if (ticker.nanos() - beginNanos >= TimeUnit.SECONDS.toNanos(1)) {
-      beginNanos = ticker.nanos();
-      written = 0;
+  public void logChange(HistoryEvent event) {
+    if (ticker.nanos() - windowStartNanos >= TimeUnit.SECONDS.toNanos(1)) {
+      windowStartNanos = ticker.nanos();
+      eventsInWindow = 0;
     }
-    written++;
-    if (written <= A_SECOND && LOG.isInfoEnabled()) {
+    eventsInWindow++;
+    if (eventsInWindow <= MAX_EVENTS_PER_SECOND && LOG.isInfoEnabled()) {
       Map<String, Object> fields = fields(event);
       LOG.atInfo().addKeyValue("change", fields).log(line(fields));
-    } else if (written == A_SECOND + 1) {
+    } else if (eventsInWindow == MAX_EVENTS_PER_SECOND + 1) {
       LOG.info("event logging is throttled from rev={} for up to one second; see 'baton history'", event.revision());
     }
   }
 
   @Override
-  public void said(String line) {
+  public void logMessage(String line) {
     LOG.info(line);
   }
 
@@ -66,21 +66,21 @@ final class EventLogger implements EventJournal {
     event.details().forEach(fields::putIfAbsent);
     fields.put("actor", event.actor().name());
     fields.put("reason", event.actor().reason());
-    fields.put("at", event.atMillis() == 0 ? "" : LogTimestamps.of(event.atMillis()));
+    fields.put("at", event.atMillis() == 0 ? "" : LogTimestamps.format(event.atMillis()));
     fields.values().removeIf(""::equals);
     return fields;
   }
 
   static String line(Map<String, Object> fields) {
     StringJoiner line = new StringJoiner(" ");
-    fields.forEach((name, value) -> line.add(name + "=" + quoted(value.toString())));
+    fields.forEach((name, value) -> line.add(name + "=" + quoteIfNeeded(value.toString())));
     return line.toString();
   }
 
   /**
    * Quotes and escapes a value if needed, so that client input cannot break the line or forge a {@code key=value} pair.
    */
-  private static String quoted(String value) {
+  private static String quoteIfNeeded(String value) {
     boolean plain = value.chars().allMatch(c -> c > ' ' && c < 127 && c != '"' && c != '=');
     return plain
         ? value

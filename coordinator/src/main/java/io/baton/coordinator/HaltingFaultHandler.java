@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * Halts the process after a fatal error, so that a coordinator never keeps running in a broken state. The cause is printed as the last line. Other threads run until the halt, but their log output is discarded.
  */
 final class HaltingFaultHandler implements FaultHandler {
-  private static final long LAST_WORDS_MILLIS = 1_000;
+  private static final long HALT_TIMEOUT_MILLIS = 1_000;
 
   @Override
   public IllegalStateException fatal(String what, @Nullable Throwable cause) {
-    haltSoon();
+    scheduleHalt();
     Main.flushLog();
     if (cause != null) {
       cause.printStackTrace();
@@ -25,12 +25,12 @@ final class HaltingFaultHandler implements FaultHandler {
   /**
    * Halts after a delay from another thread, in case writing to stderr blocks.
    */
-  private static void haltSoon() {
+  private static void scheduleHalt() {
     Thread halt =
         new Thread(
             () -> {
               try {
-                TimeUnit.MILLISECONDS.sleep(LAST_WORDS_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(HALT_TIMEOUT_MILLIS);
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               }

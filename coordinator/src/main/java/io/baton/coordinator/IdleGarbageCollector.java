@@ -13,19 +13,19 @@ import java.util.function.BooleanSupplier;
  * Triggers a full GC when the coordinator is idle. The serial collector collects the old generation only when it is full. Without this class, an idle coordinator would keep its peak memory usage, and would pause at a busy moment instead.
  */
 final class IdleGarbageCollector implements AutoCloseable {
-  private static final long LOOK_MILLIS = 1_000;
-  private static final String SERIAL = "Tenured Gen";
+  private static final long CHECK_INTERVAL_MILLIS = 1_000;
+  private static final String SERIAL_OLD_GEN_POOL = "Tenured Gen";
 
   /**
    * Larger heaps may hold so much live data that a full GC takes seconds.
    */
-  private static final long LARGEST_HEAP = 1L << 30;
+  private static final long MAX_HEAP_BYTES = 1L << 30;
 
-  private final MemoryPoolMXBean old;
-  private final BooleanSupplier leads;
+  private final MemoryPoolMXBean oldGen;
+  private final BooleanSupplier isLeader;
   private final OperatingSystemMXBean system =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-  private final IdleGcPolicy quiet = new IdleGcPolicy();
+  private final IdleGcPolicy policy = new IdleGcPolicy();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           work -> {
@@ -34,35 +34,35 @@ final class IdleGarbageCollector implements AutoCloseable {
             return daemon;
           });
 
-  private IdleGarbageCollector(MemoryPoolMXBean old, BooleanSupplier leads) {
-    this.old = old;
-    this.leads = leads;
+  private IdleGarbageCollector(MemoryPoolMXBean oldGen, BooleanSupplier isLeader) {
+    this.oldGen = oldGen;
+    this.isLeader = isLeader;
   }
 
   /**
    * Starts checking once per second. Does nothing unless the JVM uses the serial collector with a small heap.
-   * @param leads whether this coordinator is the leader, in which case a pause may cause an election
+   * @param isLeader whether this coordinator is the leader, in which case a pause may cause an election
    */
-  static AutoCloseable start(BooleanSupplier leads) {
+  static AutoCloseable start(BooleanSupplier isLeader) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      if (pool.getName().equals(SERIAL) && pool.getUsage().getMax() < LARGEST_HEAP) {
-        IdleGarbageCollector care = new IdleGarbageCollector(pool, leads);
+      if (pool.getName().equals(SERIAL_OLD_GEN_POOL) && pool.getUsage().getMax() < MAX_HEAP_BYTES) {
+        IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader);
         var unused =
-            care.thread.scheduleWithFixedDelay(
-                care::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        return care;
+            collector.thread.scheduleWithFixedDelay(
+                collector::collectIfIdle, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        return collector;
       }
     }
     return () -> {};
   }
 
-  private void look() {
-    MemoryUsage collected = old.getCollectionUsage();
-    long lived = collected == null ? 0 : collected.getUsed();
-    quiet.look(system.getProcessCpuTime());
-    if (quiet.isTimeToCollect(old.getUsage().getUsed(), lived, leads.getAsBoolean())) {
+  private void collectIfIdle() {
+    MemoryUsage afterLastGc = oldGen.getCollectionUsage();
+    long liveBytes = afterLastGc == null ? 0 : afterLastGc.getUsed();
+    policy.recordSample(system.getProcessCpuTime());
+    if (policy.isTimeToCollect(oldGen.getUsage().getUsed(), liveBytes, isLeader.getAsBoolean())) {
       System.gc();
-      quiet.collected(system.getProcessCpuTime());
+      policy.recordCollection(system.getProcessCpuTime());
     }
   }
 

@@ -9,54 +9,54 @@ final class IdleGcPolicy {
   /**
    * The CPU time per second up to which the process counts as idle. Hundreds of idle members stay below it.
    */
-  static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
+  static final long IDLE_CPU_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
   /**
    * The minimum amount of garbage that is worth a pause.
    */
-  static final long LEAST_GARBAGE = 24L << 20;
+  static final long MIN_GARBAGE_BYTES = 24L << 20;
 
-  static final int LOOKS = 2;
+  static final int IDLE_SAMPLES = 2;
 
   /**
    * A leader must be idle for longer, because a pause may cost it the leadership and more requests may be about to arrive.
    */
-  static final int LOOKS_OF_A_LEADER = 10;
+  static final int LEADER_IDLE_SAMPLES = 10;
 
   /**
    * The minimum number of samples between two collections. Objects that survived the last one are probably still live.
    */
-  static final int LOOKS_BETWEEN = 60;
+  static final int MIN_SAMPLES_BETWEEN_GCS = 60;
 
-  private long takenNanos;
-  private int quietLooks;
-  private int looksSince = LOOKS_BETWEEN;
+  private long lastCpuNanos;
+  private int idleSamples;
+  private int samplesSinceGc = MIN_SAMPLES_BETWEEN_GCS;
 
   /**
    * Records the process's total CPU time. Must be called once per second.
    */
-  void look(long processorNanos) {
-    quietLooks = processorNanos - takenNanos <= QUIET_NANOS ? quietLooks + 1 : 0;
-    takenNanos = processorNanos;
-    looksSince++;
+  void recordSample(long cpuNanos) {
+    idleSamples = cpuNanos - lastCpuNanos <= IDLE_CPU_NANOS ? idleSamples + 1 : 0;
+    lastCpuNanos = cpuNanos;
+    samplesSinceGc++;
   }
 
   /**
    * Returns whether a full GC should run now.
-   * @param used the bytes used in the old generation
-   * @param lived the bytes of the old generation that survived the last collection
+   * @param usedBytes the bytes used in the old generation
+   * @param liveBytes the bytes of the old generation that survived the last collection
    */
-  boolean isTimeToCollect(long used, long lived, boolean leads) {
-    return quietLooks >= (leads ? LOOKS_OF_A_LEADER : LOOKS)
-        && looksSince >= LOOKS_BETWEEN
-        && used - lived >= Math.max(LEAST_GARBAGE, lived / 2);
+  boolean isTimeToCollect(long usedBytes, long liveBytes, boolean isLeader) {
+    return idleSamples >= (isLeader ? LEADER_IDLE_SAMPLES : IDLE_SAMPLES)
+        && samplesSinceGc >= MIN_SAMPLES_BETWEEN_GCS
+        && usedBytes - liveBytes >= Math.max(MIN_GARBAGE_BYTES, liveBytes / 2);
   }
 
   /**
    * Records that a collection has finished. Its CPU time does not count as activity.
    */
-  void collected(long processorNanos) {
-    takenNanos = processorNanos;
-    looksSince = 0;
+  void recordCollection(long cpuNanos) {
+    lastCpuNanos = cpuNanos;
+    samplesSinceGc = 0;
   }
 }

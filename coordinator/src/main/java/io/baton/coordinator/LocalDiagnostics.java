@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
  * Collects this coordinator's data for {@code baton doctor}: disk latency, peer connectivity and configuration. Thread-safe.
  */
 final class LocalDiagnostics implements Diagnostics {
-  private static final Duration REST = Duration.ofSeconds(5);
-  private static final long STALLED_MILLIS = 3_000;
+  private static final Duration MIN_PROBE_INTERVAL = Duration.ofSeconds(5);
+  private static final long DISK_TIMEOUT_MILLIS = 3_000;
 
   private final ServerConfig config;
   private final TrustSettings trust;
   private final PeerPortProbe peers;
-  private final ThrottledMeasurement<Disk> disk = shared();
-  private final ThrottledMeasurement<List<Way>> ways = shared();
+  private final ThrottledMeasurement<Disk> disk = newMeasurement();
+  private final ThrottledMeasurement<List<PeerProbe>> ways = newMeasurement();
 
   LocalDiagnostics(ServerConfig config, TrustSettings trust, PeerPortProbe peers) {
     this.config = config;
@@ -32,9 +32,9 @@ final class LocalDiagnostics implements Diagnostics {
     this.peers = peers;
   }
 
-  private static <T> ThrottledMeasurement<T> shared() {
+  private static <T> ThrottledMeasurement<T> newMeasurement() {
     return new ThrottledMeasurement<>(
-        REST,
+        MIN_PROBE_INTERVAL,
         System::nanoTime,
         work -> {
           Thread thread = new Thread(work, "baton-checkup");
@@ -44,27 +44,27 @@ final class LocalDiagnostics implements Diagnostics {
   }
 
   @Override
-  public CompletableFuture<Disk> disk() {
-    return disk.of(() -> FsyncProbe.in(config.node().dataDir()))
-        .completeOnTimeout(Disk.STALLED, STALLED_MILLIS, TimeUnit.MILLISECONDS);
+  public CompletableFuture<Disk> probeDisk() {
+    return disk.get(() -> FsyncProbe.measure(config.node().dataDir()))
+        .completeOnTimeout(Disk.STALLED, DISK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
-  public CompletableFuture<List<Way>> ways(List<CoordinatorInfo> coordinators) {
-    return ways.of(
-        () -> peers.to(coordinators.isEmpty() ? RaftWiring.coordinators(config) : coordinators));
+  public CompletableFuture<List<PeerProbe>> probePeers(List<CoordinatorInfo> coordinators) {
+    return ways.get(
+        () -> peers.probe(coordinators.isEmpty() ? RaftWiring.coordinators(config) : coordinators));
   }
 
   @Override
   public Setup setup() {
-    Credentials own = trust.credentials();
+    Credentials credentials = trust.credentials();
     return new Setup(
         config.timing().electionMin().toMillis(),
         config.timing().electionMax().toMillis(),
         config.advanced().disk().watermarkBytes(),
-        own.isSecure() ? trust.mode().name().toLowerCase(Locale.ROOT) : "",
-        config.exposed(),
-        own.isSecure() ? own.keys().chain() : List.of(),
-        own.isSecure() ? List.of(own.keys().trust().getAcceptedIssuers()) : List.of());
+        credentials.isSecure() ? trust.mode().name().toLowerCase(Locale.ROOT) : "",
+        config.isExposed(),
+        credentials.isSecure() ? credentials.keys().chain() : List.of(),
+        credentials.isSecure() ? List.of(credentials.keys().trust().getAcceptedIssuers()) : List.of());
   }
 }

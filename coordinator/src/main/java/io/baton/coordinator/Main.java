@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final String DATA_DIR = "node.data-dir";
-  private static final int FAILED = 1;
-  private static final int MISUSED = 2;
-  private static final long STOP_SECONDS = 8;
+  private static final int EXIT_FAILURE = 1;
+  private static final int EXIT_USAGE = 2;
+  private static final long STOP_TIMEOUT_SECONDS = 8;
 
   private static volatile boolean stopping;
 
@@ -44,20 +44,20 @@ public final class Main {
    */
   public static void main(String[] arguments) {
     GrpcLogBridge.install();
-    Thread.setDefaultUncaughtExceptionHandler(Main::broken);
+    Thread.setDefaultUncaughtExceptionHandler(Main::onUncaughtException);
     try {
       run(ServerArguments.parse(List.of(arguments)));
     } catch (UsageException e) {
-      end(MISUSED, "baton: " + e.getMessage() + " (try --help)");
+      exit(EXIT_USAGE, "baton: " + e.getMessage() + " (try --help)");
     } catch (InvalidSettingsException e) {
-      end(MISUSED, String.join("\n", e.mistakes()));
+      exit(EXIT_USAGE, String.join("\n", e.mistakes()));
     } catch (IOException e) {
-      end(FAILED, "baton: cannot start: " + e.getMessage());
+      exit(EXIT_FAILURE, "baton: cannot start: " + e.getMessage());
     } catch (InterruptedException e) {
-      end(FAILED, "baton: interrupted");
+      exit(EXIT_FAILURE, "baton: interrupted");
     } catch (Throwable e) {
       LOG.error("startup failed", e);
-      end(FAILED, "baton: cannot start: " + e);
+      exit(EXIT_FAILURE, "baton: cannot start: " + e);
     }
   }
 
@@ -98,13 +98,13 @@ public final class Main {
       return load(file, text, arguments.flags());
     } catch (IOException e) {
       throw new UsageException(
-          "cannot read the configuration: " + FileErrors.at(Path.of(file), e));
+          "cannot read the configuration: " + FileErrors.format(Path.of(file), e));
     }
   }
 
   private static ConfigLoader.LoadedConfig load(String name, String text, Map<String, String> flags)
       throws InvalidSettingsException {
-    DataPath.Places places = DataPath.Places.ofThisProcess(Path.of(name));
+    DataPath.BaseDirectories places = DataPath.BaseDirectories.ofThisProcess(Path.of(name));
     return ConfigLoader.load(
         new ConfigSources(name, text, System.getenv(), flags, hostname(), places));
   }
@@ -122,7 +122,7 @@ public final class Main {
       return DevMode.temporaryDirectory();
     } catch (IOException e) {
       throw new IOException(
-          "cannot create a temporary directory for --dev: " + FileErrors.at(Path.of(System.getProperty("java.io.tmpdir")), e) + "; choose another location with --node.data-dir=DIRECTORY",
+          "cannot create a temporary directory for --dev: " + FileErrors.format(Path.of(System.getProperty("java.io.tmpdir")), e) + "; choose another location with --node.data-dir=DIRECTORY",
           e);
     }
   }
@@ -158,26 +158,26 @@ public final class Main {
 
   // ------------------------------------------------------------------ lifecycle
 
-  private static void serve(ConfigLoader.LoadedConfig loaded, ServerMode mode, Runnable afterwards)
+  private static void serve(ConfigLoader.LoadedConfig loaded, ServerMode mode, Runnable cleanup)
       throws IOException, InterruptedException {
     ServerConfig config = loaded.config();
     // If SLF4J is bound to a provider other than Logback, that provider controls the levels.
     LoggerContext logback =
-        LoggerFactory.getILoggerFactory() instanceof LoggerContext ours
-            ? ours
+        LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+            ? context
             : new LoggerContext();
     LogLevelController levels = LogSetup.apply(logback, config.log());
     loaded.effective().forEach(line -> LOG.info("config {}", line));
     loaded.warnings().forEach(LOG::warn);
-    if (config.exposed()) {
+    if (config.isExposed()) {
       LOG.warn("insecure: the ports are reachable from other hosts, and are not protected by TLS");
     }
     CoordinatorServer server =
         new CoordinatorServer(
             config, mode, BuildVersion.current(), new HaltingFaultHandler(), levels);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, afterwards), "baton-stop"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, cleanup), "baton-stop"));
     start(server, mode);
-    CoordinatorEntry own = config.own();
+    CoordinatorEntry own = config.localEntry();
     System.out.println(
         "serving: cluster="
             + config.cluster()
@@ -203,16 +203,16 @@ public final class Main {
   /**
    * Runs as the shutdown hook, on SIGTERM or Ctrl-C. Halting after a close that hangs loses no data, because the Raft log is the source of truth.
    */
-  private static void stop(CoordinatorServer server, Runnable afterwards) {
+  private static void stop(CoordinatorServer server, Runnable cleanup) {
     stopping = true;
     Thread closing = new Thread(server::stop, "baton-close");
     closing.start();
     try {
-      closing.join(TimeUnit.SECONDS.toMillis(STOP_SECONDS));
+      closing.join(TimeUnit.SECONDS.toMillis(STOP_TIMEOUT_SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    afterwards.run();
+    cleanup.run();
     flushLog();
     Runtime.getRuntime().halt(0);
   }
@@ -220,7 +220,7 @@ public final class Main {
   /**
    * Prints the cause as the last line of output and halts. Does nothing during shutdown, because a startup that fails due to the shutdown is not an error.
    */
-  private static void end(int code, String lastLine) {
+  private static void exit(int code, String lastLine) {
     if (stopping) {
       return;
     }
@@ -232,7 +232,7 @@ public final class Main {
   /**
    * Halts the process after an uncaught exception. The thread's work would remain undone, so a restart is safer than continuing.
    */
-  private static void broken(Thread thread, Throwable cause) {
+  private static void onUncaughtException(Thread thread, Throwable cause) {
     if (stopping) {
       LOG.warn("thread {} failed during shutdown", thread.getName(), cause);
       return;

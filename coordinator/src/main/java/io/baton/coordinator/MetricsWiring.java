@@ -34,11 +34,11 @@ final class MetricsWiring {
   /**
    * Well below Prometheus's default scrape timeout of ten seconds.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
   private final ServerConfig config;
   private final RatisLog log;
-  private final RaftLogCounters tally;
+  private final RaftLogCounters logCounters;
   private final HandoverCounters handovers;
   private volatile Instant backedUp = Instant.EPOCH;
 
@@ -48,23 +48,23 @@ final class MetricsWiring {
   MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
     this.config = config;
     this.log = log;
-    this.tally = new RaftLogCounters(ticker);
-    this.handovers = new HandoverCounters(tally);
-    log.onSync(tally::synced);
+    this.logCounters = new RaftLogCounters(ticker);
+    this.handovers = new HandoverCounters(logCounters);
+    log.onSync(logCounters::recordFsync);
   }
 
   ReplicatedLog log() {
-    return tally.counting(log);
+    return logCounters.instrument(log);
   }
 
   LogListener listener(LogListener node) {
-    return tally.counting(node);
+    return logCounters.instrument(node);
   }
 
   /**
    * Updates the handover counters for a history event.
    */
-  void changed(HistoryEvent event) {
+  void onEvent(HistoryEvent event) {
     handovers.count(event);
   }
 
@@ -79,9 +79,9 @@ final class MetricsWiring {
     return new MetricsPage(
         new CoordinatorMeters(
             new CoordinatorMeters.Sources(
-                tally,
+                logCounters,
                 handovers,
-                new CoreThreadReader(node, core::offer, PATIENCE),
+                new CoreThreadReader(node, core::offer, READ_TIMEOUT),
                 log::status,
                 () -> RocksStats.of(store),
                 System::currentTimeMillis,
@@ -91,12 +91,12 @@ final class MetricsWiring {
 
   private void describe(MeterGroup meters, Credentials credentials) {
     meters
-        .part("name", config.cluster(), "id", config.node().id())
+        .child("name", config.cluster(), "id", config.node().id())
         .gauge("baton_coordinator_info", "The cluster name and this coordinator's id.", () -> 1);
     File data = RaftWiring.of(config).directory().toFile();
     meters.gauge(
         "baton_disk_free_bytes", "Free space on the file system of the data directory.", data::getUsableSpace);
-    CertificateExpiryGauge.describe(credentials, meters);
+    CertificateExpiryGauge.register(credentials, meters);
     config.backup().ifPresent(backup -> describe(meters, backup));
   }
 

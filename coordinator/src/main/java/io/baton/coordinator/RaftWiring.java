@@ -17,12 +17,12 @@ final class RaftWiring {
   /**
    * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes one or two seconds.
    */
-  private static final long MOST_REPLAYED = 4 << 20;
+  private static final long MAX_REPLAY_BYTES = 4 << 20;
 
   private RaftWiring() {}
 
   static RaftConfig of(ServerConfig config) {
-    CoordinatorEntry own = config.own();
+    CoordinatorEntry own = config.localEntry();
     HostPort bind = own.raft().bind();
     return new RaftConfig(
         config.cluster(),
@@ -49,7 +49,7 @@ final class RaftWiring {
     return new RaftConfig.Retention(
         snapshots.entries(),
         snapshots.interval(),
-        Math.min(snapshots.logBytes(), MOST_REPLAYED),
+        Math.min(snapshots.logBytes(), MAX_REPLAY_BYTES),
         snapshots.keptEntries(),
         (int) snapshots.segmentBytes());
   }

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  * <p>The arguments are the action, the backup file, and then the arguments of {@code baton server}. An action that starts with {@code plan-} is a dry run: it prints what would happen and changes nothing.
  */
 public final class RecoveryTool implements ToolProvider {
-  private static final int FAILED = 1;
-  private static final int MISUSED = 2;
-  private static final int REFUSED = 5;
+  private static final int EXIT_FAILURE = 1;
+  private static final int EXIT_USAGE = 2;
+  private static final int EXIT_REFUSED = 5;
 
   /**
    * Creates the tool. Called by the service loader.
@@ -65,19 +65,19 @@ public final class RecoveryTool implements ToolProvider {
       return 0;
     } catch (InvalidSettingsException e) {
       e.mistakes().forEach(err::println);
-      return MISUSED;
+      return EXIT_USAGE;
     } catch (ServerArguments.UsageException e) {
       err.println(e.getMessage());
-      return MISUSED;
+      return EXIT_USAGE;
     } catch (UnusableDirectoryException e) {
       err.println(e.getMessage());
-      return REFUSED;
+      return EXIT_REFUSED;
     } catch (FileSystemException e) {
-      err.println(FileErrors.at(file, e));
-      return FAILED;
+      err.println(FileErrors.format(file, e));
+      return EXIT_FAILURE;
     } catch (IOException | IllegalStateException e) {
       err.println(e.getMessage());
-      return FAILED;
+      return EXIT_FAILURE;
     }
   }
 
@@ -90,12 +90,12 @@ public final class RecoveryTool implements ToolProvider {
     try {
       return BackupFile.read(Files.readAllBytes(file));
     } catch (IOException e) {
-      throw new IOException(FileErrors.at(file, e), e);
+      throw new IOException(FileErrors.format(file, e), e);
     }
   }
 
   private static void plan(Backup backup, ServerConfig config, PrintWriter out) throws IOException {
-    requireFit(backup, config);
+    requireRestorable(backup, config);
     Path data = config.node().dataDir();
     BackupFormatter.contents(backup).forEach(out::println);
     BackupFormatter.consequences(backup, Instant.now().getEpochSecond()).forEach(out::println);
@@ -106,13 +106,13 @@ public final class RecoveryTool implements ToolProvider {
   /**
    * Checks that the backup can be restored with this configuration. In particular, the original cluster must be stopped, because two clusters with the same id would each have an active member.
    */
-  private static void requireFit(Backup backup, ServerConfig config) throws IOException {
+  private static void requireRestorable(Backup backup, ServerConfig config) throws IOException {
     if (!backup.clusterName().equals(config.cluster())) {
       throw new UnusableDirectoryException(
           "the backup is from cluster " + backup.clusterName() + ", but the configuration is for cluster " + config.cluster());
     }
     TrustSettings trust = config.readTrust();
-    if (backup.state().access().enforced() && !trust.requiresProof()) {
+    if (backup.state().access().enforced() && !trust.requiresAuthentication()) {
       throw new UnusableDirectoryException(
           "access control is enabled in the backup, but the configuration does not require TLS. Set tls.ca, tls.cert and tls.key first. You can use a new CA: baton certs init");
     }
@@ -120,14 +120,14 @@ public final class RecoveryTool implements ToolProvider {
     if (DataDirectory.holdsData(data) && !DataDirectory.wasUsed(data)) {
       throw new UnusableDirectoryException(data + " is not empty and is not a Baton data directory");
     }
-    Map<String, String> known = new TreeMap<>();
+    Map<String, String> idByAddress = new TreeMap<>();
     Stream.concat(
             backup.state().coordinators().values().stream(),
             RaftWiring.coordinators(config).stream())
         .filter(each -> !each.retired())
-        .forEach(each -> known.put(each.apiAddress(), each.id()));
+        .forEach(each -> idByAddress.put(each.apiAddress(), each.id()));
     try (PeerClients peers = new PeerClients(RaftWiring.of(config), trust)) {
-      List<String> running = peers.serving(backup.state().cluster().id(), known);
+      List<String> running = peers.findServing(backup.state().cluster().id(), idByAddress);
       if (!running.isEmpty()) {
         throw new UnusableDirectoryException(
             "this cluster is still running at " + String.join(", ", running) + "; stop all of its coordinators first. If a majority still have their disks, use 'baton coordinator replace' instead, which loses no data");
@@ -137,7 +137,7 @@ public final class RecoveryTool implements ToolProvider {
 
   private static void restore(Path file, ServerConfig config, PrintWriter out) throws IOException {
     Backup backup = read(file);
-    requireFit(backup, config);
+    requireRestorable(backup, config);
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data)) {
       out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
@@ -150,12 +150,12 @@ public final class RecoveryTool implements ToolProvider {
   }
 
   private static void recover(Path file, ServerConfig config, PrintWriter out) throws IOException {
-    byte[] bytes = salvage(file, config, said -> {});
+    byte[] bytes = salvage(file, config, line -> {});
     PrivateFile.write(file, to -> to.write(bytes));
     restore(file, config, out);
   }
 
-  private static byte[] salvage(Path file, ServerConfig config, Consumer<String> say)
+  private static byte[] salvage(Path file, ServerConfig config, Consumer<String> output)
       throws IOException {
     Path data = config.node().dataDir();
     if (Files.exists(file) || file.startsWith(data)) {
@@ -168,11 +168,11 @@ public final class RecoveryTool implements ToolProvider {
     }
     FileChannel lock = DataDirectory.lock(data);
     try (lock) {
-      DataDirectoryReader disk =
+      DataDirectoryReader reader =
           new DataDirectoryReader(
-              RaftWiring.of(config), damage -> say.accept("Damaged:   " + damage));
-      byte[] bytes = disk.salvage();
-      say.accept("Term:      " + disk.term());
+              RaftWiring.of(config), damage -> output.accept("Damaged:   " + damage));
+      byte[] bytes = reader.salvage();
+      output.accept("Term:      " + reader.term());
       return bytes;
     }
   }

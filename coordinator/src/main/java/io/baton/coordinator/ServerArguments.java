@@ -57,11 +57,11 @@ record ServerArguments(
     int first = !arguments.isEmpty() && arguments.get(0).equals("server") ? 1 : 0;
     for (int i = first; i < arguments.size(); i++) {
       String next = i + 1 < arguments.size() ? arguments.get(i + 1) : null;
-      if (parser.takesNext(arguments.get(i), next)) {
+      if (parser.parseArgument(arguments.get(i), next)) {
         i++;
       }
     }
-    return parser.parsed();
+    return parser.build();
   }
 
   private static final class Parser {
@@ -76,13 +76,13 @@ record ServerArguments(
     /**
      * Parses one argument, and returns whether it also consumed the next one as its value.
      */
-    boolean takesNext(String argument, @Nullable String next) throws UsageException {
+    boolean parseArgument(String argument, @Nullable String next) throws UsageException {
       if (!argument.startsWith("--") || argument.length() == 2) {
         throw new UsageException("unexpected argument '" + argument + "'");
       }
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument.substring(2) : argument.substring(2, equals);
-      if (equals < 0 && isSwitch(name)) {
+      if (equals < 0 && trySetSwitch(name)) {
         return false;
       }
       String value = equals < 0 ? next : argument.substring(equals + 1);
@@ -93,7 +93,7 @@ record ServerArguments(
       return equals < 0;
     }
 
-    private boolean isSwitch(String name) {
+    private boolean trySetSwitch(String name) {
       switch (name) {
         case "help" -> help = true;
         case "version" -> version = true;
@@ -114,12 +114,12 @@ record ServerArguments(
       }
     }
 
-    ServerArguments parsed() throws UsageException {
-      boolean asks = help || version;
-      if (!asks && dev == (config != null)) {
+    ServerArguments build() throws UsageException {
+      boolean infoOnly = help || version;
+      if (!infoOnly && dev == (config != null)) {
         throw new UsageException("specify either --config FILE or --dev");
       }
-      if (!asks && check && dev) {
+      if (!infoOnly && check && dev) {
         throw new UsageException("--check requires --config and cannot be used with --dev");
       }
       if (api != null && !dev) {

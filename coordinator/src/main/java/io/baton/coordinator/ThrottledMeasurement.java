@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Limits how often an expensive measurement runs, however often it is requested. Callers share the same result while the measurement is running, and for a minimum interval afterwards. Thread-safe.
  */
 final class ThrottledMeasurement<T> {
-  private final long restNanos;
+  private final long minIntervalNanos;
   private final Ticker ticker;
   private final Executor executor;
   private @Nullable CompletableFuture<T> last;
   private volatile long endedNanos;
 
-  ThrottledMeasurement(Duration rest, Ticker ticker, Executor executor) {
-    this.restNanos = rest.toNanos();
+  ThrottledMeasurement(Duration minInterval, Ticker ticker, Executor executor) {
+    this.minIntervalNanos = minInterval.toNanos();
     this.ticker = ticker;
     this.executor = executor;
   }
@@ -26,16 +26,16 @@ final class ThrottledMeasurement<T> {
   /**
    * Returns the current result, and starts a new measurement if one is due. Each caller gets its own copy of the future.
    */
-  synchronized CompletableFuture<T> of(Supplier<T> measuring) {
-    if (last == null || (last.isDone() && ticker.nanos() - endedNanos >= restNanos)) {
-      last = CompletableFuture.supplyAsync(() -> measure(measuring), executor);
+  synchronized CompletableFuture<T> get(Supplier<T> measurement) {
+    if (last == null || (last.isDone() && ticker.nanos() - endedNanos >= minIntervalNanos)) {
+      last = CompletableFuture.supplyAsync(() -> measure(measurement), executor);
     }
     return last.copy();
   }
 
-  private T measure(Supplier<T> measuring) {
+  private T measure(Supplier<T> measurement) {
     try {
-      return measuring.get();
+      return measurement.get();
     } finally {
       endedNanos = ticker.nanos();
     }

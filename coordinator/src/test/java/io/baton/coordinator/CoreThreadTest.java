@@ -14,8 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class CoreThreadTest {
-  private final List<Throwable> broken = new CopyOnWriteArrayList<>();
-  private final CoreThread core = new CoreThread(2, System::nanoTime, broken::add);
+  private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+  private final CoreThread core = new CoreThread(2, System::nanoTime, errors::add);
 
   @AfterEach
   void stop() {
@@ -23,7 +23,7 @@ class CoreThreadTest {
   }
 
   @Test
-  void clientsWorkIsBoundedAndTheLogsIsNot() {
+  void boundsClientTasksButNotLogTasks() {
     CountDownLatch busy = new CountDownLatch(1);
     AtomicInteger done = new AtomicInteger();
     core.execute(() -> awaitQuietly(busy));
@@ -35,14 +35,14 @@ class CoreThreadTest {
     busy.countDown();
 
     await().until(() -> done.get() == 3);
-    assertThat(core.served())
+    assertThat(core.completedClientTasks())
         .as("completed client tasks, which distinguish a busy thread from a stuck one")
         .isEqualTo(2);
     assertThat(core.offer(done::incrementAndGet)).as("the queue has room again").isTrue();
   }
 
   @Test
-  void workIsDoneInOrderOnOneThread() {
+  void runsTasksInOrderOnOneThread() {
     List<String> done = new CopyOnWriteArrayList<>();
     for (int i = 0; i < 100; i++) {
       String name = Integer.toString(i);
@@ -55,10 +55,10 @@ class CoreThreadTest {
   }
 
   @Test
-  void ticksWithoutWorkAndWhenOneIsDue() {
+  void ticksWhileIdleAndWhenATickIsDue() {
     AtomicInteger ticks = new AtomicInteger();
     AtomicLong due = new AtomicLong(Long.MAX_VALUE);
-    core.drive(ticks::incrementAndGet, due::get);
+    core.scheduleTicks(ticks::incrementAndGet, due::get);
     await().until(() -> ticks.get() >= 3);
 
     due.set(System.nanoTime());
@@ -69,49 +69,49 @@ class CoreThreadTest {
 
   /** Uses a clock that advances by one microsecond on every read. */
   @Test
-  void whatIsDueNowDoesNotWaitForTheNextTick() {
+  void aDueTickDoesNotWaitForTheRegularInterval() {
     AtomicLong nanos = new AtomicLong();
     Ticker clock = () -> nanos.addAndGet(1_000);
-    CoreThread driven = new CoreThread(2, clock, broken::add);
+    CoreThread ticking = new CoreThread(2, clock, errors::add);
     List<Long> ticks = new CopyOnWriteArrayList<>();
-    driven.drive(() -> ticks.add(nanos.get()), clock::nanos);
+    ticking.scheduleTicks(() -> ticks.add(nanos.get()), clock::nanos);
 
     await().until(() -> ticks.size() >= 3);
 
     assertThat(ticks.get(2) - ticks.get(1)).isLessThan(TimeUnit.MILLISECONDS.toNanos(10));
-    driven.stop();
+    ticking.stop();
   }
 
   /**
    * No tick is scheduled during startup, and the thread must not spin while startup needs the CPU.
    */
   @Test
-  void whoHasNothingToDriveRests() {
-    AtomicInteger looks = new AtomicInteger();
+  void doesNotSpinBeforeTicksAreScheduled() {
+    AtomicInteger clockReads = new AtomicInteger();
     CoreThread idle =
         new CoreThread(
             2,
             () -> {
-              looks.incrementAndGet();
+              clockReads.incrementAndGet();
               return System.nanoTime();
             },
-            broken::add);
-    long begun = System.nanoTime();
+            errors::add);
+    long startNanos = System.nanoTime();
 
-    await().until(() -> System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(300));
+    await().until(() -> System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(300));
 
-    assertThat(looks.get()).isLessThan(200);
+    assertThat(clockReads.get()).isLessThan(200);
     idle.stop();
   }
 
   @Test
-  void whatIsThrownBreaksTheProcess() {
+  void passesATaskExceptionToTheErrorHandler() {
     core.execute(
         () -> {
           throw new IllegalStateException("impossible");
         });
-    await().until(() -> broken.size() == 1);
-    assertThat(broken.get(0)).hasMessage("impossible");
+    await().until(() -> errors.size() == 1);
+    assertThat(errors.get(0)).hasMessage("impossible");
   }
 
   private static void awaitQuietly(CountDownLatch latch) {

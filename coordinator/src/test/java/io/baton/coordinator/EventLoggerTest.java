@@ -25,7 +25,7 @@ class EventLoggerTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("baton");
 
   @BeforeEach
-  void listen() {
+  void attachAppender() {
     logger.setLevel(Level.INFO);
     logger.setAdditive(false);
     log.start();
@@ -33,19 +33,19 @@ class EventLoggerTest {
   }
 
   @AfterEach
-  void stopListening() {
+  void detachAppender() {
     logger.detachAppender(log);
     logger.setAdditive(true);
     logger.setLevel(null);
   }
 
   @Test
-  void ofAFloodOfChangesTheLogHasTheBeginAndSaysWhereTheRestIs() {
-    EventLogger journal = new EventLogger(nanos::get);
+  void throttlesABurstOfEventsAndPointsToTheHistory() {
+    EventLogger eventLogger = new EventLogger(nanos::get);
 
-    LongStream.rangeClosed(1, 1_000).mapToObj(this::event).forEach(journal::changed);
+    LongStream.rangeClosed(1, 1_000).mapToObj(this::event).forEach(eventLogger::logChange);
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-    journal.changed(event(1_001));
+    eventLogger.logChange(event(1_001));
 
     assertThat(log.list).hasSize(202);
     assertThat(log.list.get(199).getFormattedMessage()).contains("rev=200 ");
@@ -56,7 +56,7 @@ class EventLoggerTest {
   }
 
   @Test
-  void aChangeIsOneLineOfPairs() {
+  void formatsAnEventAsOneLineOfKeyValuePairs() {
     assertThat(EventLogger.line(EventLogger.fields(event(9))))
         .isEqualTo(
             "event=LEASE_REVOKED rev=9 group=orders slot=0 member=db-1 epoch=7 cause=SWITCHOVER"

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
 @Timeout(60)
 final class HaltingFaultHandlerTest {
   /** A process that logs continuously on several threads and then hits a fatal error. */
-  static final class Chatterbox {
-    private static final Logger LOG = LoggerFactory.getLogger(Chatterbox.class);
+  static final class NoisyProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(NoisyProcess.class);
     private static final int THREADS = 4;
 
-    private Chatterbox() {}
+    private NoisyProcess() {}
 
     public static void main(String[] arguments) {
       for (int i = 0; i < THREADS; i++) {
-        Thread thread = new Thread(Chatterbox::chat);
+        Thread thread = new Thread(NoisyProcess::logForever);
         thread.setDaemon(true);
         thread.start();
       }
@@ -29,7 +29,7 @@ final class HaltingFaultHandlerTest {
       throw new HaltingFaultHandler().fatal("the disk is full", null);
     }
 
-    private static void chat() {
+    private static void logForever() {
       while (true) {
         LOG.error("background message");
       }
@@ -37,14 +37,14 @@ final class HaltingFaultHandlerTest {
   }
 
   @Test
-  void theCauseIsTheLastLineEvenWhileOthersLog() throws IOException, InterruptedException {
+  void printsTheCauseLastEvenWhileOtherThreadsLog() throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Chatterbox.class.getName())
+                NoisyProcess.class.getName())
             .redirectErrorStream(true)
             .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -7,51 +7,51 @@ import org.junit.jupiter.api.Test;
 class IdleGcPolicyTest {
   private static final long MB = 1L << 20;
 
-  private final IdleGcPolicy quiet = new IdleGcPolicy();
-  private long taken;
+  private final IdleGcPolicy policy = new IdleGcPolicy();
+  private long totalCpuNanos;
 
-  private void seconds(int count, long processorNanos) {
+  private void advanceSeconds(int count, long cpuNanosPerSecond) {
     for (int i = 0; i < count; i++) {
-      taken += processorNanos;
-      quiet.look(taken);
+      totalCpuNanos += cpuNanosPerSecond;
+      policy.recordSample(totalCpuNanos);
     }
   }
 
-  private boolean follower(long used, long lived) {
-    return quiet.isTimeToCollect(used, lived, false);
+  private boolean shouldFollowerCollect(long usedBytes, long liveBytes) {
+    return policy.isTimeToCollect(usedBytes, liveBytes, false);
   }
 
   @Test
-  void garbageIsCollectedOnceThereIsNothingToDo() {
-    seconds(5, IdleGcPolicy.QUIET_NANOS + 1);
-    assertThat(follower(300 * MB, 60 * MB)).isFalse();
-    seconds(IdleGcPolicy.LOOKS, IdleGcPolicy.QUIET_NANOS);
-    assertThat(follower(300 * MB, 60 * MB)).isTrue();
+  void collectsOnceTheProcessIsIdle() {
+    advanceSeconds(5, IdleGcPolicy.IDLE_CPU_NANOS + 1);
+    assertThat(shouldFollowerCollect(300 * MB, 60 * MB)).isFalse();
+    advanceSeconds(IdleGcPolicy.IDLE_SAMPLES, IdleGcPolicy.IDLE_CPU_NANOS);
+    assertThat(shouldFollowerCollect(300 * MB, 60 * MB)).isTrue();
   }
 
   @Test
-  void aLeaderWaitsForLonger() {
-    seconds(IdleGcPolicy.LOOKS_OF_A_LEADER - 1, 0);
-    assertThat(quiet.isTimeToCollect(300 * MB, 60 * MB, true)).isFalse();
-    seconds(1, 0);
-    assertThat(quiet.isTimeToCollect(300 * MB, 60 * MB, true)).isTrue();
+  void aLeaderWaitsLongerBeforeCollecting() {
+    advanceSeconds(IdleGcPolicy.LEADER_IDLE_SAMPLES - 1, 0);
+    assertThat(policy.isTimeToCollect(300 * MB, 60 * MB, true)).isFalse();
+    advanceSeconds(1, 0);
+    assertThat(policy.isTimeToCollect(300 * MB, 60 * MB, true)).isTrue();
   }
 
   @Test
-  void littleGarbageIsLeft() {
-    seconds(IdleGcPolicy.LOOKS, 0);
-    assertThat(follower(80 * MB, 60 * MB)).isFalse();
-    assertThat(follower(400 * MB, 300 * MB)).isFalse();
+  void doesNotCollectIfThereIsLittleGarbage() {
+    advanceSeconds(IdleGcPolicy.IDLE_SAMPLES, 0);
+    assertThat(shouldFollowerCollect(80 * MB, 60 * MB)).isFalse();
+    assertThat(shouldFollowerCollect(400 * MB, 300 * MB)).isFalse();
   }
 
   @Test
-  void whatLivesIsNotLookedAtAgainSoon() {
-    seconds(IdleGcPolicy.LOOKS, 0);
-    taken += IdleGcPolicy.QUIET_NANOS * 5;
-    quiet.collected(taken);
-    seconds(IdleGcPolicy.LOOKS_BETWEEN - 1, 0);
-    assertThat(follower(300 * MB, 60 * MB)).isFalse();
-    seconds(1, 0);
-    assertThat(follower(300 * MB, 60 * MB)).isTrue();
+  void waitsAMinimumIntervalBetweenCollections() {
+    advanceSeconds(IdleGcPolicy.IDLE_SAMPLES, 0);
+    totalCpuNanos += IdleGcPolicy.IDLE_CPU_NANOS * 5;
+    policy.recordCollection(totalCpuNanos);
+    advanceSeconds(IdleGcPolicy.MIN_SAMPLES_BETWEEN_GCS - 1, 0);
+    assertThat(shouldFollowerCollect(300 * MB, 60 * MB)).isFalse();
+    advanceSeconds(1, 0);
+    assertThat(shouldFollowerCollect(300 * MB, 60 * MB)).isTrue();
   }
 }

@@ -19,7 +19,7 @@ class LayeringTest {
   private static final String ROOT = "io.baton.coordinator";
 
   @ArchTest
-  static final ArchRule stateKnowsNothingButItself =
+  static final ArchRule stateDependsOnlyOnItself =
       classes()
           .that()
           .resideInAPackage(ROOT + ".state..")
@@ -38,7 +38,7 @@ class LayeringTest {
           .resideInAPackage("java.util.concurrent..");
 
   @ArchTest
-  static final ArchRule serviceKnowsStateOnly =
+  static final ArchRule serviceDependsOnlyOnState =
       classes()
           .that()
           .resideInAPackage(ROOT + ".service")
@@ -47,25 +47,25 @@ class LayeringTest {
           .resideInAnyPackage(
               ROOT + ".service", ROOT + ".state..", "java..", "org.jspecify.annotations");
 
-  @ArchTest static final ArchRule rpcKnowsNoOtherAdapter = adapter("rpc");
+  @ArchTest static final ArchRule rpcDependsOnNoOtherAdapter = adapter("rpc");
 
-  @ArchTest static final ArchRule opsKnowsNoOtherAdapter = adapter("ops");
+  @ArchTest static final ArchRule opsDependsOnNoOtherAdapter = adapter("ops");
 
-  @ArchTest static final ArchRule metricsKnowsNoOtherAdapter = adapter("metrics");
+  @ArchTest static final ArchRule metricsDependsOnNoOtherAdapter = adapter("metrics");
 
   @ArchTest static final ArchRule uiIsAClientOfTheApi = adapter("ui", "rpc");
 
-  @ArchTest static final ArchRule raftKnowsNoOtherAdapter = adapter("raft", "codec", "disk");
+  @ArchTest static final ArchRule raftDependsOnNoOtherAdapter = adapter("raft", "codec", "disk");
 
-  @ArchTest static final ArchRule storageKnowsNoOtherAdapter = adapter("storage", "codec", "disk");
+  @ArchTest static final ArchRule storageDependsOnNoOtherAdapter = adapter("storage", "codec", "disk");
 
-  @ArchTest static final ArchRule configKnowsNoAdapter = adapter("config");
+  @ArchTest static final ArchRule configDependsOnNoAdapter = adapter("config");
 
-  @ArchTest static final ArchRule securityKnowsNoAdapter = adapter("security");
+  @ArchTest static final ArchRule securityDependsOnNoAdapter = adapter("security");
 
-  @ArchTest static final ArchRule logsKnowNoAdapter = adapter("logs");
+  @ArchTest static final ArchRule logsDependOnNoAdapter = adapter("logs");
 
-  @ArchTest static final ArchRule hookKnowsNoOtherAdapter = adapter("hook", "config");
+  @ArchTest static final ArchRule hookDependsOnNoOtherAdapter = adapter("hook", "config");
 
   /**
    * Returns a rule that the named adapter does not depend on the root package or on another
@@ -92,22 +92,22 @@ class LayeringTest {
         .allowEmptyShould(true);
   }
 
-  @ArchTest static final ArchRule ratisStaysInRaft = only("org.apache.ratis..", "raft");
+  @ArchTest static final ArchRule ratisStaysInRaft = usedOnlyIn("org.apache.ratis..", "raft");
 
   /** A direct dependency on Micrometer would load it at startup instead of at the first scrape. */
-  @ArchTest static final ArchRule micrometerStaysBehindMeters = only("io.micrometer..");
+  @ArchTest static final ArchRule micrometerStaysBehindMeters = usedOnlyIn("io.micrometer..");
 
-  @ArchTest static final ArchRule rocksStaysInStorage = only("org.rocksdb..", "storage");
+  @ArchTest static final ArchRule rocksStaysInStorage = usedOnlyIn("org.rocksdb..", "storage");
 
-  @ArchTest static final ArchRule yamlStaysInConfig = only("org.snakeyaml..", "config");
+  @ArchTest static final ArchRule yamlStaysInConfig = usedOnlyIn("org.snakeyaml..", "config");
 
   @ArchTest
   static final ArchRule protobufStaysAtTheEdges =
-      only("com.google.protobuf..", "rpc", "ui", "raft", "storage", "codec");
+      usedOnlyIn("com.google.protobuf..", "rpc", "ui", "raft", "storage", "codec");
 
-  @ArchTest static final ArchRule wireTypesStayInRpc = only("io.baton.proto..", "rpc", "ui");
+  @ArchTest static final ArchRule wireTypesStayInRpc = usedOnlyIn("io.baton.proto..", "rpc", "ui");
 
-  private static ArchRule only(String library, String... packages) {
+  private static ArchRule usedOnlyIn(String library, String... packages) {
     String[] allowed =
         Stream.concat(
                 Arrays.stream(packages).map(p -> ROOT + "." + p + ".."),

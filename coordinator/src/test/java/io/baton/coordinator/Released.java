@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public final class Released {
   private static final Path RECORDED = Path.of("../proto/src/recorded/released");
-  private static final Path NOW = Path.of("target/released");
+  private static final Path CURRENT = Path.of("target/released");
 
   private Released() {}
 
@@ -22,10 +22,10 @@ public final class Released {
    * the current features to {@code target/released}.
    */
   public static void assertKept(String file, Set<String> offered) throws IOException {
-    Files.createDirectories(NOW);
-    Files.write(NOW.resolve(file), offered);
+    Files.createDirectories(CURRENT);
+    Files.write(CURRENT.resolve(file), offered);
     assertThat(Files.readAllLines(RECORDED.resolve(file)))
-        .filteredOn(promise -> !offered.contains(promise.substring(promise.indexOf(' ') + 1)))
+        .filteredOn(line -> !offered.contains(line.substring(line.indexOf(' ') + 1)))
         .as(
             "released features that were removed or changed (each line starts with its first"
                 + " release)")

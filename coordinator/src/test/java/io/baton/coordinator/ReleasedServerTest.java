@@ -33,15 +33,15 @@ class ReleasedServerTest {
   private final Set<String> offered = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws Exception {
+  void releasedKeysAndFlagsAreUnchanged() throws Exception {
     for (String setting : load(Map.of(), Map.of())) {
       Matcher parts = EFFECTIVE.matcher(setting);
       if (parts.matches() && !parts.group(1).equals("coordinators")) {
         key(setting, parts.group(1), parts.group(2), parts.group(3).equals("default"));
       }
     }
-    keysOf("coordinators: [{no-such-key-at-all: 1}]");
-    keysOf("coordinators: [{id: n1, api: {no-such-key-at-all: 1}}]");
+    collectValidKeys("coordinators: [{no-such-key-at-all: 1}]");
+    collectValidKeys("coordinators: [{id: n1, api: {no-such-key-at-all: 1}}]");
     flags();
     Released.assertKept("server.txt", offered);
   }
@@ -59,10 +59,10 @@ class ReleasedServerTest {
   }
 
   /** Collects the valid keys from the error message for an unknown key. */
-  private void keysOf(String file) {
-    InvalidSettingsException refusal =
+  private void collectValidKeys(String file) {
+    InvalidSettingsException error =
         catchThrowableOfType(InvalidSettingsException.class, () -> load(file, Map.of(), Map.of()));
-    for (String problem : refusal.mistakes()) {
+    for (String problem : error.mistakes()) {
       String[] parts = problem.split("valid keys: ", 2);
       if (parts.length == 2) {
         List.of(parts[1].split(", ")).forEach(key -> offered.add("key " + key));

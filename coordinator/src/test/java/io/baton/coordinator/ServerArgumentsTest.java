@@ -21,7 +21,7 @@ class ServerArgumentsTest {
   }
 
   @Test
-  void everyOtherFlagIsAKeyOfTheConfiguration() throws UsageException {
+  void treatsOtherFlagsAsConfigurationKeys() throws UsageException {
     ServerArguments parsed =
         parse("server", "--config", "baton.yaml", "--node.id=n1", "--node.data-dir", "/d");
 
@@ -31,7 +31,7 @@ class ServerArgumentsTest {
   }
 
   @Test
-  void theUnitThatIsShippedStartsAServer() throws UsageException, IOException {
+  void parsesTheCommandLineOfTheShippedSystemdUnit() throws UsageException, IOException {
     String unit =
         Files.readString(Path.of("../deploy/src/main/dist/examples/baton-server.service"));
     String start =
@@ -44,14 +44,14 @@ class ServerArgumentsTest {
   }
 
   @Test
-  void theWordServerMayBeLeftOut() throws UsageException {
+  void theServerSubcommandIsOptional() throws UsageException {
     assertThat(parse("--dev").dev()).isTrue();
     assertThat(parse("--help").help()).isTrue();
     assertThat(parse("server", "--version").version()).isTrue();
   }
 
   @Test
-  void whatMakesNoSenseIsRefused() {
+  void rejectsInvalidArguments() {
     assertThatThrownBy(() -> parse("server"))
         .isInstanceOf(UsageException.class)
         .hasMessage("specify either --config FILE or --dev");
@@ -63,7 +63,7 @@ class ServerArgumentsTest {
   }
 
   @Test
-  void aDevelopmentServerHasAGoodConfiguration() throws Exception {
+  void devModeGeneratesAValidConfiguration() throws Exception {
     ServerConfig config =
         ConfigLoader.load(
                 TestSources.of(
@@ -73,14 +73,14 @@ class ServerArgumentsTest {
                     "host"))
             .config();
 
-    assertThat(config.own().api().bind()).hasToString("127.0.0.1:7010");
-    assertThat(config.own().http().bind()).hasToString("127.0.0.1:7011");
-    assertThat(config.own().raft().bind()).hasToString("127.0.0.1:7012");
+    assertThat(config.localEntry().api().bind()).hasToString("127.0.0.1:7010");
+    assertThat(config.localEntry().http().bind()).hasToString("127.0.0.1:7011");
+    assertThat(config.localEntry().raft().bind()).hasToString("127.0.0.1:7012");
     assertThatThrownBy(() -> DevMode.configuration("7000")).isInstanceOf(UsageException.class);
   }
 
   @Test
-  void theBuildKnowsItsVersion() {
+  void theBuildVersionIsAvailable() {
     assertThat(BuildVersion.current()).matches("\\d+\\.\\d+.*");
   }
 }

@@ -14,36 +14,36 @@ import org.junit.jupiter.api.Test;
 final class ThrottledMeasurementTest {
   private final AtomicLong seconds = new AtomicLong();
   private final AtomicInteger measured = new AtomicInteger();
-  private final List<Runnable> begun = new ArrayList<>();
-  private final ThrottledMeasurement<Integer> shared =
+  private final List<Runnable> started = new ArrayList<>();
+  private final ThrottledMeasurement<Integer> measurement =
       new ThrottledMeasurement<>(
-          Duration.ofSeconds(5), () -> TimeUnit.SECONDS.toNanos(seconds.get()), begun::add);
+          Duration.ofSeconds(5), () -> TimeUnit.SECONDS.toNanos(seconds.get()), started::add);
 
-  private CompletableFuture<Integer> ask() {
-    return shared.of(measured::incrementAndGet);
+  private CompletableFuture<Integer> request() {
+    return measurement.get(measured::incrementAndGet);
   }
 
   @Test
-  void oneThatHangsIsNotJoinedByAnotherThoughItsCallerGivesUp() {
-    ask().complete(-1);
+  void startsNoSecondMeasurementWhileOneHangsEvenIfItsCallerGivesUp() {
+    request().complete(-1);
     seconds.addAndGet(60);
-    CompletableFuture<Integer> second = ask();
+    CompletableFuture<Integer> second = request();
 
-    assertThat(begun).hasSize(1);
-    begun.get(0).run();
+    assertThat(started).hasSize(1);
+    started.get(0).run();
     assertThat(second).isCompletedWithValue(1);
   }
 
   @Test
-  void theRestCountsFromTheEnd() {
-    var unused = ask();
+  void theMinimumIntervalStartsWhenAMeasurementCompletes() {
+    var unused = request();
     seconds.addAndGet(60);
-    begun.get(0).run();
+    started.get(0).run();
 
     seconds.addAndGet(4);
-    assertThat(ask()).isCompletedWithValue(1);
+    assertThat(request()).isCompletedWithValue(1);
     seconds.addAndGet(1);
-    assertThat(ask()).isNotDone();
-    assertThat(begun).hasSize(2);
+    assertThat(request()).isNotDone();
+    assertThat(started).hasSize(2);
   }
 }

@@ -11,10 +11,10 @@ final class LooseText {
    * @throws IllegalArgumentException if {@code before} does not occur exactly once
    */
   static String replaceOnce(String text, String before, String after) {
-    String solid = solid(text);
-    String wanted = solid(before);
-    int at = solid.indexOf(wanted);
-    if (wanted.isEmpty() || at < 0 || solid.indexOf(wanted, at + 1) >= 0) {
+    String withoutWhitespace = withoutWhitespace(text);
+    String wanted = withoutWhitespace(before);
+    int at = withoutWhitespace.indexOf(wanted);
+    if (wanted.isEmpty() || at < 0 || withoutWhitespace.indexOf(wanted, at + 1) >= 0) {
       throw new IllegalArgumentException(
           "the text to replace " + (at < 0 ? "was not found" : "occurs more than once") + ":\n" + before);
     }
@@ -23,7 +23,7 @@ final class LooseText {
         + text.substring(position(text, at + wanted.length() - 1) + 1);
   }
 
-  private static String solid(String text) {
+  private static String withoutWhitespace(String text) {
     return text.replaceAll("\\s+", "");
   }
 

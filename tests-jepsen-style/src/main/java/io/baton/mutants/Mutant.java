@@ -10,13 +10,13 @@ import java.util.Map;
 
 /**
  * A known bug, read from a file in the {@code mutants} directory. The file has a four-line header, followed by the source edits that introduce the bug. A mutant without edits is the unmodified code and serves as a control.
- * @param what a description of the bug
+ * @param description a description of the bug
  * @param rule the protocol rule or guarantee that the bug violates
  * @param catcher the command that is run to detect the bug
  * @param caughtBy the invariants or checkers that are expected to detect the bug
  */
 public record Mutant(
-    String what, String rule, String catcher, List<String> caughtBy, List<Edit> changes) {
+    String description, String rule, String catcher, List<String> caughtBy, List<Edit> changes) {
   private static final String FILE = "in ";
 
   /**

@@ -14,29 +14,29 @@ public final class Coverage {
   private final EnumMap<FailoverRule, Long> rules = new EnumMap<>(FailoverRule.class);
   private final EnumMap<Fault.Kind, Long> faults = new EnumMap<>(Fault.Kind.class);
 
-  void covered(CoverageCase what) {
-    cases.merge(what, 1L, Long::sum);
+  void recordCase(CoverageCase coverageCase) {
+    cases.merge(coverageCase, 1L, Long::sum);
   }
 
   /**
    * Records that a failover rule decided an outcome.
    */
-  public void met(FailoverRule rule) {
+  public void recordRule(FailoverRule rule) {
     rules.merge(rule, 1L, Long::sum);
   }
 
-  public void struck(Fault.Kind kind) {
+  public void recordFault(Fault.Kind kind) {
     faults.merge(kind, 1L, Long::sum);
   }
 
   void add(Coverage other) {
-    other.cases.forEach((what, count) -> cases.merge(what, count, Long::sum));
+    other.cases.forEach((coverageCase, count) -> cases.merge(coverageCase, count, Long::sum));
     other.rules.forEach((rule, count) -> rules.merge(rule, count, Long::sum));
     other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
   }
 
-  long count(CoverageCase what) {
-    return cases.getOrDefault(what, 0L);
+  long count(CoverageCase coverageCase) {
+    return cases.getOrDefault(coverageCase, 0L);
   }
 
   long count(FailoverRule rule) {
@@ -62,7 +62,7 @@ public final class Coverage {
     try (Formatter text = new Formatter()) {
       text.format("faults%n");
       for (Fault.Kind kind : Fault.Kind.values()) {
-        text.format("%9d  %s%n", count(kind), kind.word());
+        text.format("%9d  %s%n", count(kind), kind.keyword());
       }
       String invariant = "";
       for (CoverageCase each : CoverageCase.values()) {

@@ -22,13 +22,13 @@ public enum GroupShapes {
    */
   ANY;
 
-  private static final int MOST_SLOTS = 9;
-  private static final long SOON = 200;
+  private static final int MAX_SLOTS = 9;
+  private static final long SHORT_KEEPALIVE_MILLIS = 200;
 
   /**
    * Returns the spec of a new group.
    */
-  public GroupSpec draw(RandomGenerator random, List<String> members) {
+  public GroupSpec randomSpec(RandomGenerator random, List<String> members) {
     if (this == PLAIN) {
       return GroupSpec.DEFAULT;
     }
@@ -37,17 +37,17 @@ public enum GroupShapes {
     int slots =
         switch (mode) {
           case ACTIVE_PASSIVE -> 1;
-          case N_ACTIVE, SHARDED -> 1 + random.nextInt(MOST_SLOTS);
+          case N_ACTIVE, SHARDED -> 1 + random.nextInt(MAX_SLOTS);
           case ALL_ACTIVE -> 0;
         };
-    return policy(GroupSpec.of(mode, slots), random, members);
+    return withRandomPolicy(GroupSpec.of(mode, slots), random, members);
   }
 
   /**
    * Returns a copy of the spec with a new random policy.
    */
-  public GroupSpec policy(GroupSpec spec, RandomGenerator random, List<String> members) {
-    int most =
+  public GroupSpec withRandomPolicy(GroupSpec spec, RandomGenerator random, List<String> members) {
+    int maxMinActive =
         switch (spec.mode()) {
           case ACTIVE_PASSIVE -> 1;
           case N_ACTIVE -> spec.slots();
@@ -57,9 +57,9 @@ public enum GroupShapes {
     return new GroupSpec(
         spec.mode(),
         spec.slots(),
-        random.nextInt(1 + most),
+        random.nextInt(1 + maxMinActive),
         spec.ttlMillis(),
-        random.nextInt(4) == 0 ? SOON : 0,
+        random.nextInt(4) == 0 ? SHORT_KEEPALIVE_MILLIS : 0,
         spec.promoteMillis(),
         spec.demoteMillis(),
         1 + random.nextInt(4),
@@ -84,10 +84,10 @@ public enum GroupShapes {
         random.nextInt(3) == 0 ? 1 + random.nextInt(3) : 0,
         5_000 + random.nextInt(60_000),
         random.nextBoolean() ? FailoverPolicy.Failback.PREFERRED : FailoverPolicy.Failback.STAY,
-        loss(mode, random));
+        randomLossPolicy(mode, random));
   }
 
-  private static FailoverPolicy.CoordinatorLoss loss(GroupMode mode, RandomGenerator random) {
+  private static FailoverPolicy.CoordinatorLoss randomLossPolicy(GroupMode mode, RandomGenerator random) {
     if (mode == GroupMode.ACTIVE_PASSIVE && random.nextInt(3) != 0) {
       return FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
     }
@@ -97,16 +97,16 @@ public enum GroupShapes {
   }
 
   private static Preference preference(RandomGenerator random, List<String> members) {
-    Map<String, Preference.MemberPreference> each = new TreeMap<>();
+    Map<String, Preference.MemberPreference> byMember = new TreeMap<>();
     for (String member : members) {
       if (random.nextInt(3) == 0) {
         int priority = random.nextInt(6) - 1;
-        each.put(member, new Preference.MemberPreference(priority, random.nextInt(4)));
+        byMember.put(member, new Preference.MemberPreference(priority, random.nextInt(4)));
       }
     }
     return new Preference(
         random.nextBoolean() ? List.of("z1", "z2") : List.of(),
         random.nextInt(3) == 0 ? 50 + random.nextInt(200) : Preference.ANY_LAG,
-        each);
+        byMember);
   }
 }

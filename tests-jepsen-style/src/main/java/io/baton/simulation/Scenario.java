@@ -32,7 +32,7 @@ public record Scenario(
   /**
    * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks differ by at most 1%.
    */
-  private static final int DRIFT_BOUND = 10;
+  private static final int DRIFT_BOUND_PERMILLE = 10;
 
   /**
    * Three coordinators and three agents in one group, with a TTL of 3 s and a fault every 10 s.
@@ -44,7 +44,7 @@ public record Scenario(
           3,
           1,
           3_000,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           10_000,
           false,
           FaultMix.ALL,
@@ -62,7 +62,7 @@ public record Scenario(
           12,
           2,
           2_000,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           2_000,
           false,
           FaultMix.ALL,
@@ -80,7 +80,7 @@ public record Scenario(
           3,
           1,
           3_500,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           10_000,
           true,
           FaultMix.COORDINATORS,
@@ -98,7 +98,7 @@ public record Scenario(
           12,
           2,
           3_500,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           20_000,
           true,
           FaultMix.LEADERS_LINKS,
@@ -134,7 +134,7 @@ public record Scenario(
           7,
           2,
           3_000,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           5_000,
           false,
           FaultMix.OPERATED,
@@ -152,7 +152,7 @@ public record Scenario(
           7,
           2,
           3_000,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           5_000,
           false,
           FaultMix.OPERATED,
@@ -168,7 +168,7 @@ public record Scenario(
           7,
           2,
           3_000,
-          DRIFT_BOUND,
+          DRIFT_BOUND_PERMILLE,
           4_000,
           false,
           FaultMix.HANDOVERS,
@@ -192,27 +192,27 @@ public record Scenario(
   /**
    * Returns a copy with a fixed limit on the rounds in flight, instead of a limit derived from the seed.
    */
-  Scenario withRounds(int most) {
-    return with(most, level);
+  Scenario withRounds(int maxRounds) {
+    return with(maxRounds, level);
   }
 
   /**
    * Returns a copy that excludes releases newer than the given feature level.
    */
-  Scenario withLevel(int newest) {
-    int least =
+  Scenario withLevel(int maxLevel) {
+    int minLevel =
         usesLocks()
             ? FeatureLevel.SECOND
-            : isAboutHandovers() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
-    if (newest < least || newest > FeatureLevel.LATEST) {
+            : isHandoverScenario() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+    if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
       throw new IllegalArgumentException(
           "this scenario needs a level from %d to %d, not %d"
-              .formatted(least, FeatureLevel.LATEST, newest));
+              .formatted(minLevel, FeatureLevel.LATEST, maxLevel));
     }
-    return with(rounds, newest);
+    return with(rounds, maxLevel);
   }
 
-  private Scenario with(int most, int newest) {
+  private Scenario with(int maxRounds, int maxLevel) {
     return new Scenario(
         option,
         coordinators,
@@ -224,8 +224,8 @@ public record Scenario(
         oneAtATime,
         mix,
         shapes,
-        most,
-        newest);
+        maxRounds,
+        maxLevel);
   }
 
   /**
@@ -238,26 +238,26 @@ public record Scenario(
           case 0 -> new InFlightLimit(1, 0);
           case 1 -> new InFlightLimit(2, 0);
           case 2 -> new InFlightLimit(8, 0);
-          default -> InFlightLimit.USUAL;
+          default -> InFlightLimit.DEFAULT;
         };
   }
 
   /**
    * Returns whether clock drift stays within the bound that guarantee 1 (at most one holder) assumes.
    */
-  boolean withinDrift() {
-    return driftPermille <= DRIFT_BOUND;
+  boolean isWithinDriftBound() {
+    return driftPermille <= DRIFT_BOUND_PERMILLE;
   }
 
   public boolean usesLocks() {
     return option.equals(LOCKS.option);
   }
 
-  public boolean isAboutHandovers() {
+  public boolean isHandoverScenario() {
     return option.equals(HANDOVERS.option);
   }
 
-  public boolean strikesAgents() {
-    return mix.strikesAgents();
+  public boolean hasAgentFaults() {
+    return mix.hasAgentFaults();
   }
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Runs consecutive seeds on several threads until a time limit is reached or a run fails. Each run uses a single thread.
  */
 final class SeedRunner {
-  private final LongFunction<Simulation.Played> game;
-  private final long first;
-  private final AtomicLong next;
+  private final LongFunction<Simulation.RunResult> simulation;
+  private final long firstSeed;
+  private final AtomicLong nextSeed;
   private final long deadline;
   private final double hours;
   private final Totals totals = new Totals();
@@ -28,7 +28,7 @@ final class SeedRunner {
     private long runs;
     private long millis;
     private long steps;
-    private long last;
+    private long lastSeed;
 
     Coverage coverage() {
       return coverage;
@@ -42,8 +42,8 @@ final class SeedRunner {
       return steps;
     }
 
-    long last() {
-      return last;
+    long lastSeed() {
+      return lastSeed;
     }
 
     double hours() {
@@ -53,32 +53,32 @@ final class SeedRunner {
 
   /**
    * Creates a runner that stops after {@code nanos} of real time or {@code hours} of simulated time, whichever comes first.
-   * @param first the first seed; later runs use consecutive seeds
+   * @param firstSeed the first seed; later runs use consecutive seeds
    */
-  SeedRunner(Scenario scenario, long first, long nanos, double hours) {
-    this(seed -> Simulation.play(scenario, seed, SimulationTrace.OFF), first, nanos, hours);
+  SeedRunner(Scenario scenario, long firstSeed, long nanos, double hours) {
+    this(seed -> Simulation.run(scenario, seed, SimulationTrace.OFF), firstSeed, nanos, hours);
   }
 
-  SeedRunner(LongFunction<Simulation.Played> game, long first, long nanos, double hours) {
-    this.game = game;
-    this.first = first;
-    this.next = new AtomicLong(first);
+  SeedRunner(LongFunction<Simulation.RunResult> simulation, long firstSeed, long nanos, double hours) {
+    this.simulation = simulation;
+    this.firstSeed = firstSeed;
+    this.nextSeed = new AtomicLong(firstSeed);
     this.deadline = System.nanoTime() + nanos;
     this.hours = hours;
-    this.totals.last = first - 1;
+    this.totals.lastSeed = firstSeed - 1;
   }
 
   /**
    * Runs the seeds and returns the totals. If a run fails, rethrows the first {@link Violation} or {@link SimulationFailure}.
    */
-  Totals play(int threads) throws InterruptedException {
-    List<Thread> all = new ArrayList<>();
+  Totals run(int threads) throws InterruptedException {
+    List<Thread> workers = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
-      Thread thread = new Thread(this::playOn, "player-" + i);
-      all.add(thread);
+      Thread thread = new Thread(this::runSeeds, "player-" + i);
+      workers.add(thread);
       thread.start();
     }
-    for (Thread thread : all) {
+    for (Thread thread : workers) {
       thread.join();
     }
     synchronized (this) {
@@ -91,11 +91,11 @@ final class SeedRunner {
     }
   }
 
-  private void playOn() {
-    while (goesOn()) {
-      long seed = next.getAndIncrement();
+  private void runSeeds() {
+    while (shouldContinue()) {
+      long seed = nextSeed.getAndIncrement();
       try {
-        add(seed, game.apply(seed));
+        add(seed, simulation.apply(seed));
       } catch (Violation | SimulationFailure e) {
         fail(e);
       } catch (RuntimeException | Error e) {
@@ -104,16 +104,16 @@ final class SeedRunner {
     }
   }
 
-  private synchronized boolean goesOn() {
+  private synchronized boolean shouldContinue() {
     return failure == null && System.nanoTime() - deadline < 0 && totals.hours() < hours;
   }
 
-  private synchronized void add(long seed, Simulation.Played played) {
-    totals.coverage.add(played.coverage());
+  private synchronized void add(long seed, Simulation.RunResult result) {
+    totals.coverage.add(result.coverage());
     totals.runs++;
-    totals.millis += played.millis();
-    totals.steps += played.steps();
-    totals.last = Math.max(totals.last, seed);
+    totals.millis += result.millis();
+    totals.steps += result.steps();
+    totals.lastSeed = Math.max(totals.lastSeed, seed);
   }
 
   private synchronized void fail(RuntimeException e) {
@@ -125,17 +125,17 @@ final class SeedRunner {
   /**
    * Formats the summary statistics of all runs.
    */
-  String report(Totals played, long nanos) {
+  String report(Totals result, long nanos) {
     double minutes = nanos / (double) TimeUnit.MINUTES.toNanos(1);
     return String.format(
         "seeds %d to %d%n%d schedules, %d faults, %d steps, no invariant violated%n%.1f simulated cluster-hours in %.1f s: %.0f hours per minute%n",
-        first,
-        played.last,
-        played.runs,
-        played.coverage.faults(),
-        played.steps,
-        played.hours(),
+        firstSeed,
+        result.lastSeed,
+        result.runs,
+        result.coverage.faults(),
+        result.steps,
+        result.hours(),
         nanos / 1e9,
-        played.hours() / minutes);
+        result.hours() / minutes);
   }
 }

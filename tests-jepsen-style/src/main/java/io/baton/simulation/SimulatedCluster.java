@@ -46,13 +46,13 @@ import java.util.random.RandomGenerator;
  * Owns all components of one simulated cluster, runs a fault schedule against them, and checks the invariants.
  */
 public final class SimulatedCluster {
-  private static final long CALM = 90 * SimScheduler.SECOND;
-  public static final long LOOK_EVERY = 100 * SimScheduler.MILLI;
+  private static final long SETTLE_NANOS = 90 * SimScheduler.SECOND;
+  public static final long CHECK_INTERVAL_NANOS = 100 * SimScheduler.MILLI;
 
   /**
    * The final part of the fault-free period. It gives watchers and replicas time to receive all earlier events.
    */
-  private static final long LAST_WORDS = 10 * SimScheduler.SECOND;
+  private static final long CATCH_UP_NANOS = 10 * SimScheduler.SECOND;
 
   private final Scenario scenario;
   private final SimulationTrace trace;
@@ -77,43 +77,43 @@ public final class SimulatedCluster {
   private final LocksAreHeldOnce locks = new LocksAreHeldOnce();
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
-  private final RollingUpgrades versions;
+  private final RollingUpgrades upgrades;
   private long historySeen;
-  private boolean calm;
+  private boolean settling;
 
   public SimulatedCluster(Scenario scenario, long seed, SimulationTrace trace) {
     this.scenario = scenario;
     this.trace = trace;
     this.random = new SplittableRandom(seed);
     this.rounds = scenario.roundsInFlight(seed);
-    this.versions = new RollingUpgrades(this, scenario, seed);
+    this.upgrades = new RollingUpgrades(this, scenario, seed);
     int nodes = scenario.coordinators() + 2 * scenario.agents();
-    this.links = new SimLinks(scheduler, random, nodes, scenario.strikesAgents());
+    this.links = new SimLinks(scheduler, random, nodes, scenario.hasAgentFaults());
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
-    this.faults = new FaultInjector(this, scenario.strikesAgents());
+    this.faults = new FaultInjector(this, scenario.hasAgentFaults());
     this.operator = new SimOperator(this, scenario);
     this.administrator = new SimAdministrator(this);
-    this.observer = new SimulationObserver(this, !scenario.strikesAgents());
+    this.observer = new SimulationObserver(this, !scenario.hasAgentFaults());
     for (int i = 0; i < scenario.coordinators(); i++) {
-      coordinators.add(new SimCoordinator(this, i, clock()));
+      coordinators.add(new SimCoordinator(this, i, randomClock()));
     }
     for (int g = 1; g <= scenario.groups(); g++) {
       groups.add("group-" + g);
     }
-    populate();
+    createAgents();
     invariants.addAll(observer.invariants());
     invariants.addAll(observer.releases().invariants());
     invariants.addAll(operator.invariants());
     invariants.addAll(
-        List.of(versions.invariant(), replicas, newestStream, revisions, watches, locks));
+        List.of(upgrades.invariant(), replicas, newestStream, revisions, watches, locks));
     this.historySeen = history.newest();
   }
 
   /**
    * Creates an agent for every member, followed by a twin for each. Twins are initially not running.
    */
-  private void populate() {
+  private void createAgents() {
     for (int i = 0; i < 2 * scenario.agents(); i++) {
       int number = i % scenario.agents();
       boolean twin = i >= scenario.agents();
@@ -121,15 +121,15 @@ public final class SimulatedCluster {
       String id = twin ? member + "-twin" : member;
       String group = groups.get(number % groups.size());
       boolean keepsDirectory = twin || random.nextBoolean();
-      SimAgent.Seating seating =
-          new SimAgent.Seating(
+      SimAgent.MemberSetup memberSetup =
+          new SimAgent.MemberSetup(
               group,
               member,
               keepsDirectory ? "dir-" + id : "",
-              site(number, id),
+              location(number, id),
               scenario.shapes() == GroupShapes.ANY && random.nextBoolean(),
               scenario.shapes() == GroupShapes.ANY && random.nextInt(4) == 0);
-      SimAgent agent = new SimAgent(this, scenario.coordinators() + i, id, seating, clock());
+      SimAgent agent = new SimAgent(this, scenario.coordinators() + i, id, memberSetup, randomClock());
       if (twin) {
         agent.crash();
       }
@@ -137,7 +137,7 @@ public final class SimulatedCluster {
     }
   }
 
-  private ReportedLocation site(int number, String id) {
+  private ReportedLocation location(int number, String id) {
     return scenario.shapes() == GroupShapes.PLAIN
         ? ReportedLocation.UNKNOWN
         : new ReportedLocation(
@@ -150,16 +150,16 @@ public final class SimulatedCluster {
   /**
    * Creates a clock with a random rate, which is often at the limit of the scenario's drift.
    */
-  private DriftingClock clock() {
+  private DriftingClock randomClock() {
     double bound = scenario.driftPermille() / 2000.0;
-    double off = random.nextBoolean() ? 2 * random.nextDouble() - 1 : random.nextInt(3) - 1;
-    return new DriftingClock(scheduler, 1 + random.nextLong(1L << 40), 1 + bound * off);
+    double rateOffset = random.nextBoolean() ? 2 * random.nextDouble() - 1 : random.nextInt(3) - 1;
+    return new DriftingClock(scheduler, 1 + random.nextLong(1L << 40), 1 + bound * rateOffset);
   }
 
   /**
    * Runs the schedule, lets the cluster settle without faults, and checks that it has recovered.
    */
-  void play(FaultSchedule schedule) {
+  void run(FaultSchedule schedule) {
     coordinators.forEach(SimCoordinator::begin);
     operator.begin();
     if (scenario.shapes() == GroupShapes.ANY) {
@@ -167,20 +167,20 @@ public final class SimulatedCluster {
       new SimPositions(this).begin();
     }
     agents.stream().filter(a -> !isTwin(a)).forEach(SimAgent::start);
-    faults.plan(schedule);
-    versions.begin();
-    lookAgain();
+    faults.scheduleAll(schedule);
+    upgrades.begin();
+    schedulePeriodicCheck();
     long end = schedule.endMillis() * SimScheduler.MILLI;
     scheduler.runUntil(end);
-    versions.stop();
+    upgrades.stop();
     faults.stop();
-    calm = true;
-    scheduler.runUntil(end + CALM - LAST_WORDS);
-    long known = history.newest();
-    scheduler.runUntil(end + CALM);
-    operator.settled(known);
-    coordinators.forEach(each -> replicas.settled(each, known));
-    check();
+    settling = true;
+    scheduler.runUntil(end + SETTLE_NANOS - CATCH_UP_NANOS);
+    long finalRevision = history.newest();
+    scheduler.runUntil(end + SETTLE_NANOS);
+    operator.checkAtEnd(finalRevision);
+    coordinators.forEach(each -> replicas.checkAtEnd(each, finalRevision));
+    checkInvariants();
     checkSettled();
   }
 
@@ -244,33 +244,33 @@ public final class SimulatedCluster {
     return newestStream;
   }
 
-  public RollingUpgrades versions() {
-    return versions;
+  public RollingUpgrades upgrades() {
+    return upgrades;
   }
 
-  public boolean withinDrift() {
-    return scenario.withinDrift();
+  public boolean isWithinDriftBound() {
+    return scenario.isWithinDriftBound();
   }
 
   /**
    * Returns whether guarantee 1 (at most one holder) applies to the group. It does not apply if clocks drift beyond the bound, or if the group has ever used {@code disconnect-grace}.
    */
-  public boolean promisesOneHolder(String group) {
-    return withinDrift() && !operator.hasGivenUpOneHolder(group);
+  public boolean guaranteesOneHolder(String group) {
+    return isWithinDriftBound() && !operator.hasGivenUpOneHolder(group);
   }
 
   /**
    * Returns whether fault injection has ended.
    */
-  public boolean isCalm() {
-    return calm;
+  public boolean isSettling() {
+    return settling;
   }
 
   /**
    * Returns whether services should keep requesting locks.
    */
   public boolean wantsLocks() {
-    return scenario.usesLocks() && !calm;
+    return scenario.usesLocks() && !settling;
   }
 
   public int coordinatorCount() {
@@ -347,69 +347,69 @@ public final class SimulatedCluster {
   /**
    * Writes a line to the trace, if tracing is enabled.
    */
-  public void trace(String who, Supplier<String> what) {
+  public void trace(String source, Supplier<String> detail) {
     if (trace != SimulationTrace.OFF) {
-      trace.line(scheduler.now(), who, what.get());
+      trace.line(scheduler.now(), source, detail.get());
     }
   }
 
-  public void covered(CoverageCase what) {
-    trace("case", what::toString);
-    coverage.covered(what);
+  public void recordCase(CoverageCase detail) {
+    trace("case", detail::toString);
+    coverage.recordCase(detail);
   }
 
-  public void covered(CoverageCase what, boolean occurred) {
+  public void recordCase(CoverageCase detail, boolean occurred) {
     if (occurred) {
-      covered(what);
+      recordCase(detail);
     }
   }
 
   // ------------------------------------------------------------------ events
 
-  public void leaderChanged(SimCoordinator leader) {
+  public void onLeaderChanged(SimCoordinator leader) {
     trace("raft", () -> leader.id() + " became leader in term " + leader.raft().term());
-    covered(CoverageCase.LEADER_CHANGED);
+    recordCase(CoverageCase.LEADER_CHANGED);
   }
 
   /**
    * Handles a log entry that a coordinator has applied. The entry's events are passed to the invariants only once, when the first coordinator applies it.
-   * @param before the coordinator's revision before it applied the entry
+   * @param previousRevision the coordinator's revision before it applied the entry
    */
-  public void applied(SimCoordinator coordinator, boolean first, long before) {
-    history.learn(coordinator);
-    replicas.applied(coordinator, before);
+  public void onEntryApplied(SimCoordinator coordinator, boolean first, long previousRevision) {
+    history.appendNewEvents(coordinator);
+    replicas.onEntryApplied(coordinator, previousRevision);
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
-      observer.happened(Objects.requireNonNull(event), coordinator);
+      observer.onEvent(Objects.requireNonNull(event), coordinator);
     }
     if (first) {
-      faults.applied();
+      faults.onEntryApplied();
     }
   }
 
-  public void acted(SimAgent agent) {
-    observer.acted(agent);
-    locks.look(agent, this);
-    check();
+  public void onAgentStep(SimAgent agent) {
+    observer.onAgentStep(agent);
+    locks.check(agent, this);
+    checkInvariants();
   }
 
   // ------------------------------------------------------------------ invariant checks
 
-  private void lookAgain() {
+  private void schedulePeriodicCheck() {
     scheduler.after(
-        LOOK_EVERY,
+        CHECK_INTERVAL_NANOS,
         () -> {
-          observer.look();
-          check();
-          lookAgain();
+          observer.checkPeriodically();
+          checkInvariants();
+          schedulePeriodicCheck();
         });
   }
 
-  private void check() {
+  private void checkInvariants() {
     for (Invariant invariant : invariants) {
-      String wrong = invariant.wrong();
-      if (wrong != null) {
-        throw new InvariantFailure(invariant.title(), scheduler.now(), wrong);
+      String violation = invariant.violation();
+      if (violation != null) {
+        throw new InvariantFailure(invariant.name(), scheduler.now(), violation);
       }
     }
   }
@@ -420,50 +420,50 @@ public final class SimulatedCluster {
   private void checkSettled() {
     SimCoordinator leader = raft.leader();
     if (leader == null) {
-      throw stuck("the cluster has no leader");
+      throw progressFailure("the cluster has no leader");
     }
     for (SimAgent agent : agents) {
       if (!isTwin(agent) && !agent.joined()) {
-        throw stuck(agent.id() + " has not joined its group");
+        throw progressFailure(agent.id() + " has not joined its group");
       }
       Group group = leader.state().group(agent.group());
       Member member = group == null || isTwin(agent) ? null : group.member(agent.member());
-      boolean enabled = agent.handlesReleaseRequests() && leader.state().cluster().hasReleases();
+      boolean enabled = agent.handlesReleaseRequests() && leader.state().cluster().supportsGracefulReleases();
       if (member != null && member.handlesReleaseRequests() != enabled) {
-        throw stuck(
+        throw progressFailure(
             "the leader is wrong about whether " + agent.id() + " handles release requests");
       }
     }
     for (String name : groups) {
       Group group = leader.state().group(name);
       if (group == null) {
-        throw stuck("group " + name + " does not exist");
+        throw progressFailure("group " + name + " does not exist");
       }
       for (Slot slot : group.slots().values()) {
         checkSettled(leader.state(), group, slot);
       }
       for (Member member : group.members().values()) {
         if (ExpectedGrants.member(leader.state(), group, member)) {
-          throw stuck(member.id() + " of " + name + " has no slot");
+          throw progressFailure(member.id() + " of " + name + " has no slot");
         }
       }
-      String unfair = SharesAreFair.wrong(group);
+      String unfair = SharesAreFair.findViolation(group);
       if (unfair != null) {
-        throw stuck(name + ": " + unfair);
+        throw progressFailure(name + ": " + unfair);
       }
       PeerAgreement agreement = leader.state().agreement(name);
-      if (agreement != null && agreement.isOpen(group)) {
-        throw stuck("the peer agreement of " + agreement.holder().member() + " is still open, so it could stay active indefinitely");
+      if (agreement != null && agreement.mayBeRunningWithoutLease(group)) {
+        throw progressFailure("the peer agreement of " + agreement.holder().member() + " is still open, so it could stay active indefinitely");
       }
       if (!group.info().holds().isEmpty()) {
-        throw stuck("the lowered TTL of " + name + " has not settled");
+        throw progressFailure("the lowered TTL of " + name + " has not settled");
       }
     }
     if (!leader.state().locks().claims().isEmpty()) {
-      throw stuck("all locks were released, but claims remain: " + leader.state().locks().claims());
+      throw progressFailure("all locks were released, but claims remain: " + leader.state().locks().claims());
     }
     if (leader.state().sessions().size() != scenario.agents()) {
-      throw stuck("found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
+      throw progressFailure("found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
     }
   }
 
@@ -471,17 +471,17 @@ public final class SimulatedCluster {
     Lease lease = slot.lease();
     SimSlot name = new SimSlot(slot.group(), slot.index());
     if (lease == null && ExpectedGrants.slot(state, group, slot)) {
-      throw stuck(name + " has no active member");
+      throw progressFailure(name + " has no active member");
     }
     if (lease != null && lease.release() != null) {
-      throw stuck(name + " is still being released");
+      throw progressFailure(name + " is still being released");
     }
     if (lease != null && agents.stream().noneMatch(a -> a.isActiveUnder(lease.epoch()))) {
-      throw stuck(lease.member() + " holds " + name + " but does not consider itself active");
+      throw progressFailure(lease.member() + " holds " + name + " but does not consider itself active");
     }
   }
 
-  private InvariantFailure stuck(String what) {
-    return new InvariantFailure("Progress", scheduler.now(), what);
+  private InvariantFailure progressFailure(String detail) {
+    return new InvariantFailure("Progress", scheduler.now(), detail);
   }
 }

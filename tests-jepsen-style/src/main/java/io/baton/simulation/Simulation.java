@@ -20,13 +20,13 @@ public final class Simulation {
    * @param millis the simulated time with faults, excluding the fault-free period that follows
    * @param steps the number of tasks that were scheduled
    */
-  public record Played(Coverage coverage, long millis, long steps) {}
+  public record RunResult(Coverage coverage, long millis, long steps) {}
 
   /**
    * Runs the fault schedule that is generated from the seed.
    */
-  public static Played play(Scenario scenario, long seed, SimulationTrace trace) {
-    return play(scenario, seed, FaultSchedule.draw(scenario, seed, RUN_MILLIS), trace);
+  public static RunResult run(Scenario scenario, long seed, SimulationTrace trace) {
+    return run(scenario, seed, FaultSchedule.generate(scenario, seed, RUN_MILLIS), trace);
   }
 
   /**
@@ -34,18 +34,18 @@ public final class Simulation {
    * @throws Violation if an invariant was violated
    * @throws SimulationFailure if the run threw any other exception or error
    */
-  public static Played play(
+  public static RunResult run(
       Scenario scenario, long seed, FaultSchedule schedule, SimulationTrace trace) {
     ReplayCommand replay = new ReplayCommand(scenario, seed, schedule);
-    SimulatedCluster world = null;
+    SimulatedCluster cluster = null;
     try {
-      world = new SimulatedCluster(scenario, seed, trace);
-      world.play(schedule);
-    } catch (InvariantFailure broken) {
-      throw new Violation(broken, replay);
+      cluster = new SimulatedCluster(scenario, seed, trace);
+      cluster.run(schedule);
+    } catch (InvariantFailure failure) {
+      throw new Violation(failure, replay);
     } catch (RuntimeException | Error e) {
-      throw new SimulationFailure(e, world == null ? 0 : world.scheduler().now(), replay);
+      throw new SimulationFailure(e, cluster == null ? 0 : cluster.scheduler().now(), replay);
     }
-    return new Played(world.coverage(), schedule.endMillis(), world.scheduler().planned());
+    return new RunResult(cluster.coverage(), schedule.endMillis(), cluster.scheduler().scheduledCount());
   }
 }

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
  * The entry point of {@code scripts/simulate}. Runs either a single seed, or consecutive seeds until a time limit is reached.
  */
 public final class SimulationMain {
-  static final int BROKEN = 1;
-  static final int USAGE = 2;
-  static final int CRASHED = 3;
+  static final int EXIT_VIOLATION = 1;
+  static final int EXIT_USAGE = 2;
+  static final int EXIT_CRASH = 3;
 
-  private static final long USUAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long DEFAULT_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long NO_LIMIT_NANOS = Long.MAX_VALUE / 2;
 
   private final SimulationOptions options;
@@ -37,53 +37,53 @@ public final class SimulationMain {
       options = SimulationOptions.parse(args);
     } catch (IllegalArgumentException e) {
       err.println("invalid arguments: " + e.getMessage() + " (see --help)");
-      return USAGE;
+      return EXIT_USAGE;
     }
     try {
-      new SimulationMain(options, out).play();
+      new SimulationMain(options, out).simulate();
       return 0;
     } catch (Violation violation) {
       err.println(violation.getMessage());
-      return BROKEN;
+      return EXIT_VIOLATION;
     } catch (RuntimeException | InterruptedException | Error e) {
       e.printStackTrace(err);
-      return CRASHED;
+      return EXIT_CRASH;
     }
   }
 
-  private void play() throws InterruptedException {
+  private void simulate() throws InterruptedException {
     Long seed = options.seed();
     if (seed != null && options.one()) {
-      playOne(seed);
+      runSingleSeed(seed);
     } else {
-      playMany(seed != null ? seed : System.currentTimeMillis() * 1_000);
+      runSeeds(seed != null ? seed : System.currentTimeMillis() * 1_000);
     }
   }
 
-  private void playOne(long seed) {
+  private void runSingleSeed(long seed) {
     Scenario scenario = options.scenario();
     FaultSchedule given = options.schedule();
     FaultSchedule schedule =
-        given != null ? given : FaultSchedule.draw(scenario, seed, Simulation.RUN_MILLIS);
+        given != null ? given : FaultSchedule.generate(scenario, seed, Simulation.RUN_MILLIS);
     out.println("seed " + seed + ": " + schedule);
     SimulationTrace trace =
         options.trace()
-            ? (at, who, what) -> out.printf("%10.3f %-8s %s%n", at / 1e9, who, what)
+            ? (at, source, message) -> out.printf("%10.3f %-8s %s%n", at / 1e9, source, message)
             : SimulationTrace.OFF;
-    Simulation.Played played = Simulation.play(scenario, seed, schedule, trace);
-    out.print(played.coverage());
-    out.printf("%d steps, no invariant violated%n", played.steps());
+    Simulation.RunResult result = Simulation.run(scenario, seed, schedule, trace);
+    out.print(result.coverage());
+    out.printf("%d steps, no invariant violated%n", result.steps());
   }
 
-  private void playMany(long first) throws InterruptedException {
+  private void runSeeds(long firstSeed) throws InterruptedException {
     Double hours = options.hours();
     Long nanos = options.nanos();
-    long limit = nanos != null ? nanos : hours != null ? NO_LIMIT_NANOS : USUAL_NANOS;
+    long limit = nanos != null ? nanos : hours != null ? NO_LIMIT_NANOS : DEFAULT_LIMIT_NANOS;
     long start = System.nanoTime();
-    SeedRunner player =
-        new SeedRunner(options.scenario(), first, limit, hours != null ? hours : Double.MAX_VALUE);
-    SeedRunner.Totals totals = player.play(options.threads());
+    SeedRunner runner =
+        new SeedRunner(options.scenario(), firstSeed, limit, hours != null ? hours : Double.MAX_VALUE);
+    SeedRunner.Totals totals = runner.run(options.threads());
     out.print(totals.coverage());
-    out.print(player.report(totals, System.nanoTime() - start));
+    out.print(runner.report(totals, System.nanoTime() - start));
   }
 }

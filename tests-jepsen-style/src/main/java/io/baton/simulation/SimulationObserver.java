@@ -57,11 +57,11 @@ public final class SimulationObserver {
   /**
    * The number of sessions from which the leader is expected to detect a mass expiry (protocol rule 10). It includes a margin for sessions that have just ended.
    */
-  private static final int DOUBTS_FROM = 12;
+  private static final int MASS_EXPIRY_MIN_SESSIONS = 12;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final OneHolderPerSlot oneHolder = new OneHolderPerSlot();
-  private final ValidLeaseIsCovered belief;
+  private final ValidLeaseIsCovered leaseValidity;
   private final OnlyLaterKeepalivesConfirm suspensions = new OnlyLaterKeepalivesConfirm();
   private final EpochNeverDecreases epochs = new EpochNeverDecreases();
   private final FenceHolds fence = new FenceHolds();
@@ -69,12 +69,12 @@ public final class SimulationObserver {
   private final CallbacksArePaired callbacks = new CallbacksArePaired();
   private final CommandsTakeEffectOnce commands = new CommandsTakeEffectOnce();
   private final NewLeaderGivesGrace grace = new NewLeaderGivesGrace();
-  private final TrueRenewalTimes notes;
+  private final TrueRenewalTimes renewalTimes;
   private final HealthTracker health;
   private final SlotIsFilledInTime filled;
-  private final NoEarlyExpiry verdicts;
-  private final IsolatedLeaderStepsDown deaf = new IsolatedLeaderStepsDown();
-  private final HealthyMembersKeepLeases living;
+  private final NoEarlyExpiry expiries;
+  private final IsolatedLeaderStepsDown isolatedLeader = new IsolatedLeaderStepsDown();
+  private final HealthyMembersKeepLeases healthyMembers;
   private final PolicyTracker policy = new PolicyTracker();
   private final ReleaseTracker releases;
   private final PeersKeepPromises peers = new PeersKeepPromises();
@@ -82,18 +82,18 @@ public final class SimulationObserver {
   private final Map<Long, SimCoordinator> handovers = new HashMap<>();
   private final Set<RequestId> requested = new HashSet<>();
   private final Set<String> removed = new HashSet<>();
-  private @Nullable SimCoordinator suspect;
+  private @Nullable SimCoordinator transferringLeader;
   private boolean newLeader;
 
-  SimulationObserver(SimulatedCluster world, boolean agentsWell) {
-    this.world = world;
-    this.belief = new ValidLeaseIsCovered(peers);
-    this.releases = new ReleaseTracker(world, belief);
-    this.living = new HealthyMembersKeepLeases(agentsWell);
-    this.notes = new TrueRenewalTimes(world.scheduler());
-    this.health = new HealthTracker(world, notes);
-    this.filled = new SlotIsFilledInTime(notes);
-    this.verdicts = new NoEarlyExpiry(notes);
+  SimulationObserver(SimulatedCluster cluster, boolean agentsHealthy) {
+    this.cluster = cluster;
+    this.leaseValidity = new ValidLeaseIsCovered(peers);
+    this.releases = new ReleaseTracker(cluster, leaseValidity);
+    this.healthyMembers = new HealthyMembersKeepLeases(agentsHealthy);
+    this.renewalTimes = new TrueRenewalTimes(cluster.scheduler());
+    this.health = new HealthTracker(cluster, renewalTimes);
+    this.filled = new SlotIsFilledInTime(renewalTimes);
+    this.expiries = new NoEarlyExpiry(renewalTimes);
   }
 
   /**
@@ -101,13 +101,13 @@ public final class SimulationObserver {
    */
   List<Invariant> invariants() {
     return List.of(
-        policy.orders(),
+        policy.grantPolicy(),
         policy.delays(),
-        policy.turns(),
-        policy.enough(),
+        policy.hostDrains(),
+        policy.minActive(),
         peers,
         suspensions,
-        belief,
+        leaseValidity,
         oneHolder,
         epochs,
         fence,
@@ -115,10 +115,10 @@ public final class SimulationObserver {
         callbacks,
         commands,
         grace,
-        living,
+        healthyMembers,
         filled,
-        verdicts,
-        deaf);
+        expiries,
+        isolatedLeader);
   }
 
   ReleaseTracker releases() {
@@ -128,48 +128,48 @@ public final class SimulationObserver {
   /**
    * Runs the periodic checks, which detect that something has failed to happen in time.
    */
-  void look() {
-    health.look();
-    releases.look(health);
-    world.coordinators().forEach(each -> deaf.look(each, world));
-    world.groups().forEach(each -> filled.look(each, health, world));
+  void checkPeriodically() {
+    health.update();
+    releases.checkPeriodically(health);
+    cluster.coordinators().forEach(each -> isolatedLeader.check(each, cluster));
+    cluster.groups().forEach(each -> filled.check(each, health, cluster));
   }
 
   // ------------------------------------------------------------------ the replicated log
 
-  public void ready(SimCoordinator leader) {
-    grace.ready(leader, world.scheduler().now());
-    deaf.ready(leader, world.scheduler().now());
-    if (leader == suspect) {
+  public void onLeaderReady(SimCoordinator leader) {
+    grace.onLeaderReady(leader, cluster.scheduler().now());
+    isolatedLeader.onLeaderReady(leader, cluster.scheduler().now());
+    if (leader == transferringLeader) {
       // A leader transfers leadership only once per mass expiry (protocol rule 10). This one was
       // re-elected, so it may now expire sessions.
-      living.mayExpire(world.scheduler().now());
+      healthyMembers.allowExpiry(cluster.scheduler().now());
     }
-    suspect = null;
-    health.ready(leader);
+    transferringLeader = null;
+    health.onLeaderReady(leader);
     newLeader = true;
   }
 
   /**
    * Handles a round that a coordinator has applied. Called for every coordinator, not only the first.
    */
-  public void applied(SimCoordinator by, Round round) {
-    notes.applied(by, round);
+  public void onRoundApplied(SimCoordinator by, Round round) {
+    renewalTimes.onRoundApplied(by, round);
   }
 
   /**
    * Handles a coordinator that has loaded a snapshot, either from its own disk after a restart or from the leader.
    */
-  public void adopted(SimCoordinator by, boolean restarted) {
-    notes.adopted(by, restarted);
+  public void onSnapshotLoaded(SimCoordinator by, boolean restarted) {
+    renewalTimes.onSnapshotLoaded(by, restarted);
   }
 
-  public void proposing(SimCoordinator by, Round round, ClusterState state) {
+  public void onProposal(SimCoordinator by, Round round, ClusterState state) {
     for (CommandRequest request : round.requests()) {
-      policy.proposed(request.command(), state, world);
-      verdicts.proposed(by, request.command(), state, health.readyAt(by), world);
+      policy.onProposal(request.command(), state, cluster);
+      expiries.onProposal(by, request.command(), state, health.readyAt(by), cluster);
       if (request.command() instanceof LeaderCommand.Expire expire) {
-        grace.proposed(by, expire, state.group(expire.group()), world);
+        grace.onProposal(by, expire, state.group(expire.group()), cluster);
       }
     }
   }
@@ -178,25 +178,25 @@ public final class SimulationObserver {
    * Handles a round that is about to be applied for the first time.
    * @param state the state before the round
    */
-  public void applying(Round round, long term, ClusterState state) {
-    long now = world.scheduler().now();
+  public void beforeFirstApply(Round round, long term, ClusterState state) {
+    long now = cluster.scheduler().now();
     for (Renewal renewal : round.renewals()) {
       Session session = state.session(renewal.session());
       if (session != null && !session.superseded()) {
-        belief.renewed(session.id(), now);
-        world.covered(CoverageCase.RENEWED_UNDER_REVOCATION, holdsRevoked(session, state));
+        leaseValidity.renewed(session.id(), now);
+        cluster.recordCase(CoverageCase.RENEWED_UNDER_REVOCATION, holdsRevoked(session, state));
       }
     }
-    SimCoordinator leader = world.raft().leader();
-    world.covered(
+    SimCoordinator leader = cluster.raft().leader();
+    cluster.recordCase(
         CoverageCase.OUTLIVED_ITS_LEADER,
-        leader != null && leader.raft().term() > term && full(round));
+        leader != null && leader.raft().term() > term && hasContent(round));
     for (CommandRequest request : round.requests()) {
-      applying(request, round, state, now);
+      beforeFirstApply(request, round, state, now);
     }
   }
 
-  private static boolean full(Round round) {
+  private static boolean hasContent(Round round) {
     return !round.requests().isEmpty() || !round.renewals().isEmpty();
   }
 
@@ -205,7 +205,7 @@ public final class SimulationObserver {
       for (Group group : state.groups().values()) {
         for (Slot slot : group.slots().values()) {
           Lease lease = slot.lease();
-          if (lease != null && lease.session() == session.id() && lease.revoked()) {
+          if (lease != null && lease.session() == session.id() && lease.isRevoked()) {
             return true;
           }
         }
@@ -214,69 +214,69 @@ public final class SimulationObserver {
     return false;
   }
 
-  private void applying(CommandRequest request, Round round, ClusterState state, long now) {
+  private void beforeFirstApply(CommandRequest request, Round round, ClusterState state, long now) {
     Command command = request.command();
     if (command instanceof LeaderCommand.Expire expire) {
       Session session = state.session(expire.session());
-      world.covered(
+      cluster.recordCase(
           CoverageCase.EXPIRY_OVERTAKEN,
-          session != null && numberOf(session, round) != expire.renewalNumber());
+          session != null && renewalNumberAfter(session, round) != expire.renewalNumber());
     } else if (command instanceof LeaderCommand.Takeover takeover) {
       Session session = state.session(takeover.session());
-      world.covered(
+      cluster.recordCase(
           CoverageCase.TAKEOVER_OVERTAKEN,
-          session != null && numberOf(session, round) != takeover.renewalNumber());
+          session != null && renewalNumberAfter(session, round) != takeover.renewalNumber());
     } else if (command instanceof AgentCommand.Join join) {
-      joining(join, state, now);
+      onJoin(join, state, now);
     }
     RequestId id = request.id();
-    world.covered(CoverageCase.RETRY_ANSWERED, id != null && !requested.add(id));
+    cluster.recordCase(CoverageCase.RETRY_ANSWERED, id != null && !requested.add(id));
   }
 
-  private static long numberOf(Session session, Round round) {
+  private static long renewalNumberAfter(Session session, Round round) {
     long inRound = round.renewals().stream().filter(r -> r.session() == session.id()).count();
     return session.renewalNumber() + (session.superseded() ? 0 : inRound);
   }
 
-  private void joining(AgentCommand.Join join, ClusterState state, long now) {
+  private void onJoin(AgentCommand.Join join, ClusterState state, long now) {
     Session session = state.session(join.session());
     if (session != null && join.member().equals(session.memberships().get(join.group()))) {
-      belief.renewed(session.id(), now);
+      leaseValidity.renewed(session.id(), now);
     }
     Group group = state.group(join.group());
     Member registered = group == null ? null : group.member(join.member());
     if (registered != null && registered.session() != join.session()) {
-      proving(join, registered);
+      recordProofCases(join, registered);
     }
   }
 
-  private void proving(AgentCommand.Join join, Member registered) {
+  private void recordProofCases(AgentCommand.Join join, Member registered) {
     boolean foreign = !registered.directory().equals(join.directory());
     boolean named = join.deadIncarnations().contains(registered.incarnation());
-    world.covered(CoverageCase.TWIN_REFUSED, foreign && !join.deadIncarnations().isEmpty());
-    world.covered(CoverageCase.COPIED_PROOF_REFUSED, foreign && named);
+    cluster.recordCase(CoverageCase.TWIN_REFUSED, foreign && !join.deadIncarnations().isEmpty());
+    cluster.recordCase(CoverageCase.COPIED_PROOF_REFUSED, foreign && named);
   }
 
   /**
    * Handles a history event. Called once per event, when the first coordinator applies it.
    */
-  void happened(HistoryEvent event, SimCoordinator by) {
-    world.trace("history", () -> describe(event));
-    peers.happened(event, by.state().agreement(event.group()));
-    belief.happened(event, world, by);
-    commands.happened(event);
-    filled.happened(event, world.scheduler().now());
-    living.happened(event, world.scheduler().now());
-    policy.happened(event, by.state(), world);
-    releases.happened(event, by.state());
+  void onEvent(HistoryEvent event, SimCoordinator by) {
+    cluster.trace("history", () -> describe(event));
+    peers.onEvent(event, by.state().agreement(event.group()));
+    leaseValidity.onEvent(event, cluster, by);
+    commands.onEvent(event);
+    filled.onEvent(event, cluster.scheduler().now());
+    healthyMembers.onEvent(event, cluster.scheduler().now());
+    policy.onEvent(event, by.state(), cluster);
+    releases.onEvent(event, by.state());
     switch (event.type()) {
-      case LEASE_GRANTED -> granted(event);
-      case LEASE_REVOKED -> revoked(event);
-      case LEASE_ENDED -> ended(event);
-      case GROUP_CHANGED -> changed(by.state().group(event.group()));
+      case LEASE_GRANTED -> onLeaseGranted(event);
+      case LEASE_REVOKED -> onLeaseRevoked(event);
+      case LEASE_ENDED -> onEnded(event);
+      case GROUP_CHANGED -> onGroupChanged(by.state().group(event.group()));
       case GROUP_REMOVED -> removed.add(event.group());
-      case TTL_SETTLED -> world.covered(CoverageCase.TTL_SETTLED);
-      case SESSION_SUPERSEDED -> world.covered(CoverageCase.TAKEN_OVER);
+      case TTL_SETTLED -> cluster.recordCase(CoverageCase.TTL_SETTLED);
+      case SESSION_SUPERSEDED -> cluster.recordCase(CoverageCase.TAKEN_OVER);
       default -> {}
     }
   }
@@ -299,55 +299,55 @@ public final class SimulationObserver {
         + event.details();
   }
 
-  private void granted(HistoryEvent event) {
-    epochs.granted(event);
-    world.covered(CoverageCase.GRANTED);
-    world.covered(CoverageCase.GRANTED_BY_NEW_LEADER, newLeader);
+  private void onLeaseGranted(HistoryEvent event) {
+    epochs.onLeaseGranted(event);
+    cluster.recordCase(CoverageCase.GRANTED);
+    cluster.recordCase(CoverageCase.GRANTED_BY_NEW_LEADER, newLeader);
     newLeader = false;
-    world.covered(CoverageCase.GRANTED_AFTER_RECREATION, removed.remove(event.group()));
+    cluster.recordCase(CoverageCase.GRANTED_AFTER_RECREATION, removed.remove(event.group()));
   }
 
-  private void revoked(HistoryEvent event) {
-    SimCoordinator leader = world.raft().leader();
+  private void onLeaseRevoked(HistoryEvent event) {
+    SimCoordinator leader = cluster.raft().leader();
     if (leader != null) {
       handovers.put(event.epoch(), leader);
     }
-    world.covered(
+    cluster.recordCase(
         CoverageCase.SELF_DEMOTION_REPORTED,
         event.cause() == io.baton.coordinator.state.model.Cause.LAPSED);
   }
 
-  private void ended(HistoryEvent event) {
-    SimCoordinator began = handovers.remove(event.epoch());
-    world.covered(
-        CoverageCase.HANDOVER_OUTLIVED_LEADER, began != null && began != world.raft().leader());
+  private void onEnded(HistoryEvent event) {
+    SimCoordinator leaderAtRevocation = handovers.remove(event.epoch());
+    cluster.recordCase(
+        CoverageCase.HANDOVER_OUTLIVED_LEADER, leaderAtRevocation != null && leaderAtRevocation != cluster.raft().leader());
     io.baton.coordinator.state.model.Cause cause = event.cause();
     if (cause != null) {
       switch (cause) {
-        case SESSION_EXPIRED -> world.covered(CoverageCase.EXPIRED);
-        case DISCONNECTED -> world.covered(CoverageCase.DISCONNECTED);
+        case SESSION_EXPIRED -> cluster.recordCase(CoverageCase.EXPIRED);
+        case DISCONNECTED -> cluster.recordCase(CoverageCase.DISCONNECTED);
         case STOPPED -> {
-          callbacks.handedOn(event.epoch(), world.agents());
-          world.covered(CoverageCase.HANDED_OVER);
+          callbacks.onStopReported(event.epoch(), cluster.agents());
+          cluster.recordCase(CoverageCase.HANDED_OVER);
         }
-        case FORCED -> world.covered(CoverageCase.FORCED);
-        case PROVEN_DEAD -> world.covered(CoverageCase.PROVEN_DEAD);
+        case FORCED -> cluster.recordCase(CoverageCase.FORCED);
+        case PROVEN_DEAD -> cluster.recordCase(CoverageCase.PROVEN_DEAD);
         default -> {}
       }
     }
   }
 
-  private void changed(@Nullable Group group) {
+  private void onGroupChanged(@Nullable Group group) {
     int holds = group == null ? 0 : group.info().holds().size();
-    world.covered(CoverageCase.TTL_LOWERED, holds > 0);
-    world.covered(CoverageCase.TTL_HELD_TWICE, holds > 1);
+    cluster.recordCase(CoverageCase.TTL_LOWERED, holds > 0);
+    cluster.recordCase(CoverageCase.TTL_HELD_TWICE, holds > 1);
   }
 
   /**
    * Handles the response to an operator's command.
    */
-  public void answered(String actor, Outcome outcome) {
-    world.covered(CoverageCase.ANSWERED_TWICE, commands.answered(actor, outcome));
+  public void onResponse(String actor, Outcome outcome) {
+    cluster.recordCase(CoverageCase.ANSWERED_TWICE, commands.onResponse(actor, outcome));
   }
 
   // ------------------------------------------------------------------ agents
@@ -355,30 +355,30 @@ public final class SimulationObserver {
   /**
    * Checks an agent that has just processed an input.
    */
-  void acted(SimAgent agent) {
-    oneHolder.look(agent, world);
-    belief.look(agent, world);
-    releases.acted(agent);
-    suspensions.look(agent, agent.unconfirmedLimit());
+  void onAgentStep(SimAgent agent) {
+    oneHolder.check(agent, cluster);
+    leaseValidity.check(agent, cluster);
+    releases.onAgentStep(agent);
+    suspensions.check(agent, agent.unconfirmedLimit());
   }
 
-  public void started(SimAgent agent, LeaseLifecycle tenure) {
-    starts.started(agent, tenure);
-    peers.started(agent, tenure, world);
-    callbacks.started(agent, SimSlot.of(tenure));
+  public void onActive(SimAgent agent, LeaseLifecycle lifecycle) {
+    starts.started(agent, lifecycle);
+    peers.onActive(agent, lifecycle, cluster);
+    callbacks.onActive(agent, SimSlot.of(lifecycle));
   }
 
-  public void ended(SimAgent agent, LeaseLifecycle tenure, Cause cause) {
-    callbacks.ended(agent, SimSlot.of(tenure));
-    world
+  public void onEnded(SimAgent agent, LeaseLifecycle lifecycle, Cause cause) {
+    callbacks.onPassive(agent, SimSlot.of(lifecycle));
+    cluster
         .newestStream()
-        .lost(agent, tenure.epoch(), cause == Cause.LOST && belief.stands(tenure.epoch()));
-    living.ended(agent, cause, world.scheduler().now());
+        .onPassive(agent, lifecycle.epoch(), cause == Cause.LOST && leaseValidity.isInForce(lifecycle.epoch()));
+    healthyMembers.onPassive(agent, cause, cluster.scheduler().now());
     switch (cause) {
-      case DEADLINE -> world.covered(CoverageCase.ENDED_AT_DEADLINE);
-      case PROMOTION_FAILED -> world.covered(CoverageCase.PROMOTION_FAILED);
-      case PROMOTION_TIMEOUT -> world.covered(CoverageCase.PROMOTION_TIMED_OUT);
-      case RESIGNED -> world.covered(CoverageCase.RESIGNED);
+      case DEADLINE -> cluster.recordCase(CoverageCase.ENDED_AT_DEADLINE);
+      case PROMOTION_FAILED -> cluster.recordCase(CoverageCase.PROMOTION_FAILED);
+      case PROMOTION_TIMEOUT -> cluster.recordCase(CoverageCase.PROMOTION_TIMED_OUT);
+      case RESIGNED -> cluster.recordCase(CoverageCase.RESIGNED);
       default -> {}
     }
   }
@@ -386,44 +386,44 @@ public final class SimulationObserver {
   /**
    * Handles a peer's response to a promise request.
    */
-  public void answered(SimProcess peer, PromiseRequest ask, PromiseResponse promise) {
-    peers.answered(peer, ask, promise, world);
+  public void onResponse(SimProcess peer, PromiseRequest promiseRequest, PromiseResponse promise) {
+    peers.onResponse(peer, promiseRequest, promise, cluster);
   }
 
-  public void allStruck(long untilNanos) {
-    world.covered(CoverageCase.ALL_STRUCK);
-    living.allStruck(untilNanos);
+  public void onBlackout(long untilNanos) {
+    cluster.recordCase(CoverageCase.ALL_STRUCK);
+    healthyMembers.onBlackout(untilNanos);
   }
 
-  public void suspectedItself(SimCoordinator leader) {
-    world.covered(CoverageCase.SUSPECTED_ITSELF);
-    suspect = leader;
+  public void onMassExpirySuspected(SimCoordinator leader) {
+    cluster.recordCase(CoverageCase.SUSPECTED_ITSELF);
+    transferringLeader = leader;
   }
 
   /**
    * Handles the start of a partition between the leader and all agents. With too few sessions the leader does not detect a mass expiry, and is allowed to expire them.
    */
-  public void leaderUnheard(long untilNanos) {
-    world.covered(CoverageCase.LEADER_UNHEARD);
-    SimCoordinator leader = world.raft().leader();
-    if (leader != null && leader.state().sessions().size() >= DOUBTS_FROM) {
-      living.leaderUnheard(untilNanos);
+  public void onLeaderCutOff(long untilNanos) {
+    cluster.recordCase(CoverageCase.LEADER_UNHEARD);
+    SimCoordinator leader = cluster.raft().leader();
+    if (leader != null && leader.state().sessions().size() >= MASS_EXPIRY_MIN_SESSIONS) {
+      healthyMembers.onLeaderCutOff(untilNanos);
     } else {
-      living.mayExpire(world.scheduler().now());
+      healthyMembers.allowExpiry(cluster.scheduler().now());
     }
   }
 
   /**
    * Handles a write that arrives at the fenced resource of the writer's slot.
    */
-  public void written(SimAgent by, SimProcess writer, LeaseLifecycle tenure, boolean stillValid) {
-    SimSlot name = SimSlot.of(tenure);
+  public void onWrite(SimAgent by, SimProcess writer, LeaseLifecycle lifecycle, boolean stillValid) {
+    SimSlot name = SimSlot.of(lifecycle);
     SimRegister register = registers.computeIfAbsent(name, n -> new SimRegister());
-    if (register.write(tenure.epoch())) {
-      fence.accepted(name, tenure.epoch(), by, writer);
-      world.covered(CoverageCase.LATE_WRITE_ACCEPTED, !stillValid);
+    if (register.write(lifecycle.epoch())) {
+      fence.onWriteAccepted(name, lifecycle.epoch(), by, writer);
+      cluster.recordCase(CoverageCase.LATE_WRITE_ACCEPTED, !stillValid);
     } else {
-      world.covered(CoverageCase.STALE_WRITE_REFUSED);
+      cluster.recordCase(CoverageCase.STALE_WRITE_REFUSED);
     }
   }
 }

@@ -23,8 +23,8 @@ record SimulationOptions(
     @Nullable Long nanos,
     @Nullable Double hours,
     int threads) {
-  private static final int MANY = 1_000;
-  private static final List<String> WITH_VALUE =
+  private static final int MAX_COUNT = 1_000;
+  private static final List<String> OPTIONS_WITH_VALUE =
       List.of(
           "--minutes",
           "--seconds",
@@ -47,7 +47,7 @@ record SimulationOptions(
     Scenario scenario = null;
     for (int i = 0; i < args.length; i++) {
       String option = args[i];
-      if (WITH_VALUE.contains(option)) {
+      if (OPTIONS_WITH_VALUE.contains(option)) {
         if (i + 1 == args.length) {
           throw new IllegalArgumentException(option + " requires a value");
         }
@@ -61,11 +61,11 @@ record SimulationOptions(
         throw new IllegalArgumentException("only one scenario is allowed, but " + option + " was also given");
       }
     }
-    Integer rounds = value(given, "--rounds", SimulationOptions::several);
+    Integer rounds = value(given, "--rounds", SimulationOptions::parseCount);
     Scenario chosen = scenario == null ? Scenario.STANDARD : scenario;
     Scenario limited = value(given, "--level", text -> chosen.withLevel(Integer.parseInt(text)));
-    Scenario played = limited == null ? chosen : limited;
-    return of(rounds == null ? played : played.withRounds(rounds), given);
+    Scenario effective = limited == null ? chosen : limited;
+    return of(rounds == null ? effective : effective.withRounds(rounds), given);
   }
 
   private static void put(Map<String, String> given, String option, String value) {
@@ -75,34 +75,34 @@ record SimulationOptions(
   }
 
   private static SimulationOptions of(Scenario scenario, Map<String, String> given) {
-    refuseBoth(given, "--minutes", "--seconds");
-    Long minutes = value(given, "--minutes", SimulationOptions::positive);
-    Long seconds = value(given, "--seconds", SimulationOptions::positive);
+    rejectBoth(given, "--minutes", "--seconds");
+    Long minutes = value(given, "--minutes", SimulationOptions::parsePositive);
+    Long seconds = value(given, "--seconds", SimulationOptions::parsePositive);
     Long nanos =
         seconds != null
             ? Long.valueOf(TimeUnit.SECONDS.toNanos(seconds))
             : minutes != null ? Long.valueOf(TimeUnit.MINUTES.toNanos(minutes)) : null;
-    Integer threads = value(given, "--threads", SimulationOptions::several);
+    Integer threads = value(given, "--threads", SimulationOptions::parseCount);
     SimulationOptions options =
         new SimulationOptions(
             scenario,
-            value(given, "--seed", SimulationOptions::whole),
-            value(given, "--schedule", text -> FaultSchedule.parse(text).checked(scenario)),
+            value(given, "--seed", SimulationOptions::parseNonNegative),
+            value(given, "--schedule", text -> FaultSchedule.parse(text).validate(scenario)),
             given.containsKey("--trace"),
             nanos,
             value(given, "--hours", SimulationOptions::hours),
             threads == null ? Runtime.getRuntime().availableProcessors() : threads);
-    refuseIgnored(options, given);
+    rejectIgnoredOptions(options, given);
     return options;
   }
 
-  private static void refuseBoth(Map<String, String> given, String one, String other) {
+  private static void rejectBoth(Map<String, String> given, String one, String other) {
     if (given.containsKey(one) && given.containsKey(other)) {
       throw new IllegalArgumentException(one + " and " + other + " cannot be combined");
     }
   }
 
-  private static void refuseIgnored(SimulationOptions options, Map<String, String> given) {
+  private static void rejectIgnoredOptions(SimulationOptions options, Map<String, String> given) {
     for (String single : List.of("--schedule", "--trace")) {
       if (given.containsKey(single) && !options.one()) {
         throw new IllegalArgumentException(
@@ -115,13 +115,13 @@ record SimulationOptions(
   }
 
   private static <T> @Nullable T value(
-      Map<String, String> given, String option, Function<String, T> read) {
+      Map<String, String> given, String option, Function<String, T> parser) {
     String text = given.get(option);
     if (text == null) {
       return null;
     }
     try {
-      return read.apply(text);
+      return parser.apply(text);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(option + " requires a number, but was '" + text + "'", e);
     } catch (IllegalArgumentException e) {
@@ -129,7 +129,7 @@ record SimulationOptions(
     }
   }
 
-  private static Long whole(String text) {
+  private static Long parseNonNegative(String text) {
     long number = Long.parseLong(text);
     if (number < 0) {
       throw new IllegalArgumentException("must not be negative, but was " + text);
@@ -137,7 +137,7 @@ record SimulationOptions(
     return number;
   }
 
-  private static Long positive(String text) {
+  private static Long parsePositive(String text) {
     long number = Long.parseLong(text);
     if (number <= 0) {
       throw new IllegalArgumentException("must be positive, but was " + text);
@@ -145,10 +145,10 @@ record SimulationOptions(
     return number;
   }
 
-  private static Integer several(String text) {
+  private static Integer parseCount(String text) {
     int number = Integer.parseInt(text);
-    if (number < 1 || number > MANY) {
-      throw new IllegalArgumentException("must be between 1 and " + MANY + ", but was " + text);
+    if (number < 1 || number > MAX_COUNT) {
+      throw new IllegalArgumentException("must be between 1 and " + MAX_COUNT + ", but was " + text);
     }
     return number;
   }

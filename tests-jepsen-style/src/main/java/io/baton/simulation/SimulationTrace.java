@@ -8,10 +8,10 @@ public interface SimulationTrace {
   /**
    * Discards all lines.
    */
-  SimulationTrace OFF = (atNanos, who, what) -> {};
+  SimulationTrace OFF = (atNanos, source, message) -> {};
 
   /**
    * Records one event, with its true (simulated) time.
    */
-  void line(long atNanos, String who, String what);
+  void line(long atNanos, String source, String message);
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(300)
 final class DevServerIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   /** Disables Netty's native transport, because macOS and Windows have no epoll. */
   private static final String NO_NATIVE_TRANSPORT =
@@ -50,7 +50,7 @@ final class DevServerIT {
         public void onRevoked(List<Lease> leases, Cause cause) {}
       };
 
-  private final int port = FreePorts.neighbours(3);
+  private final int port = FreePorts.consecutive(3);
   private final String endpoint = "127.0.0.1:" + port;
   private final List<ChildProcess> processes = new ArrayList<>();
   @TempDir Path directory;
@@ -61,16 +61,16 @@ final class DevServerIT {
   }
 
   @Test
-  void aGroupIsCreatedOnFirstJoinAndAgentsFollowARestartWithHigherEpochs() throws Exception {
+  void createsAGroupOnFirstJoinAndGrantsHigherEpochsAfterARestart() throws Exception {
     ChildProcess server = devServer();
     try (Agent agent = member("jobs", "a").start()) {
-      Lease first = agent.awaitActive(PATIENCE).orElseThrow();
+      Lease first = agent.awaitActive(TIMEOUT).orElseThrow();
       HeldLock lock = agent.locks().tryLock("report").orElseThrow();
 
       server.kill9();
       devServer();
 
-      Await.until("a new lease", PATIENCE, () -> epochOf(agent) > first.epoch());
+      Await.until("a new lease", TIMEOUT, () -> epochOf(agent) > first.epoch());
       assertThat(first.isHeld()).isFalse();
       assertThat(lock.isHeld()).isFalse();
       try (HeldLock next = agent.locks().tryLock("report").orElseThrow()) {
@@ -83,7 +83,7 @@ final class DevServerIT {
   void aShardListenerGetsAShardedGroup() throws Exception {
     devServer();
     try (Agent agent = member("orders", "a").shards(IDLE).start()) {
-      Await.until("all slots", PATIENCE, () -> agent.leases().size() == 16);
+      Await.until("all slots", TIMEOUT, () -> agent.leases().size() == 16);
       assertThat(command("group describe orders")).contains("mode: sharded");
     }
   }
@@ -91,18 +91,18 @@ final class DevServerIT {
   @Test
   void anAgentNeverMovesBetweenARealClusterAndADevelopmentServer() throws Exception {
     ChildProcess real = realServer("first");
-    try (Agent ofReal = member("jobs", "a").start()) {
-      awaitProblem(ofReal, "baton group create jobs");
+    try (Agent realAgent = member("jobs", "a").start()) {
+      awaitProblem(realAgent, "baton group create jobs");
       real.kill9();
       ChildProcess dev = devServer();
-      awaitProblem(ofReal, "check the endpoints");
+      awaitProblem(realAgent, "check the endpoints");
 
-      try (Agent ofDev = member("jobs", "b").start()) {
-        assertThat(ofDev.awaitActive(PATIENCE)).isPresent();
+      try (Agent devAgent = member("jobs", "b").start()) {
+        assertThat(devAgent.awaitActive(TIMEOUT)).isPresent();
         dev.kill9();
         realServer("second");
-        awaitProblem(ofDev, "check the endpoints");
-        assertThat(List.of(ofReal, ofDev)).noneMatch(Agent::isConnected);
+        awaitProblem(devAgent, "check the endpoints");
+        assertThat(List.of(realAgent, devAgent)).noneMatch(Agent::isConnected);
       }
     }
   }
@@ -125,10 +125,10 @@ final class DevServerIT {
   }
 
   @Test
-  void aTryLockWaitsOutAShortOutageAndFailsAtOnceInALongOne() throws Exception {
+  void tryLockWaitsDuringAShortOutageAndFailsImmediatelyDuringALongOne() throws Exception {
     ChildProcess server = devServer();
     try (Agent agent = member("jobs", "a").start()) {
-      assertThat(agent.awaitActive(PATIENCE)).isPresent();
+      assertThat(agent.awaitActive(TIMEOUT)).isPresent();
       server.kill9();
 
       assertThat(timeToFail(agent)).isGreaterThan(Duration.ofSeconds(3));
@@ -137,7 +137,7 @@ final class DevServerIT {
   }
 
   @Test
-  void anOccupiedPortFailsTheStartWithTheRemedy() throws Exception {
+  void anOccupiedPortFailsStartupAndSuggestsAFix() throws Exception {
     for (int offset = 0; offset < 3; offset++) {
       try (ServerSocket occupant =
           new ServerSocket(port + offset, 1, InetAddress.getLoopbackAddress())) {
@@ -148,10 +148,10 @@ final class DevServerIT {
   }
 
   private static Duration timeToFail(Agent agent) {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     assertThatThrownBy(() -> agent.locks().tryLock("report"))
         .isInstanceOf(LocksUnavailableException.class);
-    return Duration.ofNanos(System.nanoTime() - begun);
+    return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   private static long epochOf(Agent agent) {
@@ -159,7 +159,7 @@ final class DevServerIT {
   }
 
   private static void awaitProblem(Agent agent, String text) throws InterruptedException {
-    Await.until(text, PATIENCE, () -> agent.problem().orElse("").contains(text));
+    Await.until(text, TIMEOUT, () -> agent.problem().orElse("").contains(text));
   }
 
   private AgentBuilder member(String group, String id) {
@@ -188,12 +188,12 @@ final class DevServerIT {
   private ChildProcess server(String... arguments) throws IOException, InterruptedException {
     Path output = Files.createTempFile(directory, "server", ".log");
     ChildProcess server = start(output, arguments);
-    Await.until("the server to start", PATIENCE, () -> read(output).contains("serving: "));
+    Await.until("the server to start", TIMEOUT, () -> read(output).contains("serving: "));
     return server;
   }
 
   private String command(String line) throws IOException, InterruptedException {
-    return run(0, line + " --timeout " + PATIENCE.toSeconds() + "s -e " + endpoint);
+    return run(0, line + " --timeout " + TIMEOUT.toSeconds() + "s -e " + endpoint);
   }
 
   private String run(int exitCode, String line) throws IOException, InterruptedException {

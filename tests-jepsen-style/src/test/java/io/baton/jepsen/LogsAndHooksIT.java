@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @Tag("long")
 final class LogsAndHooksIT {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
   private final OperatorShell operator = OperatorShell.of(cluster);
@@ -37,37 +37,37 @@ final class LogsAndHooksIT {
   }
 
   @Test
-  void levelsChangeWhileItRunsAndAFailoverIsToldToTheLogAndTheHook() throws Exception {
-    Path told = cluster.directory().resolve("told");
+  void changesLogLevelsAtRuntimeAndReportsAFailoverToTheLogAndTheHook() throws Exception {
+    Path hookOutput = cluster.directory().resolve("told");
     cluster.configure(
         0,
         List.of(
             "--log.format=json",
             "--log.level=grpc=error",
-            "--on-failover.command=echo $BATON_FROM $BATON_TO $BATON_CAUSE >>'" + told + "'"));
+            "--on-failover.command=echo $BATON_FROM $BATON_TO $BATON_CAUSE >>'" + hookOutput + "'"));
     cluster.startAll();
     cluster.awaitServing();
 
-    assertThat(operator.follow("operations/logging.md", "Log levels").replaceAll(" +", " "))
+    assertThat(operator.runFromManual("operations/logging.md", "Log levels").replaceAll(" +", " "))
         .containsSubsequence(
             "n1 info debug error 10m", "n1 info debug error ", "n1 info warn error");
-    assertThatThrownBy(() -> operator.type("baton log-level loud"))
+    assertThatThrownBy(() -> operator.run("baton log-level loud"))
         .hasMessageContaining("'loud' is not one of");
 
-    operator.type("baton group create web --ttl 30s --timeout 1m");
+    operator.run("baton group create web --ttl 30s --timeout 1m");
     try (Agent one = member("one")) {
-      await().atMost(LONG).until(() -> one.role("web") == Role.ACTIVE);
+      await().atMost(TIMEOUT).until(() -> one.role("web") == Role.ACTIVE);
       try (Agent two = member("two")) {
         await()
-            .atMost(LONG)
-            .until(() -> operator.type("baton members --timeout 1m").matches("(?s).*two.*READY.*"));
+            .atMost(TIMEOUT)
+            .until(() -> operator.run("baton members --timeout 1m").matches("(?s).*two.*READY.*"));
         one.setReadiness("web", Readiness.UNHEALTHY, "its disk is full");
 
-        await().atMost(LONG).untilAsserted(() -> assertThat(told).hasContent("one two UNHEALTHY"));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(hookOutput).hasContent("one two UNHEALTHY"));
         assertThat(two.role("web")).isEqualTo(Role.ACTIVE);
       }
     }
-    await().atMost(LONG).until(() -> startedMembers().contains("two"));
+    await().atMost(TIMEOUT).until(() -> startedMembers().contains("two"));
   }
 
   private Agent member(String name) {

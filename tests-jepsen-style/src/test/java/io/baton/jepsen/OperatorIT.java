@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 @Tag("long")
 final class OperatorIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final GroupSpec SPEC = GroupSpec.newBuilder().setTtlMillis(30_000).build();
 
   private LocalCluster cluster;
@@ -57,7 +57,7 @@ final class OperatorIT {
   private Operator connect() {
     return Operator.builder("127.0.0.1:" + FreePorts.free(1).get(0) + "," + cluster.apiAddress(0))
         .name("deployer")
-        .timeout(PATIENCE)
+        .timeout(TIMEOUT)
         .connect();
   }
 
@@ -76,7 +76,7 @@ final class OperatorIT {
             .readiness(Readiness.READY)
             .start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 operator.status().getMembersList().stream()
@@ -85,13 +85,13 @@ final class OperatorIT {
   }
 
   @Test
-  void itMovesTheWorkAndSeesThatInTheHistory() throws InterruptedException {
+  void switchesOverAndDrainsAndFindsTheSwitchoverInTheHistory() throws InterruptedException {
     operator.apply(Map.of("pay", SPEC));
     try (Agent a = member("pay", "a")) {
-      assertThat(a.awaitActive(PATIENCE)).isPresent();
+      assertThat(a.awaitActive(TIMEOUT)).isPresent();
       try (Agent b = member("pay", "b")) {
         Switchover order = operator.switchover("pay", "b");
-        Switchover.Result result = order.await(PATIENCE);
+        Switchover.Result result = order.await(TIMEOUT);
         assertThat(result.active()).isEqualTo("b");
         assertThat(result.epoch()).isEqualTo(b.lease().orElseThrow().epoch());
 
@@ -102,7 +102,7 @@ final class OperatorIT {
             .extracting(event -> event.getActor().getName())
             .isEqualTo("deployer");
 
-        operator.drain("pay", "b").await(PATIENCE);
+        operator.drain("pay", "b").await(TIMEOUT);
         assertThat(b.lease()).isEmpty();
         assertThat(group("pay").getDrainedList()).containsExactly("b");
         operator.undrain("pay", "b");
@@ -119,12 +119,12 @@ final class OperatorIT {
   }
 
   @Test
-  void itAppliesAllOrNothing() {
-    GroupSpec wrong = GroupSpec.newBuilder().setTtlMillis(1).build();
+  void appliesAllSpecsOrNone() {
+    GroupSpec invalid = GroupSpec.newBuilder().setTtlMillis(1).build();
     GroupSpec longer = GroupSpec.newBuilder().setTtlMillis(40_000).build();
     operator.apply(Map.of("one", SPEC));
 
-    assertThatThrownBy(() -> operator.apply(Map.of("one", longer, "two", wrong)))
+    assertThatThrownBy(() -> operator.apply(Map.of("one", longer, "two", invalid)))
         .hasMessageContainingAll("two: ", "ttl", "nothing was changed")
         .isInstanceOfSatisfying(
             OperatorException.class, e -> assertThat(e.code()).isEqualTo(ExitCode.USAGE));
@@ -145,7 +145,7 @@ final class OperatorIT {
       List<LockClaim> listed = operator.locks("many");
 
       assertThat(listed).map(LockClaim::getName).isEqualTo(names);
-      assertThat(OperatorShell.of(cluster).type("baton locks many --timeout 1m"))
+      assertThat(OperatorShell.of(cluster).run("baton locks many --timeout 1m"))
           .containsPattern("many +Reports/2009 +a +HELD +" + held.get(held.size() - 1).epoch());
       held.parallelStream().forEach(HeldLock::close);
     }
@@ -153,7 +153,7 @@ final class OperatorIT {
   }
 
   @Test
-  void closingItEndsTheWatchOfAnotherThread() {
+  void closeInterruptsAWatchOnAnotherThread() {
     Operator other = connect();
     CompletableFuture<Event> first = new CompletableFuture<>();
     long from =

@@ -55,14 +55,14 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(180)
 final class RealClusterIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String GROUP = "orders";
   private static final long TTL_MILLIS = 4_000;
 
   private final FencedRegister register = FencedRegister.open();
   private final List<Event> watched = new CopyOnWriteArrayList<>();
   private LocalCluster cluster;
-  private final List<GroupSnapshot> pictures = new CopyOnWriteArrayList<>();
+  private final List<GroupSnapshot> snapshots = new CopyOnWriteArrayList<>();
   private ClusterClient watcher;
   private GroupWatch router;
   private Thread watch;
@@ -72,14 +72,14 @@ final class RealClusterIT {
   @BeforeAll
   void startCoordinators() throws InterruptedException {
     cluster = LocalCluster.started(ClusterPlan.of(3));
-    watcher = new ClusterClient(Endpoint.parseList(endpoints()), PATIENCE, notice -> {});
+    watcher = new ClusterClient(Endpoint.parseList(endpoints()), TIMEOUT, notice -> {});
     watch = new Thread(this::followUntilInterrupted, "watch");
     watch.start();
     router =
         GroupWatch.builder()
             .endpoints(cluster.endpoints().toArray(String[]::new))
             .group(GROUP)
-            .listener(pictures::add)
+            .listener(snapshots::add)
             .open();
     active = agent("m1");
     standby = agent("m2");
@@ -90,7 +90,7 @@ final class RealClusterIT {
     active.close();
     standby.close();
     watch.interrupt();
-    watch.join(PATIENCE.toMillis());
+    watch.join(TIMEOUT.toMillis());
     watcher.close();
     router.close();
     cluster.close();
@@ -103,9 +103,9 @@ final class RealClusterIT {
   private void followUntilInterrupted() {
     try {
       watcher.events().follow(1, "", null, watched::add);
-    } catch (CommandFailure ended) {
-      if (ended.code() != ExitCode.INTERRUPTED) {
-        throw ended;
+    } catch (CommandFailure failure) {
+      if (failure.code() != ExitCode.INTERRUPTED) {
+        throw failure;
       }
     }
   }
@@ -116,7 +116,7 @@ final class RealClusterIT {
     assertThat(baton("group", "create", GROUP, "--ttl", TTL_MILLIS + "ms")).isZero();
 
     AgentEvent granted =
-        Await.value("a grant", PATIENCE, () -> active.active().or(() -> standby.active()));
+        Await.value("a grant", TIMEOUT, () -> active.active().or(() -> standby.active()));
 
     assertThat(granted.epoch()).isPositive();
     assertThat(granted.detail("write")).isEqualTo("accepted");
@@ -133,7 +133,7 @@ final class RealClusterIT {
 
     long killed = System.nanoTime();
     active.kill9();
-    AgentEvent taken = standby.await(Kind.ACTIVE, PATIENCE, 0);
+    AgentEvent taken = standby.await(Kind.ACTIVE, TIMEOUT, 0);
 
     assertThat(taken.epoch()).isGreaterThan(epoch);
     assertThat(Duration.ofNanos(taken.nanos() - killed))
@@ -151,42 +151,42 @@ final class RealClusterIT {
 
     assertThat(baton("switchover", GROUP, "--to", standby.member(), "--wait")).isZero();
 
-    AgentEvent stopped = active.await(Kind.PASSIVE, PATIENCE, position);
-    AgentEvent started = standby.await(Kind.ACTIVATING, PATIENCE, 0);
+    AgentEvent stopped = active.await(Kind.PASSIVE, TIMEOUT, position);
+    AgentEvent started = standby.await(Kind.ACTIVATING, TIMEOUT, 0);
     assertThat(stopped.detail("cause")).isEqualTo("SWITCHOVER");
     assertThat(started.nanos()).isGreaterThan(stopped.nanos());
-    standby.await(Kind.ACTIVE, PATIENCE, 0);
+    standby.await(Kind.ACTIVE, TIMEOUT, 0);
     swap();
   }
 
   @Test
   @Order(4)
-  void whoeverLostTheLeaseIsToldSoAndCanWriteNoMore() throws InterruptedException {
+  void theFormerHolderFailsItsLeaseAssertionAndCannotWrite() throws InterruptedException {
     standby.send("assert");
     standby.send("write");
     active.send("assert");
     active.send("write");
 
-    assertThat(standby.await(Kind.ASSERTED, PATIENCE, 0).detail("result")).isEqualTo("threw");
-    assertThat(standby.await(Kind.WRITTEN, PATIENCE, 0).detail("result")).isEqualTo("refused");
-    assertThat(active.await(Kind.ASSERTED, PATIENCE, 0).detail("result")).isEqualTo("valid");
-    assertThat(active.await(Kind.WRITTEN, PATIENCE, 0).detail("result")).isEqualTo("accepted");
+    assertThat(standby.await(Kind.ASSERTED, TIMEOUT, 0).detail("result")).isEqualTo("threw");
+    assertThat(standby.await(Kind.WRITTEN, TIMEOUT, 0).detail("result")).isEqualTo("refused");
+    assertThat(active.await(Kind.ASSERTED, TIMEOUT, 0).detail("result")).isEqualTo("valid");
+    assertThat(active.await(Kind.WRITTEN, TIMEOUT, 0).detail("result")).isEqualTo("accepted");
   }
 
   @Test
   @Order(5)
   void aFollowerThatIsKilledComesBackWithTheSameStateAndNoRoleChanges()
       throws InterruptedException {
-    int leader = cluster.awaitLeader(PATIENCE);
+    int leader = cluster.awaitLeader(TIMEOUT);
     int follower = (leader + 1) % cluster.size();
     int before = active.position() + standby.position();
 
     cluster.kill9(follower);
     assertThat(baton("group", "create", "made-meanwhile")).isZero();
     cluster.start(follower);
-    cluster.awaitServing(follower, PATIENCE);
+    cluster.awaitServing(follower, TIMEOUT);
 
-    Await.until("the follower to catch up", PATIENCE, () -> knows(follower, "made-meanwhile"));
+    Await.until("the follower to catch up", TIMEOUT, () -> hasGroup(follower, "made-meanwhile"));
     assertThat(revisionsLogged(follower))
         .as("replayed events must not be logged again")
         .isNotEmpty()
@@ -199,9 +199,9 @@ final class RealClusterIT {
   void aMemberStaysActiveWhenTheCoordinatorLeaderIsKilled() throws InterruptedException {
     int before = active.position() + standby.position();
 
-    int leader = cluster.awaitLeader(PATIENCE);
+    int leader = cluster.awaitLeader(TIMEOUT);
     cluster.kill9(leader);
-    cluster.awaitLeader(PATIENCE);
+    cluster.awaitLeader(TIMEOUT);
     assertThat(baton("group", "create", "made-under-another-leader")).isZero();
     cluster.start(leader);
     cluster.awaitServing();
@@ -212,10 +212,10 @@ final class RealClusterIT {
 
   @Test
   @Order(7)
-  void aWatchAcrossAllOfItMissedNothing() throws InterruptedException {
+  void aWatchMissesNoEventDuringTheWholeScenario() throws InterruptedException {
     Await.until(
         "the last group's event",
-        PATIENCE,
+        TIMEOUT,
         () -> watched.stream().anyMatch(e -> e.getGroup().equals("made-under-another-leader")));
 
     List<Long> revisions = watched.stream().map(Event::getRevision).toList();
@@ -223,54 +223,54 @@ final class RealClusterIT {
     for (int i = 1; i < revisions.size(); i++) {
       assertThat(revisions.get(i)).isEqualTo(revisions.get(i - 1) + 1);
     }
-    assertThat(register.broken()).isEmpty();
+    assertThat(register.violations()).isEmpty();
   }
 
   @Test
   @Order(8)
-  void aRouterKnewWhoServesAcrossAllOfItAndNeverWentBack() throws InterruptedException {
+  void aGroupWatchTracksTheActiveMemberAndNeverGoesBackwards() throws InterruptedException {
     long epoch = active.active().orElseThrow().epoch();
     Await.until(
         "the router to see the active member",
-        PATIENCE,
+        TIMEOUT,
         () -> router.ownerOf(0).filter(owner -> owner.epoch() == epoch).isPresent());
 
     assertThat(router.ownerOf("any key").orElseThrow().member()).isEqualTo(active.member());
-    Await.until("a coordinator with a leader", PATIENCE, router::isConnected);
-    assertThat(pictures)
+    Await.until("a coordinator with a leader", TIMEOUT, router::isConnected);
+    assertThat(snapshots)
         .first()
-        .matches(picture -> !picture.exists(), "the group does not exist yet");
-    assertThat(pictures).extracting(GroupSnapshot::revision).isSorted().doesNotHaveDuplicates();
-    assertThat(pictures)
-        .flatExtracting(picture -> picture.actives().values())
+        .matches(snapshot -> !snapshot.exists(), "the group does not exist yet");
+    assertThat(snapshots).extracting(GroupSnapshot::revision).isSorted().doesNotHaveDuplicates();
+    assertThat(snapshots)
+        .flatExtracting(snapshot -> snapshot.actives().values())
         .extracting(ActiveMember::epoch)
         .isSorted();
   }
 
   @Test
   @Order(9)
-  void aDrainedMemberIsEmptyWhenTheCommandSaysSo() throws InterruptedException {
+  void aDrainedMemberHoldsNoLeaseWhenTheCommandReturns() throws InterruptedException {
     awaitReady(standby);
     int position = active.position();
 
     assertThat(baton("drain", GROUP, active.member())).isZero();
 
     assertThat(holders()).containsExactly(standby.member());
-    active.await(Kind.PASSIVE, PATIENCE, position);
+    active.await(Kind.PASSIVE, TIMEOUT, position);
     assertThat(baton("undrain", GROUP, active.member())).isZero();
     swap();
   }
 
   @Test
   @Order(10)
-  void whoIsLeftWithoutAQuorumDoesNotKnowWhoIsActive() throws InterruptedException {
+  void aLocalStatusCheckWithoutAQuorumReportsNoLeader() throws InterruptedException {
     assertThat(baton("status", GROUP, "--local", "--check")).isLessThan(ExitCode.DOWN.number());
 
     cluster.kill9(0);
     cluster.kill9(1);
     Await.until(
         "the remaining coordinator to report no leader",
-        PATIENCE,
+        TIMEOUT,
         () -> baton("status", GROUP, "--local", "--check") == ExitCode.NO_LEADER.number());
 
     cluster.start(0);
@@ -279,7 +279,7 @@ final class RealClusterIT {
   }
 
   private List<String> holders() throws InterruptedException {
-    return cluster.localStatus(cluster.awaitLeader(PATIENCE)).orElseThrow().getGroupsList().stream()
+    return cluster.localStatus(cluster.awaitLeader(TIMEOUT)).orElseThrow().getGroupsList().stream()
         .filter(group -> group.getName().equals(GROUP))
         .flatMap(group -> group.getLeasesList().stream())
         .map(Lease::getMember)
@@ -302,10 +302,10 @@ final class RealClusterIT {
 
   /** Blocks until the cluster considers the member's current process a candidate. */
   private void awaitReady(AgentProcess member) throws InterruptedException {
-    int leader = cluster.awaitLeader(PATIENCE);
+    int leader = cluster.awaitLeader(TIMEOUT);
     Await.until(
         member.member() + " to be ready",
-        PATIENCE,
+        TIMEOUT,
         () ->
             cluster
                 .localStatus(leader)
@@ -319,7 +319,7 @@ final class RealClusterIT {
         && member.getReadiness() == Readiness.READINESS_READY;
   }
 
-  private boolean knows(int coordinator, String group) {
+  private boolean hasGroup(int coordinator, String group) {
     return cluster
         .localStatus(coordinator)
         .map(s -> s.getGroupsList().stream().anyMatch(g -> g.getName().equals(group)))
@@ -344,8 +344,8 @@ final class RealClusterIT {
 
   /** Runs the CLI in this process and returns its exit code. */
   private int baton(String... arguments) {
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     ProcessStreams shell =
         new ProcessStreams(
             out,
@@ -355,7 +355,7 @@ final class RealClusterIT {
             Map.of("BATON_ENDPOINTS", endpoints(), "USER", "test", "HOSTNAME", "here"));
     int status = new Main(shell).run(arguments);
     if (status != 0) {
-      System.err.println(said.toString(StandardCharsets.UTF_8));
+      System.err.println(output.toString(StandardCharsets.UTF_8));
     }
     return status;
   }

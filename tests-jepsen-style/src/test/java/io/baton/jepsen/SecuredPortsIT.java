@@ -55,13 +55,13 @@ final class SecuredPortsIT {
   }
 
   @Test
-  void aTrustedCertificateOpensOnlyWhatItsRoleDoes() throws Exception {
+  void aTrustedCertificateGrantsOnlyThePermissionsOfItsRole() throws Exception {
     start();
     String role = ports.get(0) + "/role";
     String roleOfUnlisted = ports.get(2) + "/role";
     String ready = cluster.httpAddress(0) + "/ready";
     System.setProperty(Credentials.PROPERTY, keys("web-1").toString());
-    try (AgentRuntime ofStranger = new AgentRuntime(4, keys("stranger"));
+    try (AgentRuntime strangerRuntime = new AgentRuntime(4, keys("stranger"));
         Agent agent =
             Agent.builder()
                 .endpoints(cluster.apiAddress(0))
@@ -76,44 +76,44 @@ final class SecuredPortsIT {
                 .group("web")
                 .member("unlisted")
                 .http(ports.get(2))
-                .runtime(ofStranger)
+                .runtime(strangerRuntime)
                 .start()) {
-      soon(() -> assertThat(agent.isConnected()).isTrue());
-      soon(() -> assertThat(read("stranger", role)).contains("web-1"));
-      soon(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
+      eventually(() -> assertThat(agent.isConnected()).isTrue());
+      eventually(() -> assertThat(read("stranger", role)).contains("web-1"));
+      eventually(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
 
-      admin.type("baton access enable --timeout 1m");
-      soon(
+      admin.run("baton access enable --timeout 1m");
+      eventually(
           () ->
               assertThat(read("stranger", role)).contains("no known role").doesNotContain("web-1"));
-      soon(() -> assertThat(unlisted.isConnected()).isFalse());
-      soon(
+      eventually(() -> assertThat(unlisted.isConnected()).isFalse());
+      eventually(
           () ->
               assertThat(read("web-2", roleOfUnlisted))
                   .contains("no known role")
                   .doesNotContain("unlisted"));
       assertThat(read("stranger", ready)).contains("no known role");
       assertThat(read("web-2", ready)).contains("n1");
-      assertThat(ask("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
-      soon(
+      assertThat(requestAgreement("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
+      eventually(
           () ->
               assertThat(cluster.log(0))
                   .content()
                   .contains("what=\"read /ready\"", "what=\"connect to the Raft port\""));
 
       cluster.kill9(0);
-      soon(() -> assertThat(agent.isConnected()).isFalse());
+      eventually(() -> assertThat(agent.isConnected()).isFalse());
       assertThat(read("web-2", role)).contains("web-1");
-      assertThat(ask("web-2", ports.get(1), "web-2")).isEqualTo(Status.Code.OK);
-      assertThat(ask("web-2", ports.get(1), "web-3")).isEqualTo(Status.Code.PERMISSION_DENIED);
-      assertThat(ask("stranger", ports.get(1), "stranger"))
+      assertThat(requestAgreement("web-2", ports.get(1), "web-2")).isEqualTo(Status.Code.OK);
+      assertThat(requestAgreement("web-2", ports.get(1), "web-3")).isEqualTo(Status.Code.PERMISSION_DENIED);
+      assertThat(requestAgreement("stranger", ports.get(1), "stranger"))
           .isEqualTo(Status.Code.PERMISSION_DENIED);
-      assertThat(ask("foreign", ports.get(1), "web-2")).isEqualTo(Status.Code.UNAUTHENTICATED);
+      assertThat(requestAgreement("foreign", ports.get(1), "web-2")).isEqualTo(Status.Code.UNAUTHENTICATED);
     }
   }
 
   private void start() throws Exception {
-    admin.type(
+    admin.run(
         """
         baton certs init
         for name in coordinator-n1 web-1 web-2 stranger; do baton certs issue $name --host 127.0.0.1; done
@@ -126,7 +126,7 @@ final class SecuredPortsIT {
     cluster.reconnect();
     cluster.startAll();
     cluster.awaitServing();
-    admin.type(
+    admin.run(
         "baton group create web --timeout 1m; baton access grant 'web-*' agent --groups web"
             + " --timeout 1m");
   }
@@ -135,7 +135,7 @@ final class SecuredPortsIT {
     return cluster.directory().resolve(name);
   }
 
-  private static void soon(ThrowingRunnable assertion) {
+  private static void eventually(ThrowingRunnable assertion) {
     await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
   }
 
@@ -158,7 +158,7 @@ final class SecuredPortsIT {
         .body();
   }
 
-  private Status.Code ask(String name, String address, String member) {
+  private Status.Code requestAgreement(String name, String address, String member) {
     ManagedChannel channel =
         new Dialer(Credentials.in(keys(name)))
             .open(NettyChannelBuilder.forTarget(address).proxyDetector(target -> null));
@@ -167,8 +167,8 @@ final class SecuredPortsIT {
           PeerServiceGrpc.newBlockingStub(channel)
               .agree(AgreeRequest.newBuilder().setGroup("web").setMember(member).build());
       return Status.Code.OK;
-    } catch (StatusRuntimeException refusal) {
-      return refusal.getStatus().getCode();
+    } catch (StatusRuntimeException rejection) {
+      return rejection.getStatus().getCode();
     } finally {
       channel.shutdownNow();
     }

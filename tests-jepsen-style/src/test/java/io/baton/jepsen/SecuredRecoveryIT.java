@@ -42,10 +42,10 @@ final class SecuredRecoveryIT {
   }
 
   @Test
-  void aDamagedDiskGivesAllThatStandsBeforeTheDamage() throws Exception {
+  void recoversEverythingBeforeTheCorruptRecord() throws Exception {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
       OperatorShell console = OperatorShell.at(cluster, 0).with(Credentials.VARIABLE, "admin");
-      console.type(
+      console.run(
           "baton certs init; baton certs issue admin; baton certs issue coordinator-n1 --host"
               + " 127.0.0.1");
       cluster.configure(
@@ -54,17 +54,17 @@ final class SecuredRecoveryIT {
       cluster.reconnect();
       cluster.startAll();
       cluster.awaitServing();
-      assertRaftRefuses(cluster, Credentials.NONE, "the connection is plaintext");
-      assertRaftRefuses(cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
-      console.type("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
-      console.type("for group in sound rotten; do baton group create $group --timeout 1m; done");
+      assertRaftPortRejects(cluster, Credentials.NONE, "the connection is plaintext");
+      assertRaftPortRejects(cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
+      console.run("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
+      console.run("for group in sound rotten; do baton group create $group --timeout 1m; done");
       long before = status(cluster).getRevision();
       cluster.kill9(0);
-      rot(cluster.dataDirectory(0));
+      corruptLog(cluster.dataDirectory(0));
 
       assertThatThrownBy(
               () ->
-                  console.follow(
+                  console.runFromManual(
                       "operations/disaster-recovery.md", "Recovering from the last disk"))
           .hasMessageContaining("does not require TLS");
       OperatorShell secured =
@@ -72,7 +72,7 @@ final class SecuredRecoveryIT {
               .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
               .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")
               .with("BATON_TLS_KEY", "coordinator-n1/tls.key");
-      assertThat(secured.follow("operations/disaster-recovery.md", "Recovering from the last disk"))
+      assertThat(secured.runFromManual("operations/disaster-recovery.md", "Recovering from the last disk"))
           .contains("Damaged:", "1 (sound)", "all changes after revision " + (before - 1));
       cluster.startAll();
       cluster.awaitServing();
@@ -88,7 +88,7 @@ final class SecuredRecoveryIT {
     return cluster.admin(0, Duration.ofMinutes(1)).getStatus(GetStatusRequest.getDefaultInstance());
   }
 
-  private static void assertRaftRefuses(LocalCluster cluster, Credentials credentials, String why) {
+  private static void assertRaftPortRejects(LocalCluster cluster, Credentials credentials, String reason) {
     ManagedChannel channel =
         new Dialer(credentials).open(NettyChannelBuilder.forTarget(cluster.raftAddress(0)));
     var vote =
@@ -107,13 +107,13 @@ final class SecuredRecoveryIT {
               () ->
                   assertThat(cluster.log(0))
                       .content()
-                      .containsPattern("connect to the Raft port.*" + why));
+                      .containsPattern("connect to the Raft port.*" + reason));
     } finally {
       channel.shutdownNow();
     }
   }
 
-  private static void rot(Path data) throws IOException {
+  private static void corruptLog(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
       Path segment =
           files

@@ -30,23 +30,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("long")
 final class SpecChecksIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
-  void anActiveThatFailsACheckOfTheSpecHandsOverAndTheRecordSaysWhichAndWhatItAnswered(
+  void aFailedSpecCheckCausesAFailoverThatRecordsTheCheckAndItsOutput(
       @TempDir Path directory) throws IOException, InterruptedException {
     Path spec = directory.resolve("group.yaml");
     Files.writeString(spec, "group: orders\n");
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
       baton(cluster, "apply", "-f", spec.toString());
-      try (Agent obedient = member(cluster, "m1").allowSpecCommands(true).start()) {
-        obedient.ready();
-        assertThat(obedient.awaitActive(PATIENCE)).isPresent();
-        try (Agent cautious = member(cluster, "m2").start()) {
-          cautious.ready();
+      try (Agent withCommands = member(cluster, "m1").allowSpecCommands(true).start()) {
+        withCommands.ready();
+        assertThat(withCommands.awaitActive(TIMEOUT)).isPresent();
+        try (Agent withoutCommands = member(cluster, "m2").start()) {
+          withoutCommands.ready();
           Await.until(
               "the standby",
-              PATIENCE,
+              TIMEOUT,
               () -> baton(cluster, "members").matches("(?s).*m2.*READY.*"));
 
           Files.writeString(
@@ -58,11 +58,11 @@ final class SpecChecksIT {
               """);
           baton(cluster, "apply", "-f", spec.toString());
 
-          assertThat(cautious.awaitActive(PATIENCE)).isPresent();
-          assertThat(obedient.lease()).isEmpty();
+          assertThat(withoutCommands.awaitActive(TIMEOUT)).isPresent();
+          assertThat(withCommands.lease()).isEmpty();
           Await.until(
               "the handover to appear in the history",
-              PATIENCE,
+              TIMEOUT,
               () ->
                   baton(cluster, "history", "orders", "--handovers")
                       .matches(

@@ -19,51 +19,51 @@ final class CoverageTest {
   private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
 
   @Test
-  void everyInterestingCaseOccurs() {
+  void everyCoverageCaseOccurs() {
     Coverage coverage = new Coverage();
     for (long seed : stormySeeds()) {
-      coverage.add(Simulation.play(Scenario.STORMY, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.STORMY, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 5; seed++) {
-      coverage.add(Simulation.play(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.play(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
-      coverage.add(Simulation.play(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 3; seed++) {
-      coverage.add(Simulation.play(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 20; seed++) {
-      coverage.add(Simulation.play(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
     }
     coverage.add(EVERY_MODE.get());
-    Set<CoverageCase> never = EnumSet.allOf(CoverageCase.class);
-    never.removeIf(each -> coverage.count(each) > 0);
+    Set<CoverageCase> missing = EnumSet.allOf(CoverageCase.class);
+    missing.removeIf(each -> coverage.count(each) > 0);
 
-    assertThat(never).as(coverage.toString()).isEmpty();
+    assertThat(missing).as(coverage.toString()).isEmpty();
   }
 
   /**
    * Every rule in docs/concepts/failover.md must decide an outcome under faults. The rule that counts leases in other groups is exempt because no member is in two groups here. The disaster recovery rules are exempt because no majority loses its disks.
    */
   @Test
-  void everyRuleOfFailoverDecides() {
+  void everyFailoverRuleDecidesAnOutcome() {
     Coverage coverage = EVERY_MODE.get();
-    Set<FailoverRule> never = EnumSet.allOf(FailoverRule.class);
-    never.removeIf(each -> each.retired() || coverage.count(each) > 0);
-    never.removeAll(
+    Set<FailoverRule> missing = EnumSet.allOf(FailoverRule.class);
+    missing.removeIf(each -> each.isRetired() || coverage.count(each) > 0);
+    missing.removeAll(
         Set.of(FailoverRule.FEWEST_LEASES, FailoverRule.RESTORED, FailoverRule.OLD_COPY));
 
-    assertThat(never).as(coverage.toString()).isEmpty();
+    assertThat(missing).as(coverage.toString()).isEmpty();
   }
 
   private static Coverage everyMode() {
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 16; seed++) {
-      coverage.add(Simulation.play(Scenario.EVERY_MODE, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.EVERY_MODE, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed : rareSeeds()) {
       coverage.add(
-          Simulation.play(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
+          Simulation.run(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
     }
     return coverage;
   }
@@ -80,7 +80,7 @@ final class CoverageTest {
   }
 
   @Test
-  void whatNeverOccurredIsShownAsNone() {
+  void casesThatNeverOccurredAreReportedAsZero() {
     assertThat(new Coverage().toString())
         .contains("        0  crash")
         .contains("ValidLeaseIsCovered" + System.lineSeparator())

@@ -20,113 +20,113 @@ import org.junit.jupiter.api.Test;
  */
 final class EnoughStayActiveTest {
   private static final int MIN_ACTIVE = 2;
-  private static final GroupSpec TWO = spec(GroupMode.N_ACTIVE, 2);
+  private static final GroupSpec TWO_SLOTS = spec(GroupMode.N_ACTIVE, 2);
 
-  private final SimulatedCluster world =
+  private final SimulatedCluster cluster =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
-  private final EnoughStayActive enough = new EnoughStayActive();
+  private final EnoughStayActive invariant = new EnoughStayActive();
 
   @Test
-  void aLeaseThatNobodyFollowsIsNoticed() {
-    active(TWO, "a", 0);
-    active(TWO, "b", 1);
-    joined(TWO, "c", "SYNCING");
-    joined(TWO, "d", "READY");
-    happened(TWO, HistoryEvent.Type.HOST_DRAINED, "", 0, null, Map.of("host", "host-of-d"));
-    happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
+  void moveWithoutASuccessorIsAViolation() {
+    activate(TWO_SLOTS, "a", 0);
+    activate(TWO_SLOTS, "b", 1);
+    join(TWO_SLOTS, "c", "SYNCING");
+    join(TWO_SLOTS, "d", "READY");
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.HOST_DRAINED, "", 0, null, Map.of("host", "host-of-d"));
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
+    assertThat(invariant.violation()).contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
   }
 
   @Test
-  void whoFollowsIsEnough() {
-    active(TWO, "a", 0);
-    active(TWO, "b", 1);
-    joined(TWO, "c", "SYNCING");
-    happened(TWO, HistoryEvent.Type.READINESS_CHANGED, "c", 0, null, Map.of("readiness", "READY"));
-    happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
+  void moveWithAReadySuccessorIsAccepted() {
+    activate(TWO_SLOTS, "a", 0);
+    activate(TWO_SLOTS, "b", 1);
+    join(TWO_SLOTS, "c", "SYNCING");
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.READINESS_CHANGED, "c", 0, null, Map.of("readiness", "READY"));
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
 
-    assertThat(enough.wrong()).isNull();
+    assertThat(invariant.violation()).isNull();
   }
 
   @Test
-  void whoIsNeededInAnotherSlotDoesNotFollow() {
-    active(TWO, "a", 0);
-    joined(TWO, "c", "READY");
-    happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
+  void candidateNeededForAnotherSlotDoesNotCountAsASuccessor() {
+    activate(TWO_SLOTS, "a", 0);
+    join(TWO_SLOTS, "c", "READY");
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
 
-    assertThat(enough.wrong()).contains("only 1 members remain active after 1 candidates take over and min_active is 2");
+    assertThat(invariant.violation()).contains("only 1 members remain active after 1 candidates take over and min_active is 2");
   }
 
   @Test
-  void whereFewerAreActiveThanHaveToBeNobodyNeedsToBeLost() {
-    active(TWO, "a", 0);
-    happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.FAILBACK);
+  void losingAnotherMemberBelowMinActiveIsAViolation() {
+    activate(TWO_SLOTS, "a", 0);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.FAILBACK);
 
-    assertThat(enough.wrong()).contains("only 0 members remain active");
+    assertThat(invariant.violation()).contains("only 0 members remain active");
   }
 
   @Test
-  void aSlotThatGoesWithItsLeaseHasNoFollower() {
+  void slotThatIsBeingRemovedHasNoSuccessor() {
     GroupSpec fewer = spec(GroupMode.N_ACTIVE, 1);
-    active(fewer, "a", 1);
-    joined(fewer, "c", "READY");
-    happened(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, Cause.DRAINED);
+    activate(fewer, "a", 1);
+    join(fewer, "c", "READY");
+    applyEvent(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("slot 1 was taken from a");
+    assertThat(invariant.violation()).contains("slot 1 was taken from a");
   }
 
   @Test
-  void anOperatorsOrderIsNotJudged() {
-    active(TWO, "a", 0);
-    happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REVOKED);
+  void revocationByAnOperatorIsNotChecked() {
+    activate(TWO_SLOTS, "a", 0);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REVOKED);
 
-    assertThat(enough.wrong()).isNull();
+    assertThat(invariant.violation()).isNull();
   }
 
   @Test
-  void tooFewThatShareSlotsAreNoticed() {
+  void tooFewMembersInAShardedGroupIsAViolation() {
     GroupSpec shared = spec(GroupMode.SHARDED, 3);
-    active(shared, "a", 0);
-    active(shared, "b", 1);
-    active(shared, "c", 2);
-    happened(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
-    happened(shared, HistoryEvent.Type.LEASE_ENDED, "a", 0, Cause.STOPPED);
-    happened(
+    activate(shared, "a", 0);
+    activate(shared, "b", 1);
+    activate(shared, "c", 2);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
+    applyEvent(shared, HistoryEvent.Type.LEASE_ENDED, "a", 0, Cause.STOPPED);
+    applyEvent(
         shared,
         HistoryEvent.Type.READINESS_CHANGED,
         "a",
         0,
         null,
         Map.of("readiness", "UNHEALTHY"));
-    assertThat(enough.wrong()).isNull();
+    assertThat(invariant.violation()).isNull();
 
-    happened(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.DRAINED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("only 1 other members share the slots and min_active is 2");
+    assertThat(invariant.violation()).contains("only 1 other members share the slots and min_active is 2");
   }
 
   @Test
-  void whoIsToHaveNoSlotsMayStayAsWell() {
+  void rebalancingAwayFromANegativePriorityMemberMustRespectMinActive() {
     GroupSpec shared = spec(GroupMode.SHARDED, 3, Map.of("a", new MemberPreference(-1, 0)));
-    active(shared, "a", 0);
-    active(shared, "b", 1);
-    happened(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.REBALANCED);
-    assertThat(enough.wrong()).isNull();
+    activate(shared, "a", 0);
+    activate(shared, "b", 1);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.REBALANCED);
+    assertThat(invariant.violation()).isNull();
 
-    happened(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REBALANCED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REBALANCED);
 
-    assertThat(enough.wrong()).contains("slot 0 was taken from a (REBALANCED)");
+    assertThat(invariant.violation()).contains("slot 0 was taken from a (REBALANCED)");
   }
 
-  private void active(GroupSpec spec, String member, int slot) {
-    joined(spec, member, "READY");
-    happened(spec, HistoryEvent.Type.LEASE_GRANTED, member, slot, Cause.FREE_SLOT);
-    happened(spec, HistoryEvent.Type.LEASE_STARTED, member, slot, null);
+  private void activate(GroupSpec spec, String member, int slot) {
+    join(spec, member, "READY");
+    applyEvent(spec, HistoryEvent.Type.LEASE_GRANTED, member, slot, Cause.FREE_SLOT);
+    applyEvent(spec, HistoryEvent.Type.LEASE_STARTED, member, slot, null);
   }
 
-  private void joined(GroupSpec spec, String member, String readiness) {
-    happened(
+  private void join(GroupSpec spec, String member, String readiness) {
+    applyEvent(
         spec,
         HistoryEvent.Type.MEMBER_JOINED,
         member,
@@ -135,12 +135,12 @@ final class EnoughStayActiveTest {
         Map.of("readiness", readiness));
   }
 
-  private void happened(
+  private void applyEvent(
       GroupSpec spec, HistoryEvent.Type type, String member, int slot, @Nullable Cause cause) {
-    happened(spec, type, member, slot, cause, Map.of());
+    applyEvent(spec, type, member, slot, cause, Map.of());
   }
 
-  private void happened(
+  private void applyEvent(
       GroupSpec spec,
       HistoryEvent.Type type,
       String member,
@@ -162,7 +162,7 @@ final class EnoughStayActiveTest {
             List.of(),
             0,
             details);
-    enough.happened(event, spec, "host-of-" + member, world);
+    invariant.onEvent(event, spec, "host-of-" + member, cluster);
   }
 
   private static GroupSpec spec(GroupMode mode, int slots) {

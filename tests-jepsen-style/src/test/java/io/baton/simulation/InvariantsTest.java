@@ -34,199 +34,199 @@ import org.junit.jupiter.api.Test;
  * Feeds a violation to each invariant to verify that the invariant can fail.
  */
 final class InvariantsTest {
-  private final SimulatedCluster world =
+  private final SimulatedCluster cluster =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
-  private final SimAgent one = world.agents().get(0);
-  private final SimAgent other = world.agents().get(1);
+  private final SimAgent agent = cluster.agents().get(0);
+  private final SimAgent otherAgent = cluster.agents().get(1);
 
   @Test
-  void anEpochThatComesAgainIsNoticed() {
+  void reusedEpochIsAViolation() {
     EpochNeverDecreases invariant = new EpochNeverDecreases();
-    invariant.granted(granted(10, 10));
-    assertThat(invariant.wrong()).isNull();
+    invariant.onLeaseGranted(granted(10, 10));
+    assertThat(invariant.violation()).isNull();
 
-    invariant.granted(granted(11, 10));
+    invariant.onLeaseGranted(granted(11, 10));
 
-    assertThat(invariant.wrong()).contains("epoch 10 was granted after epoch 10");
+    assertThat(invariant.violation()).contains("epoch 10 was granted after epoch 10");
   }
 
   @Test
-  void anEventThatAWatcherMissedIsNoticed() {
+  void eventMissedByAWatcherIsAViolation() {
     RevisionHasNoGaps invariant = new RevisionHasNoGaps();
-    long next = invariant.delivered(5, List.of(granted(5, 5), granted(6, 6)));
-    assertThat(invariant.wrong()).isNull();
+    long next = invariant.onDelivered(5, List.of(granted(5, 5), granted(6, 6)));
+    assertThat(invariant.violation()).isNull();
 
-    invariant.delivered(next, List.of(granted(8, 8)));
+    invariant.onDelivered(next, List.of(granted(8, 8)));
 
-    assertThat(invariant.wrong()).contains("expected revision 7 but received 8");
+    assertThat(invariant.violation()).contains("expected revision 7 but received 8");
   }
 
   @Test
-  void aReadOlderThanAnAnswerIsNoticed() {
+  void readOlderThanAnAcknowledgedRevisionIsAViolation() {
     NothingAcknowledgedIsLost invariant = new NothingAcknowledgedIsLost();
-    invariant.answered(20);
-    invariant.read("n1", 20, 20);
-    assertThat(invariant.wrong()).isNull();
+    invariant.onAcknowledged(20);
+    invariant.onRead("n1", 20, 20);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.read("n2", 20, 19);
+    invariant.onRead("n2", 20, 19);
 
-    assertThat(invariant.wrong()).contains("n2 read revision 19");
+    assertThat(invariant.violation()).contains("n2 read revision 19");
   }
 
   @Test
-  void callbacksOutOfOrderAreNoticed() {
+  void callbacksOutOfOrderAreAViolation() {
     CallbacksArePaired twice = new CallbacksArePaired();
     SimSlot slot = new SimSlot("g", 0);
-    twice.started(one, slot);
-    twice.started(one, new SimSlot("g", 1));
-    assertThat(twice.wrong()).isNull();
-    twice.started(one, slot);
-    CallbacksArePaired unbegun = new CallbacksArePaired();
-    unbegun.ended(one, slot);
+    twice.onActive(agent, slot);
+    twice.onActive(agent, new SimSlot("g", 1));
+    assertThat(twice.violation()).isNull();
+    twice.onActive(agent, slot);
+    CallbacksArePaired neverStarted = new CallbacksArePaired();
+    neverStarted.onPassive(agent, slot);
 
-    assertThat(twice.wrong()).contains("onActive twice");
-    assertThat(unbegun.wrong()).contains("without onActive");
+    assertThat(twice.violation()).contains("onActive twice");
+    assertThat(neverStarted.violation()).contains("without onActive");
   }
 
   @Test
-  void aWriteBehindTheFenceIsNoticed() {
+  void acceptedWriteWithAStaleEpochIsAViolation() {
     FenceHolds invariant = new FenceHolds();
-    invariant.accepted(new SimSlot("g", 0), 7, one, one.life());
-    invariant.accepted(new SimSlot("g", 1), 6, other, other.life());
-    assertThat(invariant.wrong()).isNull();
+    invariant.onWriteAccepted(new SimSlot("g", 0), 7, agent, agent.process());
+    invariant.onWriteAccepted(new SimSlot("g", 1), 6, otherAgent, otherAgent.process());
+    assertThat(invariant.violation()).isNull();
 
-    invariant.accepted(new SimSlot("g", 0), 6, other, other.life());
+    invariant.onWriteAccepted(new SimSlot("g", 0), 6, otherAgent, otherAgent.process());
 
-    assertThat(invariant.wrong()).contains("m2 wrote under epoch 6 after a write under epoch 7");
+    assertThat(invariant.violation()).contains("m2 wrote under epoch 6 after a write under epoch 7");
   }
 
   @Test
-  void twoWritersUnderOneEpochAreNoticed() {
+  void twoWritersUnderOneEpochAreAViolation() {
     FenceHolds invariant = new FenceHolds();
-    invariant.accepted(new SimSlot("g", 0), 7, one, one.life());
+    invariant.onWriteAccepted(new SimSlot("g", 0), 7, agent, agent.process());
 
-    invariant.accepted(new SimSlot("g", 0), 7, other, other.life());
+    invariant.onWriteAccepted(new SimSlot("g", 0), 7, otherAgent, otherAgent.process());
 
-    assertThat(invariant.wrong()).contains("epoch 7, which belongs to another process");
+    assertThat(invariant.violation()).contains("epoch 7, which belongs to another process");
   }
 
   @Test
-  void aCommandThatChangesSomethingTwiceIsNoticed() {
+  void commandThatTakesEffectTwiceIsAViolation() {
     CommandsTakeEffectOnce invariant = new CommandsTakeEffectOnce();
-    invariant.happened(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
-    invariant.happened(event(6, HistoryEvent.Type.GROUP_CHANGED, "operator-4", null));
-    assertThat(invariant.wrong()).isNull();
+    invariant.onEvent(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
+    invariant.onEvent(event(6, HistoryEvent.Type.GROUP_CHANGED, "operator-4", null));
+    assertThat(invariant.violation()).isNull();
 
-    invariant.happened(event(7, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
+    invariant.onEvent(event(7, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
 
-    assertThat(invariant.wrong()).contains("operator-3 GROUP_CHANGED at revision 5 and again at 7");
+    assertThat(invariant.violation()).contains("operator-3 GROUP_CHANGED at revision 5 and again at 7");
   }
 
   @Test
-  void aVerdictThatComesTooSoonIsNoticed() {
-    world.play(FaultSchedule.parse("nothing"));
-    SimCoordinator leader = world.coordinators().stream().filter(c -> c.isReady()).findAny().get();
+  void expiryProposedBeforeTheTtlIsAViolation() {
+    cluster.run(FaultSchedule.parse("nothing"));
+    SimCoordinator leader = cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     Session session = leader.state().sessions().iterator().next();
     long spec = Objects.requireNonNull(leader.state().group("group-1")).info().specRevision();
     Command expiry =
         new LeaderCommand.Expire(session.id(), "group-1", session.renewalNumber(), spec, 5_000);
-    TrueRenewalTimes notes = new TrueRenewalTimes(world.scheduler());
-    NoEarlyExpiry invariant = new NoEarlyExpiry(notes);
-    invariant.proposed(leader, expiry, leader.state(), 0, world);
-    assertThat(invariant.wrong()).isNull();
+    TrueRenewalTimes renewalTimes = new TrueRenewalTimes(cluster.scheduler());
+    NoEarlyExpiry invariant = new NoEarlyExpiry(renewalTimes);
+    invariant.onProposal(leader, expiry, leader.state(), 0, cluster);
+    assertThat(invariant.violation()).isNull();
 
-    notes.adopted(leader, true);
-    invariant.proposed(leader, expiry, leader.state(), 0, world);
+    renewalTimes.onSnapshotLoaded(leader, true);
+    invariant.onProposal(leader, expiry, leader.state(), 0, cluster);
 
-    assertThat(invariant.wrong()).contains("expired after 0 ms of lease time, but must wait 3000 ms");
+    assertThat(invariant.violation()).contains("expired after 0 ms of lease time, but must wait 3000 ms");
   }
 
   @Test
-  void goingBackToAnOlderStreamIsNoticed() {
+  void acceptingAnOlderStreamIsAViolation() {
     NewestStreamWins invariant = new NewestStreamWins();
-    SimCoordinator coordinator = world.coordinators().get(0);
-    invariant.welcomed(coordinator, coordinator.life(), one, one.life(), 5, 2);
-    invariant.welcomed(coordinator, coordinator.life(), other, other.life(), 5, 1);
-    assertThat(invariant.wrong()).isNull();
+    SimCoordinator coordinator = cluster.coordinators().get(0);
+    invariant.onStreamAccepted(coordinator, coordinator.process(), agent, agent.process(), 5, 2);
+    invariant.onStreamAccepted(coordinator, coordinator.process(), otherAgent, otherAgent.process(), 5, 1);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.welcomed(coordinator, coordinator.life(), one, one.life(), 6, 1);
-    assertThat(invariant.wrong()).isNull();
+    invariant.onStreamAccepted(coordinator, coordinator.process(), agent, agent.process(), 6, 1);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.welcomed(coordinator, coordinator.life(), one, one.life(), 5, 1);
+    invariant.onStreamAccepted(coordinator, coordinator.process(), agent, agent.process(), 5, 1);
 
-    assertThat(invariant.wrong()).contains("stream 1 of m1 after stream 2");
+    assertThat(invariant.violation()).contains("stream 1 of m1 after stream 2");
   }
 
   @Test
-  void anEndWithoutAReasonIsNoticedWhereAgentsAreWell() {
-    HealthyMembersKeepLeases notPromised = new HealthyMembersKeepLeases(false);
-    HealthyMembersKeepLeases promised = new HealthyMembersKeepLeases(true);
-    promised.allStruck(10 * SimScheduler.SECOND);
-    promised.ended(one, Cause.DEADLINE, 20 * SimScheduler.SECOND);
-    notPromised.ended(one, Cause.DEADLINE, 60 * SimScheduler.SECOND);
-    assertThat(promised.wrong()).isNull();
-    assertThat(notPromised.wrong()).isNull();
+  void deactivatingAHealthyMemberWithoutAnOutageIsAViolation() {
+    HealthyMembersKeepLeases disabled = new HealthyMembersKeepLeases(false);
+    HealthyMembersKeepLeases enabled = new HealthyMembersKeepLeases(true);
+    enabled.onBlackout(10 * SimScheduler.SECOND);
+    enabled.onPassive(agent, Cause.DEADLINE, 20 * SimScheduler.SECOND);
+    disabled.onPassive(agent, Cause.DEADLINE, 60 * SimScheduler.SECOND);
+    assertThat(enabled.violation()).isNull();
+    assertThat(disabled.violation()).isNull();
 
-    promised.ended(one, Cause.DEADLINE, 60 * SimScheduler.SECOND);
+    enabled.onPassive(agent, Cause.DEADLINE, 60 * SimScheduler.SECOND);
 
-    assertThat(promised.wrong()).contains("m1 stopped being active (DEADLINE)");
+    assertThat(enabled.violation()).contains("m1 stopped being active (DEADLINE)");
   }
 
   @Test
-  void anExpiryIsNoticedWhereAgentsAreWell() {
+  void expiringAHealthyMemberDuringTheGracePeriodIsAViolation() {
     HistoryEvent expiry =
         event(
             5,
             HistoryEvent.Type.MEMBER_GONE,
             "system",
             io.baton.coordinator.state.model.Cause.SESSION_EXPIRED);
-    HealthyMembersKeepLeases slowToReturn = new HealthyMembersKeepLeases(true);
-    HealthyMembersKeepLeases atOnce = new HealthyMembersKeepLeases(true);
-    slowToReturn.allStruck(10 * SimScheduler.SECOND);
-    atOnce.allStruck(10 * SimScheduler.SECOND);
+    HealthyMembersKeepLeases afterGrace = new HealthyMembersKeepLeases(true);
+    HealthyMembersKeepLeases withinGrace = new HealthyMembersKeepLeases(true);
+    afterGrace.onBlackout(10 * SimScheduler.SECOND);
+    withinGrace.onBlackout(10 * SimScheduler.SECOND);
 
-    slowToReturn.happened(expiry, 15 * SimScheduler.SECOND);
-    atOnce.happened(expiry, 11 * SimScheduler.SECOND);
+    afterGrace.onEvent(expiry, 15 * SimScheduler.SECOND);
+    withinGrace.onEvent(expiry, 11 * SimScheduler.SECOND);
 
-    assertThat(slowToReturn.wrong()).isNull();
-    assertThat(atOnce.wrong()).contains("m1 was expired");
+    assertThat(afterGrace.violation()).isNull();
+    assertThat(withinGrace.violation()).contains("m1 was expired");
   }
 
   @Test
-  void aLeaseThatIsTakenForLostAndStandsIsNoticed() {
+  void treatingAnAssignedLeaseAsLostIsAViolation() {
     NewestStreamWins invariant = new NewestStreamWins();
-    invariant.lost(one, 7, false);
-    assertThat(invariant.wrong()).isNull();
+    invariant.onPassive(agent, 7, false);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.lost(one, 8, true);
+    invariant.onPassive(agent, 8, true);
 
-    assertThat(invariant.wrong()).contains("m1 treats epoch 8 as lost");
+    assertThat(invariant.violation()).contains("m1 treats epoch 8 as lost");
   }
 
   @Test
-  void aCommandThatWasDoneAndIsRefusedIsNoticed() {
+  void rejectingACommandThatTookEffectIsAViolation() {
     CommandsTakeEffectOnce invariant = new CommandsTakeEffectOnce();
-    Outcome refusal = new Outcome.Rejected(Outcome.Code.CONFLICT, "", "too late");
-    invariant.answered("operator-3", refusal);
-    assertThat(invariant.wrong()).isNull();
+    Outcome rejection = new Outcome.Rejected(Outcome.Code.CONFLICT, "", "too late");
+    invariant.onResponse("operator-3", rejection);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.happened(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
-    invariant.answered("operator-3", refusal);
+    invariant.onEvent(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
+    invariant.onResponse("operator-3", rejection);
 
-    assertThat(invariant.wrong()).contains("operator-3 was rejected although its command took effect");
+    assertThat(invariant.violation()).contains("operator-3 was rejected although its command took effect");
   }
 
   @Test
-  void anotherAnswerToTheSameCommandIsNoticed() {
+  void differentResponseToARetryIsAViolation() {
     CommandsTakeEffectOnce invariant = new CommandsTakeEffectOnce();
-    assertThat(invariant.answered("operator-3", done(5))).isFalse();
-    assertThat(invariant.answered("operator-4", done(6))).isFalse();
-    assertThat(invariant.answered("operator-3", done(5))).isTrue();
-    assertThat(invariant.wrong()).isNull();
+    assertThat(invariant.onResponse("operator-3", done(5))).isFalse();
+    assertThat(invariant.onResponse("operator-4", done(6))).isFalse();
+    assertThat(invariant.onResponse("operator-3", done(5))).isTrue();
+    assertThat(invariant.violation()).isNull();
 
-    invariant.answered("operator-3", done(7));
+    invariant.onResponse("operator-3", done(7));
 
-    assertThat(invariant.wrong()).contains("operator-3 received the response").contains("and then");
+    assertThat(invariant.violation()).contains("operator-3 received the response").contains("and then");
   }
 
   private static Outcome done(long revision) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MutantsTest {
   private static final Path ROOT = Path.of("..");
   private static final String SEED = " --seed \\d+";
-  private static final String WHAT_TO_DO =
+  private static final String FIX_INSTRUCTIONS =
       """
       These mutants no longer apply, because the sources have changed.
       In tests-jepsen-style/mutants/NAME.mutant, put the current code in the "-" lines and the
@@ -32,8 +32,8 @@ final class MutantsTest {
       """;
 
   @Test
-  void everyMutantFitsTheSources() throws IOException {
-    List<String> misfits = new ArrayList<>();
+  void everyMutantAppliesToTheSources() throws IOException {
+    List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Mutant> each : mutants().entrySet()) {
       try {
         Map<String, String> sources = each.getValue().sources(ROOT);
@@ -43,18 +43,18 @@ final class MutantsTest {
               .isNotEqualTo(Files.readString(ROOT.resolve(source.getKey())));
         }
       } catch (IOException | IllegalArgumentException e) {
-        misfits.add(each.getKey() + ": " + e.getMessage());
+        failures.add(each.getKey() + ": " + e.getMessage());
       }
     }
-    assertThat(misfits).as(WHAT_TO_DO).isEmpty();
+    assertThat(failures).as(FIX_INSTRUCTIONS).isEmpty();
   }
 
   @Test
-  void everyMutantOfTheSimulationNamesInvariants() throws IOException {
+  void everySimulationMutantNamesExistingInvariants() throws IOException {
     List<String> invariants = invariants();
     for (Map.Entry<String, Mutant> each : mutants().entrySet()) {
       Mutant mutant = each.getValue();
-      assertThat(mutant.what()).as(each.getKey()).endsWith(".");
+      assertThat(mutant.description()).as(each.getKey()).endsWith(".");
       if (mutant.catcher().startsWith("simulation") && !mutant.changes().isEmpty()) {
         assertThat(mutant.caughtBy()).as(each.getKey()).isSubsetOf(invariants);
       }
@@ -65,7 +65,7 @@ final class MutantsTest {
    * Each scenario also needs a control run, because a failure that occurs in the unmodified code proves nothing about a mutant.
    */
   @Test
-  void whoCatchesMutantsInTheSimulationPlaysTheCodeAsItIsToo() throws IOException {
+  void everyScenarioThatDetectsMutantsHasAControlRun() throws IOException {
     Map<Boolean, Set<String>> catchers =
         mutants().values().stream()
             .filter(mutant -> mutant.catcher().startsWith("simulation"))
@@ -78,16 +78,16 @@ final class MutantsTest {
   }
 
   @Test
-  void anOldTextIsFoundHoweverItsLinesAreBrokenAndMayOccurOnlyOnce(@TempDir Path root)
+  void editIgnoresWhitespaceAndMustMatchExactlyOnce(@TempDir Path root)
       throws IOException {
     Files.writeString(root.resolve("A.java"), "  int sum(int a,\n      int b) { return a + b; }\n");
-    assertThat(changed(root, "-int sum(int a, int b) {", "+int sum(int b, int a) {"))
+    assertThat(applyEdit(root, "-int sum(int a, int b) {", "+int sum(int b, int a) {"))
         .isEqualTo("  int sum(int b, int a) { return a + b; }\n");
-    assertThatThrownBy(() -> changed(root, "-int", "+long")).hasMessageContaining("more than once");
-    assertThatThrownBy(() -> changed(root, "-long", "+int")).hasMessageContaining("not found");
+    assertThatThrownBy(() -> applyEdit(root, "-int", "+long")).hasMessageContaining("more than once");
+    assertThatThrownBy(() -> applyEdit(root, "-long", "+int")).hasMessageContaining("not found");
   }
 
-  private static String changed(Path root, String before, String after) throws IOException {
+  private static String applyEdit(Path root, String before, String after) throws IOException {
     Path file = root.resolve("bug.mutant");
     Files.write(
         file,
@@ -109,7 +109,7 @@ final class MutantsTest {
     List<String> names = new ArrayList<>(List.of("Progress"));
     new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF)
         .invariants()
-        .forEach(i -> names.add(i.title()));
+        .forEach(i -> names.add(i.name()));
     return names;
   }
 

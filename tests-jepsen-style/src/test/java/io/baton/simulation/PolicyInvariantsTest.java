@@ -28,220 +28,220 @@ import org.junit.jupiter.api.Test;
  */
 final class PolicyInvariantsTest {
   private static final GroupSpec MANUAL = spec(FailoverPolicy.Kind.MANUAL);
-  private final SimulatedCluster world =
+  private final SimulatedCluster cluster =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
-  private final PolicyIsRespected orders = new PolicyIsRespected();
+  private final PolicyIsRespected grantPolicy = new PolicyIsRespected();
   private final DelaysAreRespected delays = new DelaysAreRespected();
-  private final HostsDrainSequentially turns = new HostsDrainSequentially();
+  private final HostsDrainSequentially hostDrains = new HostsDrainSequentially();
 
   @Test
-  void aGrantToWhoIsDrainedIsNoticed() {
-    happened(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
-    happened(granted("m1", Cause.FREE_SLOT, ""));
-    happened(event(HistoryEvent.Type.MEMBER_UNDRAINED, "m2", null));
-    happened(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED));
-    happened(granted("m2", Cause.FREE_SLOT, ""));
-    assertThat(orders.wrong()).isNull();
+  void grantToADrainedMemberIsAViolation() {
+    applyEvent(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
+    applyEvent(granted("m1", Cause.FREE_SLOT, ""));
+    applyEvent(event(HistoryEvent.Type.MEMBER_UNDRAINED, "m2", null));
+    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED));
+    applyEvent(granted("m2", Cause.FREE_SLOT, ""));
+    assertThat(grantPolicy.violation()).isNull();
 
-    happened(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED));
-    happened(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
-    happened(granted("m2", Cause.FREE_SLOT, ""));
+    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED));
+    applyEvent(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
+    applyEvent(granted("m2", Cause.FREE_SLOT, ""));
 
-    assertThat(orders.wrong()).contains("granted to m2, which is drained");
+    assertThat(grantPolicy.violation()).contains("granted to m2, which is drained");
   }
 
   @Test
-  void aGrantOnADrainedHostIsNoticed() {
+  void grantOnADrainedHostIsAViolation() {
     HistoryEvent drained =
         event(1, 0, HistoryEvent.Type.HOST_DRAINED, "", Cause.REQUESTED, Map.of("host", "h1"));
-    happened(drained);
-    orders.happened(granted("m1", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h2", world);
-    assertThat(orders.wrong()).isNull();
+    applyEvent(drained);
+    grantPolicy.onEvent(granted("m1", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h2", cluster);
+    assertThat(grantPolicy.violation()).isNull();
 
-    orders.happened(granted("m2", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h1", world);
+    grantPolicy.onEvent(granted("m2", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h1", cluster);
 
-    assertThat(orders.wrong()).contains("m2, which is drained");
+    assertThat(grantPolicy.violation()).contains("m2, which is drained");
   }
 
   @Test
-  void twoGroupsThatLeaveAHostAtATimeAreNoticed() {
-    turns.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", world);
-    turns.happened(in("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h2", world);
-    turns.happened(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.FORCED), "h1", world);
-    turns.happened(in("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
-    turns.happened(in("group-3", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", world);
-    turns.happened(granted("m2", Cause.DRAINED, "m1"), "h3", world);
-    turns.happened(in("group-3", HistoryEvent.Type.MEMBER_DRAINED, null), "h1", world);
-    turns.happened(in("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
-    turns.happened(in("group-3", HistoryEvent.Type.GROUP_REMOVED, null), "", world);
-    assertThat(turns.wrong()).isNull();
+  void twoGroupsLeavingAHostAtOnceIsAViolation() {
+    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h2", cluster);
+    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.FORCED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.MEMBER_DRAINED, null), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.GROUP_REMOVED, null), "", cluster);
+    assertThat(hostDrains.violation()).isNull();
 
-    turns.happened(in("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
+    hostDrains.onEvent(eventInGroup("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
 
-    assertThat(turns.wrong()).contains("group-4", "was moved off h1 while", "group-1");
+    assertThat(hostDrains.violation()).contains("group-4", "was moved off h1 while", "group-1");
   }
 
   @Test
-  void whoIsActiveOrHasFailedIsNotOnItsWay() {
-    turns.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", world);
-    turns.happened(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), "h1", world);
-    turns.happened(granted("m2", Cause.DRAINED, "m1"), "h3", world);
-    turns.happened(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED), "h3", world);
-    turns.happened(granted("m3", Cause.PROMOTION_FAILED, "m2"), "h3", world);
-    turns.happened(in("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
-    turns.happened(in("group-2", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", world);
-    turns.happened(in("group-2", HistoryEvent.Type.LEASE_GRANTED, Cause.DRAINED), "h3", world);
-    turns.happened(in("group-2", HistoryEvent.Type.LEASE_STARTED, null), "h3", world);
-    turns.happened(in("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
+  void moveOffAHostEndsWhenTheSuccessorStartsOrFails() {
+    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
+    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED), "h3", cluster);
+    hostDrains.onEvent(granted("m3", Cause.PROMOTION_FAILED, "m2"), "h3", cluster);
+    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_GRANTED, Cause.DRAINED), "h3", cluster);
+    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_STARTED, null), "h3", cluster);
+    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
 
-    assertThat(turns.wrong()).isNull();
+    assertThat(hostDrains.violation()).isNull();
   }
 
   @Test
-  void aGrantInAPauseIsNoticed() {
-    happened(event(HistoryEvent.Type.GROUP_PAUSED, "", null));
-    happened(granted("m1", Cause.SESSION_EXPIRED, "m1"));
-    happened(granted("m2", Cause.SWITCHOVER, "m1"));
-    happened(granted("m3", Cause.PROMOTION_FAILED, "m2"));
-    happened(event(HistoryEvent.Type.LEASE_STARTED, "m3", null));
-    assertThat(orders.wrong()).isNull();
+  void automaticFailoverInAPausedGroupIsAViolation() {
+    applyEvent(event(HistoryEvent.Type.GROUP_PAUSED, "", null));
+    applyEvent(granted("m1", Cause.SESSION_EXPIRED, "m1"));
+    applyEvent(granted("m2", Cause.SWITCHOVER, "m1"));
+    applyEvent(granted("m3", Cause.PROMOTION_FAILED, "m2"));
+    applyEvent(event(HistoryEvent.Type.LEASE_STARTED, "m3", null));
+    assertThat(grantPolicy.violation()).isNull();
 
-    happened(granted("m4", Cause.SESSION_EXPIRED, "m3"));
+    applyEvent(granted("m4", Cause.SESSION_EXPIRED, "m3"));
 
-    assertThat(orders.wrong()).contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
+    assertThat(grantPolicy.violation()).contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
   }
 
   @Test
-  void aFailoverThatIsAnOperatorsIsNoticed() {
-    orders.happened(event(HistoryEvent.Type.FAILOVER_APPROVED, "", null), MANUAL, "", world);
-    orders.happened(granted("m2", Cause.SESSION_EXPIRED, "m1"), MANUAL, "", world);
-    orders.happened(event(HistoryEvent.Type.LEASE_STARTED, "m2", null), MANUAL, "", world);
-    assertThat(orders.wrong()).isNull();
+  void unapprovedFailoverUnderTheManualPolicyIsAViolation() {
+    grantPolicy.onEvent(event(HistoryEvent.Type.FAILOVER_APPROVED, "", null), MANUAL, "", cluster);
+    grantPolicy.onEvent(granted("m2", Cause.SESSION_EXPIRED, "m1"), MANUAL, "", cluster);
+    grantPolicy.onEvent(event(HistoryEvent.Type.LEASE_STARTED, "m2", null), MANUAL, "", cluster);
+    assertThat(grantPolicy.violation()).isNull();
 
-    orders.happened(
-        event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), MANUAL, "", world);
-    orders.happened(granted("m3", Cause.SESSION_EXPIRED, "m2"), MANUAL, "", world);
+    grantPolicy.onEvent(
+        event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), MANUAL, "", cluster);
+    grantPolicy.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), MANUAL, "", cluster);
 
-    assertThat(orders.wrong()).contains("m3 automatically").contains("the failover policy is MANUAL");
+    assertThat(grantPolicy.violation()).contains("m3 automatically").contains("the failover policy is MANUAL");
   }
 
   @Test
-  void aFailoverOfAGroupThatFlapsIsNoticed() {
-    happened(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
-    happened(event(HistoryEvent.Type.GROUP_ACKNOWLEDGED, "", null));
-    happened(granted("m2", Cause.LAPSED, "m1"));
-    assertThat(orders.wrong()).isNull();
+  void failoverInAFlappingGroupIsAViolation() {
+    applyEvent(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
+    applyEvent(event(HistoryEvent.Type.GROUP_ACKNOWLEDGED, "", null));
+    applyEvent(granted("m2", Cause.LAPSED, "m1"));
+    assertThat(grantPolicy.violation()).isNull();
 
-    happened(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
-    happened(granted("m3", Cause.LAPSED, "m2"));
+    applyEvent(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
+    applyEvent(granted("m3", Cause.LAPSED, "m2"));
 
-    assertThat(orders.wrong()).contains("m3 automatically (LAPSED), although the group is flapping");
+    assertThat(grantPolicy.violation()).contains("m3 automatically (LAPSED), although the group is flapping");
   }
 
   @Test
-  void aSecondSlotIsNoticedWhereNobodySharesOut() {
+  void secondSlotIsAViolationUnlessTheGroupIsSharded() {
     GroupSpec sharded = GroupSpec.of(GroupMode.SHARDED, 2);
-    orders.happened(granted("m1", Cause.FREE_SLOT, ""), sharded, "", world);
-    orders.happened(of(1, granted("m1", Cause.FREE_SLOT, "")), sharded, "", world);
-    assertThat(orders.wrong()).isNull();
+    grantPolicy.onEvent(granted("m1", Cause.FREE_SLOT, ""), sharded, "", cluster);
+    grantPolicy.onEvent(forSlot(1, granted("m1", Cause.FREE_SLOT, "")), sharded, "", cluster);
+    assertThat(grantPolicy.violation()).isNull();
 
-    orders.happened(
-        of(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(GroupMode.N_ACTIVE, 2), "", world);
+    grantPolicy.onEvent(
+        forSlot(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(GroupMode.N_ACTIVE, 2), "", cluster);
 
-    assertThat(orders.wrong()).contains("slot 1 was granted to m1, which holds another");
+    assertThat(grantPolicy.violation()).contains("slot 1 was granted to m1, which holds another");
   }
 
   @Test
-  void aGrantWithinTheLockDelayIsNoticed() {
-    GroupSpec spec = delayed(2_000, 0);
-    delays.happened(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), spec, world);
-    delays.happened(granted("m2", Cause.SWITCHOVER, "m1"), spec, world);
-    assertThat(delays.wrong()).isNull();
+  void grantDuringTheLockDelayIsAViolation() {
+    GroupSpec spec = specWithDelays(2_000, 0);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), spec, cluster);
+    delays.onEvent(granted("m2", Cause.SWITCHOVER, "m1"), spec, cluster);
+    assertThat(delays.violation()).isNull();
 
-    delays.happened(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, world);
-    delays.happened(granted("m3", Cause.SESSION_EXPIRED, "m2"), spec, world);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, cluster);
+    delays.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), spec, cluster);
 
-    assertThat(delays.wrong()).contains("slot 0 was granted 1980 ms before the end of its lock delay");
+    assertThat(delays.violation()).contains("slot 0 was granted 1980 ms before the end of its lock delay");
   }
 
   @Test
-  void aMoveWithinTheCoolDownIsNoticed() {
-    GroupSpec spec = delayed(0, 5_000);
-    delays.happened(granted("m1", Cause.FREE_SLOT, ""), spec, world);
-    delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.FAILBACK), spec, world);
-    delays.happened(granted("m2", Cause.SESSION_EXPIRED, "m1"), spec, world);
-    delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.DRAINED), spec, world);
-    assertThat(delays.wrong()).isNull();
+  void optionalMoveDuringTheCoolDownIsAViolation() {
+    GroupSpec spec = specWithDelays(0, 5_000);
+    delays.onEvent(granted("m1", Cause.FREE_SLOT, ""), spec, cluster);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.FAILBACK), spec, cluster);
+    delays.onEvent(granted("m2", Cause.SESSION_EXPIRED, "m1"), spec, cluster);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.DRAINED), spec, cluster);
+    assertThat(delays.violation()).isNull();
 
-    delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), spec, world);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), spec, cluster);
 
-    assertThat(delays.wrong()).contains("m2 was moved (REBALANCED) 4950 ms before");
+    assertThat(delays.violation()).contains("m2 was moved (REBALANCED) 4950 ms before");
   }
 
   /**
    * Regression test for seed 1795366799519715 of {@code --every-mode}: the cool-down starts with the first of the two grants.
    */
   @Test
-  void whatFailsOnTheWayBelongsToWhoLostItFirst() {
-    GroupSpec spec = delayed(0, 5_000);
+  void failureDuringAHandoverIsAttributedToTheOriginalHolder() {
+    GroupSpec spec = specWithDelays(0, 5_000);
     for (int slot = 0; slot < 2; slot++) {
-      delays.happened(of(slot, lost("m1", 5 + slot, Cause.STOPPED)), spec, world);
-      delays.happened(of(slot, granted(10 + slot, "m2", Cause.RESIGNED, "m1")), spec, world);
-      delays.happened(of(slot, lost("m2", 10 + slot, Cause.SESSION_EXPIRED)), spec, world);
+      delays.onEvent(forSlot(slot, lost("m1", 5 + slot, Cause.STOPPED)), spec, cluster);
+      delays.onEvent(forSlot(slot, granted(10 + slot, "m2", Cause.RESIGNED, "m1")), spec, cluster);
+      delays.onEvent(forSlot(slot, lost("m2", 10 + slot, Cause.SESSION_EXPIRED)), spec, cluster);
     }
-    delays.happened(of(0, granted(14, "m4", Cause.SESSION_EXPIRED, "m2")), spec, world);
-    world.scheduler().runUntil(4 * SimScheduler.SECOND);
-    delays.happened(of(1, granted(15, "m4", Cause.SESSION_EXPIRED, "m2")), spec, world);
-    world.scheduler().runUntil(5 * SimScheduler.SECOND);
+    delays.onEvent(forSlot(0, granted(14, "m4", Cause.SESSION_EXPIRED, "m2")), spec, cluster);
+    cluster.scheduler().runUntil(4 * SimScheduler.SECOND);
+    delays.onEvent(forSlot(1, granted(15, "m4", Cause.SESSION_EXPIRED, "m2")), spec, cluster);
+    cluster.scheduler().runUntil(5 * SimScheduler.SECOND);
 
-    delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m4", Cause.REBALANCED), spec, world);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m4", Cause.REBALANCED), spec, cluster);
 
-    assertThat(delays.wrong()).isNull();
+    assertThat(delays.violation()).isNull();
   }
 
   /**
    * Regression test for seed 1795367463710525 of {@code --every-mode}: the history does not show whether one failure has ended and another has begun.
    */
   @Test
-  void aLaterFailoverMayHaveAShorterCoolDown() {
+  void laterFailoverMayHaveAShorterCoolDown() {
     for (int slot = 0; slot < 2; slot++) {
-      delays.happened(
-          of(slot, lost("m1", 5 + slot, Cause.SESSION_EXPIRED)), delayed(0, 9_000), world);
+      delays.onEvent(
+          forSlot(slot, lost("m1", 5 + slot, Cause.SESSION_EXPIRED)), specWithDelays(0, 9_000), cluster);
     }
-    delays.happened(
-        of(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")), delayed(0, 9_000), world);
-    delays.happened(
-        of(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")), delayed(0, 1_000), world);
-    world.scheduler().runUntil(SimScheduler.SECOND);
+    delays.onEvent(
+        forSlot(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")), specWithDelays(0, 9_000), cluster);
+    delays.onEvent(
+        forSlot(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")), specWithDelays(0, 1_000), cluster);
+    cluster.scheduler().runUntil(SimScheduler.SECOND);
 
-    delays.happened(
-        event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), delayed(0, 1_000), world);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), specWithDelays(0, 1_000), cluster);
 
-    assertThat(delays.wrong()).isNull();
+    assertThat(delays.violation()).isNull();
   }
 
   @Test
-  void aWaitThatIsOverTooSoonIsNoticed() {
-    world.play(FaultSchedule.parse("nothing"));
-    SimCoordinator leader = world.coordinators().stream().filter(c -> c.isReady()).findAny().get();
-    world.operator().insist(new OperatorCommand.Pause("group-1", 60_000));
-    world.scheduler().runUntil(world.scheduler().now() + SimScheduler.SECOND);
-    PendingDelay wait = leader.state().waits().iterator().next();
+  void delayThatEndsEarlyIsAViolation() {
+    cluster.run(FaultSchedule.parse("nothing"));
+    SimCoordinator leader = cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
+    cluster.operator().sendWithRetries(new OperatorCommand.Pause("group-1", 60_000));
+    cluster.scheduler().runUntil(cluster.scheduler().now() + SimScheduler.SECOND);
+    PendingDelay wait = leader.state().pendingDelays().iterator().next();
     HistoryEvent paused =
         event(wait.revision(), 0, HistoryEvent.Type.GROUP_PAUSED, "", null, Map.of());
     Command over =
         new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
-    delays.proposed(over, leader.state(), world);
-    assertThat(delays.wrong()).isNull();
+    delays.onProposal(over, leader.state(), cluster);
+    assertThat(delays.violation()).isNull();
 
-    delays.happened(paused, GroupSpec.DEFAULT, world);
-    delays.proposed(over, leader.state(), world);
+    delays.onEvent(paused, GroupSpec.DEFAULT, cluster);
+    delays.onProposal(over, leader.state(), cluster);
 
-    assertThat(delays.wrong()).contains("after only 0 ms");
+    assertThat(delays.violation()).contains("after only 0 ms");
   }
 
-  private void happened(HistoryEvent event) {
-    orders.happened(event, GroupSpec.DEFAULT, "", world);
+  private void applyEvent(HistoryEvent event) {
+    grantPolicy.onEvent(event, GroupSpec.DEFAULT, "", cluster);
   }
 
   private static GroupSpec spec(FailoverPolicy.Kind kind) {
@@ -257,7 +257,7 @@ final class PolicyInvariantsTest {
             FailoverPolicy.CoordinatorLoss.STOP));
   }
 
-  private static GroupSpec delayed(long lockDelay, long coolDown) {
+  private static GroupSpec specWithDelays(long lockDelay, long coolDown) {
     return GroupSpec.DEFAULT.withFailover(
         new FailoverPolicy(
             FailoverPolicy.Kind.AUTOMATIC,
@@ -287,15 +287,15 @@ final class PolicyInvariantsTest {
     return event(1, 7, type, member, cause, Map.of());
   }
 
-  private static HistoryEvent of(int slot, HistoryEvent event) {
-    return of(event.group(), slot, event);
+  private static HistoryEvent forSlot(int slot, HistoryEvent event) {
+    return forSlot(event.group(), slot, event);
   }
 
-  private static HistoryEvent in(String group, HistoryEvent.Type type, @Nullable Cause cause) {
-    return of(group, 0, event(type, "m1", cause));
+  private static HistoryEvent eventInGroup(String group, HistoryEvent.Type type, @Nullable Cause cause) {
+    return forSlot(group, 0, event(type, "m1", cause));
   }
 
-  private static HistoryEvent of(String group, int slot, HistoryEvent event) {
+  private static HistoryEvent forSlot(String group, int slot, HistoryEvent event) {
     return new HistoryEvent(
         event.revision(),
         event.atMillis(),

@@ -21,17 +21,17 @@ final class ReplaysTest {
     "successor-on-the-list, 33122334, 2",
     "min-active-keeps-slots, 33125719, 8"
   })
-  void breaksNothing(String name, long seed, int rounds) throws IOException {
+  void recordedScheduleViolatesNoInvariant(String name, long seed, int rounds) throws IOException {
     FaultSchedule schedule = FaultSchedule.parse(read("replays/" + name + ".txt"));
 
-    Simulation.Played played =
-        Simulation.play(
+    Simulation.RunResult result =
+        Simulation.run(
             Scenario.EVERY_MODE.withRounds(rounds).withLevel(2),
             seed,
             schedule,
             SimulationTrace.OFF);
 
-    assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
+    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
   }
 
   private static String read(String name) throws IOException {

@@ -14,21 +14,21 @@ import net.jqwik.api.Shrinkable;
  */
 final class ShrinkingTest {
   private static final long SEED = 5;
-  private static final int MOST_STEPS = 300;
-  private static final int FEW = 3;
+  private static final int MAX_STEPS = 300;
+  private static final int MAX_SHRUNK_FAULTS = 3;
 
   @Example
-  void aLongScheduleShrinksToTheFaultsThatMatter() {
+  void longScheduleShrinksToTheRelevantFaults() {
     Shrinkable<FaultSchedule> found =
         Schedules.of(Scenario.STANDARD, 24, 100_000).generator(1_000).stream(new Random(1))
-            .filter(s -> s.value().faults().size() >= 12 && breaks(s.value()))
+            .filter(s -> s.value().faults().size() >= 12 && installsSnapshot(s.value()))
             .findFirst()
             .orElseThrow();
 
     FaultSchedule shrunk = shrink(found).value();
 
-    assertThat(breaks(shrunk)).isTrue();
-    assertThat(shrunk.faults()).hasSizeLessThanOrEqualTo(FEW);
+    assertThat(installsSnapshot(shrunk)).isTrue();
+    assertThat(shrunk.faults()).hasSizeLessThanOrEqualTo(MAX_SHRUNK_FAULTS);
   }
 
   /**
@@ -36,9 +36,9 @@ final class ShrinkingTest {
    */
   private static Shrinkable<FaultSchedule> shrink(Shrinkable<FaultSchedule> from) {
     Shrinkable<FaultSchedule> best = from;
-    for (int step = 0; step < MOST_STEPS && best.value().faults().size() > FEW; step++) {
+    for (int step = 0; step < MAX_STEPS && best.value().faults().size() > MAX_SHRUNK_FAULTS; step++) {
       Optional<Shrinkable<FaultSchedule>> simpler =
-          best.shrink().filter(s -> breaks(s.value())).findFirst();
+          best.shrink().filter(s -> installsSnapshot(s.value())).findFirst();
       if (simpler.isEmpty()) {
         return best;
       }
@@ -47,9 +47,9 @@ final class ShrinkingTest {
     return best;
   }
 
-  private static boolean breaks(FaultSchedule schedule) {
+  private static boolean installsSnapshot(FaultSchedule schedule) {
     Coverage coverage =
-        Simulation.play(Scenario.STANDARD, SEED, schedule, SimulationTrace.OFF).coverage();
+        Simulation.run(Scenario.STANDARD, SEED, schedule, SimulationTrace.OFF).coverage();
     return coverage.count(CoverageCase.SNAPSHOT_INSTALLED) > 0;
   }
 }

@@ -13,15 +13,15 @@ final class SimulationFailureTest {
   private static final FaultSchedule SCHEDULE = FaultSchedule.parse("12s crash n1 for 3s");
 
   @Test
-  void aCrashSaysHowToPlayItAgain() {
+  void crashMessageIncludesTheReplayCommand() {
     SimulationTrace crashing =
-        (at, who, what) -> {
-          if (who.equals("fault")) {
+        (at, source, message) -> {
+          if (source.equals("fault")) {
             throw new IllegalStateException("boom");
           }
         };
 
-    assertThatThrownBy(() -> Simulation.play(Scenario.STORMY, 7, SCHEDULE, crashing))
+    assertThatThrownBy(() -> Simulation.run(Scenario.STORMY, 7, SCHEDULE, crashing))
         .isInstanceOf(SimulationFailure.class)
         .hasMessage(
             "crash at 12000 ms of seed 7: java.lang.IllegalStateException: boom\n  to reproduce: scripts/simulate --stormy --seed 7 --schedule '12s crash n1 for 3s'")
@@ -29,24 +29,24 @@ final class SimulationFailureTest {
   }
 
   @Test
-  void anErrorIsACrashToo() {
+  void errorIsReportedAsACrash() {
     SimulationTrace crashing =
-        (at, who, what) -> {
+        (at, source, message) -> {
           throw new AssertionError("boom");
         };
 
-    assertThatThrownBy(() -> Simulation.play(Scenario.STANDARD, 7, SCHEDULE, crashing))
+    assertThatThrownBy(() -> Simulation.run(Scenario.STANDARD, 7, SCHEDULE, crashing))
         .isInstanceOf(SimulationFailure.class)
         .hasMessageContaining("--seed 7 --schedule")
         .hasCauseInstanceOf(AssertionError.class);
   }
 
   @Test
-  void aCrashOnAPlayersThreadIsPassedOn() {
+  void crashOnAWorkerThreadIsRethrown() {
     SimulationFailure crash =
         new SimulationFailure(
             new AssertionError("boom"), 0, new ReplayCommand(Scenario.STORMY, 7, SCHEDULE));
-    SeedRunner player =
+    SeedRunner runner =
         new SeedRunner(
             seed -> {
               throw crash;
@@ -55,13 +55,13 @@ final class SimulationFailureTest {
             SimScheduler.SECOND,
             1);
 
-    assertThatThrownBy(() -> player.play(2)).isSameAs(crash);
+    assertThatThrownBy(() -> runner.run(2)).isSameAs(crash);
   }
 
   @Test
-  void whereNothingIsPlayedNothingIsShown() {
-    SeedRunner player = new SeedRunner(Scenario.STANDARD, 7, -1, 1);
+  void runnerFailsIfNoScheduleWasRun() {
+    SeedRunner runner = new SeedRunner(Scenario.STANDARD, 7, -1, 1);
 
-    assertThatThrownBy(() -> player.play(1)).hasMessage("no schedule was run");
+    assertThatThrownBy(() -> runner.run(1)).hasMessage("no schedule was run");
   }
 }

@@ -41,31 +41,31 @@ final class SimulationMainTest {
         "--stormy --agents-well         | only one scenario is allowed, but --agents-well",
         "--calm                         | unknown option --calm",
       })
-  void wrongUsageIsRefused(String args, String message) {
-    assertThat(run(args.split(" "))).isEqualTo(SimulationMain.USAGE);
-    assertThat(said(err)).contains("invalid arguments: " + message);
+  void invalidArgumentsAreRejected(String args, String message) {
+    assertThat(run(args.split(" "))).isEqualTo(SimulationMain.EXIT_USAGE);
+    assertThat(text(err)).contains("invalid arguments: " + message);
   }
 
   @Test
-  void aScheduleThatDoesNotFitIsRefused() {
+  void scheduleWithAnUnknownTargetIsRejected() {
     assertThat(run("--seed", "1", "--schedule", "12s crash n9 for 3s"))
-        .isEqualTo(SimulationMain.USAGE);
-    assertThat(said(err)).contains("--schedule: ").contains("n9");
+        .isEqualTo(SimulationMain.EXIT_USAGE);
+    assertThat(text(err)).contains("--schedule: ").contains("n9");
   }
 
   @Test
-  void aSeedIsPlayedWithItsSchedule() {
+  void singleSeedRunsWithTheGivenSchedule() {
     assertThat(run("--seed", "1", "--schedule", "12s crash n1 for 3s")).isZero();
-    assertThat(said(out))
+    assertThat(text(out))
         .contains("seed 1: 12s crash n1 for 3s")
         .contains("        1  crash")
         .contains("no invariant violated");
   }
 
   @Test
-  void seedsArePlayedUntilThereAreEnoughHours() {
+  void seedsRunUntilTheSimulatedHoursAreReached() {
     assertThat(run("--seed", "1", "--hours", "0.2", "--threads", "1")).isZero();
-    assertThat(said(out)).contains("seeds 1 to 2").contains("2 schedules");
+    assertThat(text(out)).contains("seeds 1 to 2").contains("2 schedules");
   }
 
   private int run(String... args) {
@@ -76,7 +76,7 @@ final class SimulationMainTest {
     return new PrintStream(to, true, StandardCharsets.UTF_8);
   }
 
-  private static String said(ByteArrayOutputStream what) {
-    return what.toString(StandardCharsets.UTF_8);
+  private static String text(ByteArrayOutputStream output) {
+    return output.toString(StandardCharsets.UTF_8);
   }
 }

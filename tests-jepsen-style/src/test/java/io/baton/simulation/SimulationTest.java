@@ -37,12 +37,12 @@ final class SimulationTest {
       tries = 25,
       shrinking = ShrinkingMode.BOUNDED,
       edgeCases = EdgeCasesMode.NONE)
-  void everyPromiseHoldsUnderFaults(
+  void invariantsHoldInTheStandardScenario(
       @ForAll @LongRange(min = 0) long seed, @ForAll("standard") FaultSchedule schedule) {
-    Simulation.Played played =
-        Simulation.play(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
+    Simulation.RunResult result =
+        Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
 
-    assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
+    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
   }
 
   @Property(
@@ -50,12 +50,12 @@ final class SimulationTest {
       tries = 5,
       shrinking = ShrinkingMode.BOUNDED,
       edgeCases = EdgeCasesMode.NONE)
-  void everyPromiseHoldsInAStorm(
+  void invariantsHoldInTheStormyScenario(
       @ForAll @LongRange(min = 0) long seed, @ForAll("stormy") FaultSchedule schedule) {
-    Simulation.Played played =
-        Simulation.play(Scenario.STORMY, seed, schedule, SimulationTrace.OFF);
+    Simulation.RunResult result =
+        Simulation.run(Scenario.STORMY, seed, schedule, SimulationTrace.OFF);
 
-    assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
+    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
   }
 
   @Property(
@@ -63,12 +63,12 @@ final class SimulationTest {
       tries = 6,
       shrinking = ShrinkingMode.BOUNDED,
       edgeCases = EdgeCasesMode.NONE)
-  void everyPromiseHoldsInEveryMode(
+  void invariantsHoldInEveryGroupMode(
       @ForAll @LongRange(min = 0) long seed, @ForAll("everyMode") FaultSchedule schedule) {
-    Simulation.Played played =
-        Simulation.play(Scenario.EVERY_MODE, seed, schedule, SimulationTrace.OFF);
+    Simulation.RunResult result =
+        Simulation.run(Scenario.EVERY_MODE, seed, schedule, SimulationTrace.OFF);
 
-    assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
+    assertThat(result.coverage().faults()).isEqualTo(schedule.faults().size());
   }
 
   @Provide
@@ -87,19 +87,19 @@ final class SimulationTest {
   }
 
   @Test
-  void noAgentLosesAnythingToTheTroublesOfCoordinators() {
+  void healthyAgentsKeepTheirLeasesDuringCoordinatorFaults() {
     for (long seed = 1; seed <= 10; seed++) {
       assertThat(
-              Simulation.play(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage().faults())
+              Simulation.run(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage().faults())
           .isPositive();
     }
   }
 
   @Test
-  void aLeaderThatHearsNoAgentExpiresNobody() {
+  void leaderCutOffFromAllAgentsExpiresNoSession() {
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 5; seed++) {
-      coverage.add(Simulation.play(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
     }
 
     assertThat(coverage.count(CoverageCase.SUSPECTED_ITSELF)).isPositive();
@@ -109,13 +109,13 @@ final class SimulationTest {
    * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that the invariant wrongly measured its bound from the responses.
    */
   @Test
-  void aLeaderWhoseOwnDiskWasLateHasItsTimeFromThere() {
+  void stepDownBoundStartsAtTheLastCommitIfTheLeadersDiskWasSlow() {
     FaultSchedule schedule =
         FaultSchedule.parse("20s stall leader for 0.35s; 20.1s cut *>leader for 3s");
     Coverage coverage = new Coverage();
     for (long seed : new long[] {80, 97, 123, 125, 132}) {
       coverage.add(
-          Simulation.play(STANDARD_AT_LEVEL_2, seed, schedule, SimulationTrace.OFF).coverage());
+          Simulation.run(STANDARD_AT_LEVEL_2, seed, schedule, SimulationTrace.OFF).coverage());
     }
 
     assertThat(coverage.count(CoverageCase.DEAF_LEADER)).isPositive();
@@ -125,17 +125,17 @@ final class SimulationTest {
    * Otherwise the machine's clock would jump backwards for a process that was started in the meantime.
    */
   @Test
-  void aMachineThatIsOffDoesNotSleep() {
+  void poweredOffMachineCannotBeSuspended() {
     FaultSchedule schedule =
         FaultSchedule.parse(
             "20s power-off n1 for 3s; 20s power-off n2 for 3s; 20s power-off n3 for 3s; "
                 + "21s suspend n1 for 8s; 21s suspend n2 for 8s; 21s suspend n3 for 8s; "
                 + "27s crash holder for 20s");
     for (long seed = 1; seed <= 10; seed++) {
-      Simulation.Played played =
-          Simulation.play(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
+      Simulation.RunResult result =
+          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
 
-      assertThat(played.coverage().faults()).isEqualTo(7);
+      assertThat(result.coverage().faults()).isEqualTo(7);
     }
   }
 
@@ -143,12 +143,12 @@ final class SimulationTest {
    * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the fault-free period.
    */
   @Test
-  void inTheCalmNoSyncIsSlow() {
+  void repairedDiskHasNoSlowSyncs() {
     SimDisk disk = new SimDisk(new SimScheduler(), new SplittableRandom(1));
-    disk.mend();
+    disk.repair();
 
     for (int i = 0; i < 10_000; i++) {
-      assertThat(disk.doneAt()).isLessThan(2 * SimScheduler.MILLI);
+      assertThat(disk.nextSyncDoneAt()).isLessThan(2 * SimScheduler.MILLI);
     }
   }
 
@@ -156,7 +156,7 @@ final class SimulationTest {
    * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly expected such a report.
    */
   @Test
-  void theLeaseOfAProcessThatEndedWaitsForALoweredTtl() {
+  void leaseOfAnExitedProcessWaitsForALoweredTtlToSettle() {
     FaultSchedule schedule =
         FaultSchedule.parse(
             "14.554s pause n3 for 1.953s; 20.056s stall leader for 0.624s; 20.878s ttl to 2s; "
@@ -164,34 +164,34 @@ final class SimulationTest {
                 + "62.968s suspend holder for 3.714s; 63.584s unplug m3>* for 5.76s; "
                 + "64.819s ttl to 4s");
 
-    Simulation.Played played =
-        Simulation.play(STANDARD_AT_LEVEL_2, 1_795_320_750_274_597L, schedule, SimulationTrace.OFF);
+    Simulation.RunResult result =
+        Simulation.run(STANDARD_AT_LEVEL_2, 1_795_320_750_274_597L, schedule, SimulationTrace.OFF);
 
-    assertThat(played.coverage().faults()).isEqualTo(9);
+    assertThat(result.coverage().faults()).isEqualTo(9);
   }
 
   /**
    * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without sessions.
    */
   @Test
-  void aLeaderWithoutSessionsMayBeDeafForLonger() {
+  void isolatedLeaderWithoutSessionsMayStepDownLater() {
     FaultSchedule schedule =
         FaultSchedule.parse(
             "20s close m1 for 9s; 20.1s close m2 for 9s; 20.2s close m3 for 9s; "
                 + "23s cut *>leader for 3s");
     for (long seed = 1; seed <= 10; seed++) {
-      Simulation.Played played =
-          Simulation.play(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
+      Simulation.RunResult result =
+          Simulation.run(Scenario.STANDARD, seed, schedule, SimulationTrace.OFF);
 
-      assertThat(played.coverage().faults()).isEqualTo(4);
+      assertThat(result.coverage().faults()).isEqualTo(4);
     }
   }
 
   @Test
-  void onlyTheFenceHoldsWhereClocksDriftBeyondTheBound() {
+  void onlyFencingHoldsIfClocksDriftBeyondTheBound() {
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 10; seed++) {
-      coverage.add(Simulation.play(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
 
     assertThat(coverage.count(CoverageCase.OVERLAP)).isPositive();
@@ -199,51 +199,51 @@ final class SimulationTest {
   }
 
   @Test
-  void theSameSeedPlaysTheSameRun() {
+  void sameSeedProducesTheSameRun() {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
 
-    Simulation.Played played = Simulation.play(Scenario.STANDARD, 42, recorder(first));
-    Simulation.Played again = Simulation.play(Scenario.STANDARD, 42, recorder(second));
+    Simulation.RunResult result = Simulation.run(Scenario.STANDARD, 42, recorder(first));
+    Simulation.RunResult again = Simulation.run(Scenario.STANDARD, 42, recorder(second));
 
-    assertThat(again).isEqualTo(played);
+    assertThat(again).isEqualTo(result);
     assertThat(second).isEqualTo(first).isNotEmpty();
   }
 
   @Test
-  void theScheduleThatIsPrintedPlaysTheSameRun() {
+  void printedScheduleReproducesTheRun() {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
-    FaultSchedule drawn = FaultSchedule.draw(Scenario.STANDARD, 42, Simulation.RUN_MILLIS);
+    FaultSchedule generated = FaultSchedule.generate(Scenario.STANDARD, 42, Simulation.RUN_MILLIS);
 
-    Simulation.play(Scenario.STANDARD, 42, recorder(first));
-    Simulation.play(Scenario.STANDARD, 42, FaultSchedule.parse(drawn.toString()), recorder(second));
+    Simulation.run(Scenario.STANDARD, 42, recorder(first));
+    Simulation.run(Scenario.STANDARD, 42, FaultSchedule.parse(generated.toString()), recorder(second));
 
     assertThat(second).isEqualTo(first).isNotEmpty();
   }
 
   @Test
-  void anotherSeedPlaysAnotherRun() {
+  void differentSeedProducesADifferentRun() {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
 
-    Simulation.play(Scenario.STANDARD, 42, recorder(first));
-    Simulation.play(Scenario.STANDARD, 43, recorder(second));
+    Simulation.run(Scenario.STANDARD, 42, recorder(first));
+    Simulation.run(Scenario.STANDARD, 43, recorder(second));
 
     assertThat(second).isNotEqualTo(first);
   }
 
   private static SimulationTrace recorder(List<String> lines) {
-    return (at, who, what) -> lines.add(at + " " + who + " " + what);
+    return (at, source, message) -> lines.add(at + " " + source + " " + message);
   }
 
   /**
    * With this seed, a TTL is raised between a leader's expiry decision and the round that carries it.
    */
   @Test
-  void anExpiryIsNotJudgedByALaterSpec() {
+  void expiryIsNotCheckedAgainstALaterSpec() {
     assertThat(
-            Simulation.play(EVERY_MODE_AT_LEVEL_2, 1_798_226_347L, SimulationTrace.OFF)
+            Simulation.run(EVERY_MODE_AT_LEVEL_2, 1_798_226_347L, SimulationTrace.OFF)
                 .coverage()
                 .faults())
         .isPositive();
@@ -253,10 +253,10 @@ final class SimulationTest {
    * With these seeds, a member loses a slot that may belong either to a much earlier failure or to a new one.
    */
   @Test
-  void aMemberMayFailAgain() {
+  void repeatedFailuresOfAMemberCauseNoFalseViolation() {
     for (long seed : new long[] {167, 70105}) {
       assertThat(
-              Simulation.play(EVERY_MODE_AT_LEVEL_2, seed, SimulationTrace.OFF).coverage().faults())
+              Simulation.run(EVERY_MODE_AT_LEVEL_2, seed, SimulationTrace.OFF).coverage().faults())
           .isPositive();
     }
   }

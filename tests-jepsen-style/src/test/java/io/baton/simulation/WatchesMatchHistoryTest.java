@@ -27,87 +27,87 @@ final class WatchesMatchHistoryTest {
   }
 
   @Test
-  void whatHistorySaysIsFine() {
-    assertThat(invariant.delivered("", 1, List.of(event(1, "g"), TWO, THREE), 3)).isZero();
-    assertThat(invariant.delivered("g", 1, List.of(ONE, THREE), 3)).isEqualTo(1);
-    assertThat(invariant.delivered("g", 2, List.of(), 2)).isEqualTo(1);
-    assertThat(invariant.delivered("", 4, List.of(), 3)).isZero();
-    invariant.settled("a watch", 4, 3);
-    assertThat(invariant.wrong()).isNull();
+  void deliveriesThatMatchTheHistoryAreAccepted() {
+    assertThat(invariant.onDelivered("", 1, List.of(event(1, "g"), TWO, THREE), 3)).isZero();
+    assertThat(invariant.onDelivered("g", 1, List.of(ONE, THREE), 3)).isEqualTo(1);
+    assertThat(invariant.onDelivered("g", 2, List.of(), 2)).isEqualTo(1);
+    assertThat(invariant.onDelivered("", 4, List.of(), 3)).isZero();
+    invariant.checkAtEnd("a watch", 4, 3);
+    assertThat(invariant.violation()).isNull();
   }
 
   @Test
-  void anotherEventIsNoticed() {
-    invariant.delivered("", 1, List.of(event(1, "nonsense")), 1);
+  void eventThatDiffersFromTheHistoryIsAViolation() {
+    invariant.onDelivered("", 1, List.of(event(1, "nonsense")), 1);
 
-    assertThat(invariant.wrong()).contains("group=nonsense").contains("but the history contains");
+    assertThat(invariant.violation()).contains("group=nonsense").contains("but the history contains");
   }
 
   @Test
-  void anEventThatIsLeftOutIsNoticed() {
-    invariant.delivered("g", 1, List.of(ONE), 3);
+  void missingEventIsAViolation() {
+    invariant.onDelivered("g", 1, List.of(ONE), 3);
 
-    assertThat(invariant.wrong()).contains("but the history contains").contains("revision=3");
+    assertThat(invariant.violation()).contains("but the history contains").contains("revision=3");
   }
 
   @Test
-  void anEventOfAnotherGroupIsNoticed() {
-    invariant.delivered("g", 1, List.of(ONE, TWO), 2);
+  void eventOfAnotherGroupIsAViolation() {
+    invariant.onDelivered("g", 1, List.of(ONE, TWO), 2);
 
-    assertThat(invariant.wrong()).contains("received the extra event").contains("revision=2");
+    assertThat(invariant.violation()).contains("received the extra event").contains("revision=2");
   }
 
   @Test
-  void anEventThatComesTwiceIsNoticed() {
-    invariant.delivered("", 2, List.of(ONE, TWO), 2);
+  void duplicateEventIsAViolation() {
+    invariant.onDelivered("", 2, List.of(ONE, TWO), 2);
 
-    assertThat(invariant.wrong()).contains("but the history contains").contains("revision=2");
+    assertThat(invariant.violation()).contains("but the history contains").contains("revision=2");
   }
 
   @Test
-  void aPositionThatNobodyHasReachedIsNoticed() {
-    invariant.delivered("", 3, List.of(THREE), 4);
+  void revisionBeyondTheHistoryIsAViolation() {
+    invariant.onDelivered("", 3, List.of(THREE), 4);
 
-    assertThat(invariant.wrong()).contains("but the history contains null");
+    assertThat(invariant.violation()).contains("but the history contains null");
   }
 
   @Test
-  void onlyWhatMayBeForgottenIsCompacted() {
+  void compactingRetainedEventsIsAViolation() {
     long applied = StateLimits.EVENTS_KEPT + 5L;
-    invariant.compacted(5, 5, applied);
-    assertThat(invariant.wrong()).isNull();
+    invariant.onCompacted(5, 5, applied);
+    assertThat(invariant.violation()).isNull();
 
-    invariant.compacted(6, 6, applied);
+    invariant.onCompacted(6, 6, applied);
 
-    assertThat(invariant.wrong()).contains("COMPACTED up to revision 6, but the history should be compacted up to revision 5");
+    assertThat(invariant.violation()).contains("COMPACTED up to revision 6, but the history should be compacted up to revision 5");
   }
 
   @Test
-  void aFloorBelowWhatAWatchWantsIsNoticed() {
-    invariant.compacted(6, 5, StateLimits.EVENTS_KEPT + 5L);
+  void compactedResponseForAnAvailableRevisionIsAViolation() {
+    invariant.onCompacted(6, 5, StateLimits.EVENTS_KEPT + 5L);
 
-    assertThat(invariant.wrong()).contains("a watch at revision 6");
+    assertThat(invariant.violation()).contains("a watch at revision 6");
   }
 
   @Test
-  void aWatchThatStoppedIsNoticed() {
-    invariant.settled("the watch of all groups at n1", 3, 3);
+  void stalledWatchIsAViolation() {
+    invariant.checkAtEnd("the watch of all groups at n1", 3, 3);
 
-    assertThat(invariant.wrong()).contains("the watch of all groups at n1 is still waiting for revision 3");
+    assertThat(invariant.violation()).contains("the watch of all groups at n1 is still waiting for revision 3");
   }
 
   @Test
-  void aCoordinatorThatWritesSomethingElseDownIsNoticed() {
+  void coordinatorWithADifferentHistoryIsAViolation() {
     SimCoordinator coordinator =
         new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF).coordinators().get(0);
     ReplicasAgree agreeing = new ReplicasAgree(new SimHistory(SeededHistory.events()));
     ReplicasAgree differing = new ReplicasAgree(history);
 
-    agreeing.settled(coordinator, 3);
-    differing.settled(coordinator, 3);
+    agreeing.checkAtEnd(coordinator, 3);
+    differing.checkAtEnd(coordinator, 3);
 
-    assertThat(agreeing.wrong()).isNull();
-    assertThat(differing.wrong()).contains("n1 recorded").contains("group=g,");
+    assertThat(agreeing.violation()).isNull();
+    assertThat(differing.violation()).contains("n1 recorded").contains("group=g,");
   }
 
   private static HistoryEvent event(long revision, String group) {

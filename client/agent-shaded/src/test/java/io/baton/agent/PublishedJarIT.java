@@ -43,23 +43,23 @@ class PublishedJarIT {
           "(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|io/baton/proto|io/baton/metrics)/\\w+");
 
   @Test
-  void classesOfOtherLibrariesHaveNamesOfOurs() throws IOException {
-    List<String> strangers = new ArrayList<>();
+  void thirdPartyClassesAreRelocated() throws IOException {
+    List<String> unrelocated = new ArrayList<>();
     try (JarFile jar = new JarFile(JAR.toFile())) {
       for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
         String name = entry.getName();
         if (!name.startsWith("io/") && !name.startsWith("META-INF/")) {
-          strangers.add(name);
+          unrelocated.add(name);
         }
         if (name.endsWith(".class")) {
           UNRELOCATED
               .matcher(name + " " + read(jar, name))
               .results()
-              .forEach(use -> strangers.add(name + " uses " + use.group()));
+              .forEach(use -> unrelocated.add(name + " uses " + use.group()));
         }
       }
     }
-    assertThat(strangers).containsExactly("module-info.class");
+    assertThat(unrelocated).containsExactly("module-info.class");
   }
 
   @Test
@@ -75,7 +75,7 @@ class PublishedJarIT {
   }
 
   @Test
-  void onlySlf4jAndJspecifyStayOutside() throws IOException {
+  void onlySlf4jAndJspecifyRemainDependencies() throws IOException {
     String inherited =
         Files.readString(POM)
             .replaceAll("(?s)<dependency>((?!</dependency>).)*<scope>provided</scope>", "");
@@ -85,13 +85,13 @@ class PublishedJarIT {
   }
 
   @Test
-  void sourcesAndJavadocAreBesideTheJar() throws IOException {
+  void sourcesAndJavadocJarsAreBuilt() throws IOException {
     assertThat(namesIn("sources")).contains("io/baton/agent/Agent.java");
     assertThat(namesIn("javadoc")).contains("io/baton/agent/Agent.html");
   }
 
   @Test
-  void worksOnTheClassPathWithNothingElse() throws Exception {
+  void worksOnTheClassPathWithOnlySlf4j() throws Exception {
     URL[] urls = {JAR.toUri().toURL(), jarOf(Logger.class).toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
       startRuntime(loader);
@@ -99,7 +99,7 @@ class PublishedJarIT {
   }
 
   @Test
-  void worksAsAModuleWithNothingElse() throws Exception {
+  void worksAsAModuleWithOnlySlf4jAndJspecify() throws Exception {
     ModuleFinder path = ModuleFinder.of(JAR, jarOf(Logger.class), jarOf(NullMarked.class));
     Configuration modules =
         ModuleLayer.boot()
@@ -112,21 +112,21 @@ class PublishedJarIT {
   }
 
   @Test
-  void withoutMicrometerItsPortSaysWhatMetricsNeed() throws Exception {
-    assertThat(metricsOfAnAgentBeside(List.of()))
+  void metricsEndpointNamesTheMissingDependencyWithoutMicrometer() throws Exception {
+    assertThat(fetchMetricsWith(List.of()))
         .startsWith("501 ")
         .contains("micrometer-registry-prometheus");
   }
 
   @Test
-  void withTheMicrometerOfItsServiceItShowsMetrics() throws Exception {
+  void metricsEndpointUsesTheMicrometerOfTheService() throws Exception {
     List<Path> micrometer =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
             .filter(
                 jar -> String.valueOf(jar.getFileName()).matches("(micrometer|prometheus|Hdr).*"))
             .toList();
-    assertThat(metricsOfAnAgentBeside(micrometer))
+    assertThat(fetchMetricsWith(micrometer))
         .startsWith("200 ")
         .contains("baton_agent_active{group=\"g\",member=\"m\"} 0.0")
         .containsPattern("baton_build_info.*version=\"\\d");
@@ -137,7 +137,7 @@ class PublishedJarIT {
    * body of its {@code /metrics} response. The agent's only coordinator is a socket that never
    * responds.
    */
-  private static String metricsOfAnAgentBeside(List<Path> libraries) throws Exception {
+  private static String fetchMetricsWith(List<Path> libraries) throws Exception {
     List<URL> urls =
         new ArrayList<>(List.of(JAR.toUri().toURL(), jarOf(Logger.class).toUri().toURL()));
     for (Path library : libraries) {

@@ -169,9 +169,9 @@ public interface Agent extends AutoCloseable {
   /**
    * Releases the member's leases in the group gracefully, and returns immediately. <p>The agent calls {@code onPassive} once the tasks of {@link #runIfActive} have returned. It renews the lease until {@code onPassive} has returned, for up to the group's {@code demote-deadline}. The member is not a candidate for 1 s. If the service has crashed, call {@link #fail} instead.
    * @param group the group's name
-   * @param why a human-readable reason, such as the exit code and last output of a supervised process. It is recorded with the handover, truncated to 512 characters
+   * @param reason a human-readable reason, such as the exit code and last output of a supervised process. It is recorded with the handover, truncated to 512 characters
    */
-  void resign(String group, String why);
+  void resign(String group, String reason);
 
   /**
    * Reports that the service has crashed or failed, and gives up every lease held in the group. Returns immediately. The agent then calls {@code onPassive} with {@link Cause#FAILED}, and that call has until the lease expires. <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does nothing if no lease is held, or if {@code onPassive} is already due.
@@ -193,9 +193,9 @@ public interface Agent extends AutoCloseable {
    * Reports whether the service can take a lease. An active member that becomes {@link Readiness#UNHEALTHY} keeps its lease until a healthier member is available to take it.
    * @param group the group's name
    * @param readiness the new readiness
-   * @param why a human-readable reason, such as the check that failed; truncated to 512 characters
+   * @param reason a human-readable reason, such as the check that failed; truncated to 512 characters
    */
-  void setReadiness(String group, Readiness readiness, String why);
+  void setReadiness(String group, Readiness readiness, String reason);
 
   /**
    * Reports how much of the service's data this member has, such as a replication offset. The cluster prefers the candidate with the higher position. A member that lags by more than the group's spec allows is not a candidate. The value is sent with the next keepalive, so this method never blocks.
@@ -208,10 +208,10 @@ public interface Agent extends AutoCloseable {
   /**
    * Reports how far the service has caught up, for display to operators. The value is sent with the next keepalive, so this method never blocks.
    * @param group the group's name
-   * @param done the completed fraction, from 0 to 1
+   * @param fraction the completed fraction, from 0 to 1
    * @throws IllegalArgumentException if the fraction is out of range
    */
-  void resyncing(String group, double done);
+  void resyncing(String group, double fraction);
 
   /**
    * Records a heartbeat of the named loop. A call takes only nanoseconds, so the loop can make one in every iteration.
@@ -375,10 +375,10 @@ public interface Agent extends AutoCloseable {
 
   /**
    * Reports {@link Readiness#UNHEALTHY} in the agent's only group: the service is broken and cannot take a lease.
-   * @param why a human-readable reason; truncated to 512 characters
+   * @param reason a human-readable reason; truncated to 512 characters
    */
-  default void unhealthy(String why) {
-    setReadiness(onlyGroup(), Readiness.UNHEALTHY, why);
+  default void unhealthy(String reason) {
+    setReadiness(onlyGroup(), Readiness.UNHEALTHY, reason);
   }
 
   /**
@@ -398,8 +398,8 @@ public interface Agent extends AutoCloseable {
   /**
    * Calls {@link #resyncing(String, double)} for the agent's only group.
    */
-  default void resyncing(double done) {
-    resyncing(onlyGroup(), done);
+  default void resyncing(double fraction) {
+    resyncing(onlyGroup(), fraction);
   }
 
   /**

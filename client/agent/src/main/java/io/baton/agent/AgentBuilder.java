@@ -123,9 +123,9 @@ public final class AgentBuilder {
     return listener(listener, true);
   }
 
-  private AgentBuilder listener(AsyncShardListener listener, boolean together) {
+  private AgentBuilder listener(AsyncShardListener listener, boolean batched) {
     group().listener = listener;
-    group().together = together;
+    group().batched = batched;
     return this;
   }
 
@@ -148,10 +148,10 @@ public final class AgentBuilder {
 
   /**
    * Sets the member's share of a sharded group's slots, relative to the other members' weights. The group's spec can override it.
-   * @param from1To1000 the weight, from 1 to 1000; the default is 1
+   * @param weight the weight, from 1 to 1000; the default is 1
    */
-  public AgentBuilder weight(int from1To1000) {
-    group().weight = from1To1000;
+  public AgentBuilder weight(int weight) {
+    group().weight = weight;
     return this;
   }
 
@@ -184,8 +184,8 @@ public final class AgentBuilder {
   /**
    * Sets whether the health checks run only while the member is active. Off by default. Use this if the checks probe something that only the active member runs. It applies to the member's own checks and to those in the group's spec. <p>The member then counts as active, and {@code /active} reports it as active, only once all checks have passed. The group's {@code promote-deadline} must leave time for that. A member that is passive or stopping is READY regardless of its checks.
    */
-  public AgentBuilder checksWhileActive(boolean only) {
-    group().checksWhileActive = only;
+  public AgentBuilder checksWhileActive(boolean enabled) {
+    group().checksWhileActive = enabled;
     return this;
   }
 
@@ -193,7 +193,7 @@ public final class AgentBuilder {
    * Sets whether this member runs the command checks that the group's spec defines. Off by default: such a check is then reported as not run, and does not affect the member's readiness. <p>If this is on, anyone who may change the spec can run commands on this machine with the privileges of this process.
    */
   public AgentBuilder allowSpecCommands(boolean allow) {
-    group().specCommands = allow;
+    group().allowSpecCommands = allow;
     return this;
   }
 
@@ -217,7 +217,7 @@ public final class AgentBuilder {
       throw new InvalidSettingException(
           "progress", "the maximum age of loop " + loop + " must be positive", group().name);
     }
-    group().movements.put(loop, maxAge);
+    group().loopMaxAges.put(loop, maxAge);
     return this;
   }
 
@@ -299,10 +299,10 @@ public final class AgentBuilder {
 
   /**
    * Sets the safety margin: the agent treats a lease as expired this much earlier than the coordinators do. The margin must cover thread scheduling delays on a busy machine.
-   * @param atLeast50Millis the margin, at least 50 ms; the default is max(250 ms, TTL / 10)
+   * @param safetyMargin the margin, at least 50 ms; the default is max(250 ms, TTL / 10)
    */
-  public AgentBuilder margin(Duration atLeast50Millis) {
-    margin = atLeast50Millis;
+  public AgentBuilder margin(Duration safetyMargin) {
+    margin = safetyMargin;
     return this;
   }
 
@@ -341,16 +341,16 @@ public final class AgentBuilder {
   /**
    * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling restart. The cluster then reserves the member's slots in a sharded group: no other member gets them until the group's {@code return-grace} has passed. Off by default. Requires feature level 2.
    */
-  public AgentBuilder comesBack(boolean soon) {
-    comesBack = soon;
+  public AgentBuilder comesBack(boolean expectsRestart) {
+    comesBack = expectsRestart;
     return this;
   }
 
   /**
    * Sets a runtime whose threads and connections the agent shares with other agents. The caller is responsible for closing it. By default an agent has its own runtime.
    */
-  public AgentBuilder runtime(AgentRuntime shared) {
-    runtime = shared;
+  public AgentBuilder runtime(AgentRuntime sharedRuntime) {
+    runtime = sharedRuntime;
     return this;
   }
 

@@ -23,13 +23,13 @@ final class GroupDefinition {
   String member = "";
   String address = "";
   int weight = 1;
-  AsyncShardListener listener = ListenerAdapter.NOBODY;
-  boolean together;
+  AsyncShardListener listener = ListenerAdapter.NO_OP;
+  boolean batched;
   @Nullable Readiness readiness;
   final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
-  final Map<String, Duration> movements = new LinkedHashMap<>();
+  final Map<String, Duration> loopMaxAges = new LinkedHashMap<>();
   @Nullable Resync resync;
-  boolean specCommands;
+  boolean allowSpecCommands;
   Function<List<String>, Check> commandRunner = HealthSettings.CHILD_PROCESS;
   boolean checksWhileActive;
 
@@ -38,7 +38,7 @@ final class GroupDefinition {
   }
 
   GroupSettings settings(String host, String zone, String peerAddress) {
-    SettingRules.groupName(name);
+    SettingRules.validateGroupName(name);
     SettingRules.member(member, name);
     SettingRules.weight(weight, name);
     SettingRules.address(address, name);
@@ -47,13 +47,13 @@ final class GroupDefinition {
         name,
         member,
         listener,
-        together,
+        batched,
         address,
         metadata,
         new ReportedLocation(host, zone, weight, peerAddress),
         Objects.requireNonNullElse(readiness, Readiness.SYNCING),
         readiness == Readiness.SYNCING,
         new HealthSettings(
-            checks, movements, resync, specCommands, checksWhileActive, commandRunner));
+            checks, loopMaxAges, resync, allowSpecCommands, checksWhileActive, commandRunner));
   }
 }

@@ -22,7 +22,7 @@ final class SettingRules {
   private static final int MAX_ADDRESS_CHARS = 512;
   private static final int MAX_METADATA_CHARS = 4_096;
   private static final int MAX_WEIGHT = 1_000;
-  private static final Duration MIN_MARGIN = Duration.ofNanos(CoreConfig.LEAST_MARGIN_NANOS);
+  private static final Duration MIN_MARGIN = Duration.ofNanos(CoreConfig.MIN_MARGIN_NANOS);
   private static final Duration MAX_MARGIN = Duration.ofDays(365);
 
   private SettingRules() {}
@@ -36,7 +36,7 @@ final class SettingRules {
     }
   }
 
-  static void groupName(@Nullable String name) {
+  static void validateGroupName(@Nullable String name) {
     if (name == null || name.isEmpty()) {
       throw new InvalidSettingException("group", "the name is empty; name a group to join");
     }

@@ -44,7 +44,7 @@ class LayersTest {
           .haveFullyQualifiedName("java.lang.Thread");
 
   @ArchTest
-  static final ArchRule aServiceMayLackMicrometer =
+  static final ArchRule onlyTheMetricsPackageUsesMicrometer =
       noClasses()
           .that()
           .resideOutsideOfPackage("io.baton.agent.metrics")
@@ -53,7 +53,7 @@ class LayersTest {
           .resideInAnyPackage("io.micrometer..", "io.baton.agent.metrics");
 
   @ArchTest
-  static final ArchRule gRpcStopsAtTheRuntime =
+  static final ArchRule publicApiDoesNotDependOnGrpc =
       noClasses()
           .that()
           .resideInAnyPackage("io.baton.agent", "io.baton.agent.watch")

@@ -111,7 +111,7 @@ final class LocalModeTest {
   }
 
   @Test
-  void aLongPauseCostsNeitherTheLeaseNorALock() throws Exception {
+  void theLeaseAndLocksSurviveALongPause() throws Exception {
     try (Agent agent = active();
         HeldLock lock = agent.locks().tryLock("report").orElseThrow()) {
       skip(Duration.ofHours(8));
@@ -123,16 +123,16 @@ final class LocalModeTest {
   }
 
   @Test
-  void aWaiterGetsALockWhenItsMinimumTimeHasPassed() throws Exception {
+  void aWaiterGetsALockAfterItsMinimumHoldTime() throws Exception {
     try (Agent agent = active()) {
-      long begun = System.nanoTime();
+      long beginNanos = System.nanoTime();
       HeldLock first = agent.locks().tryLock("report", WAIT, Duration.ofMillis(200)).orElseThrow();
       first.close();
 
       Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").waitTimeout(WAIT));
 
       try (HeldLock second = next.orElseThrow()) {
-        assertThat(System.nanoTime() - begun).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));
+        assertThat(System.nanoTime() - beginNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));
         assertThat(second.epoch()).isGreaterThan(first.epoch());
       }
     }

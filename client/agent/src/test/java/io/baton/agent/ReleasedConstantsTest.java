@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class ReleasedConstantsTest {
   private static final Path CLASSES = Path.of("target/classes");
   private static final Path RELEASED = Path.of("../../proto/src/recorded/released/constants.txt");
-  private static final Path NOW = Path.of("target/released/constants.txt");
+  private static final Path CURRENT = Path.of("target/released/constants.txt");
 
   private final Set<String> constants = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws Exception {
+  void releasedConstantsStillExistWithTheSameValues() throws Exception {
     for (String folder : List.of("", "health", "lock", "watch")) {
       for (Class<?> type : publicTypes(CLASSES.resolve("io/baton/agent").resolve(folder))) {
         for (Field field : type.getFields()) {
@@ -36,11 +36,11 @@ class ReleasedConstantsTest {
         }
       }
     }
-    Files.createDirectories(NOW.getParent());
-    Files.write(NOW, constants);
+    Files.createDirectories(CURRENT.getParent());
+    Files.write(CURRENT, constants);
 
     assertThat(Files.readAllLines(RELEASED))
-        .filteredOn(promise -> !constants.contains(promise.substring(promise.indexOf(' ') + 1)))
+        .filteredOn(line -> !constants.contains(line.substring(line.indexOf(' ') + 1)))
         .as("released constants that were removed or changed, each with its first release")
         .isEmpty();
   }

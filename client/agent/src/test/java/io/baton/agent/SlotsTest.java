@@ -15,7 +15,7 @@ final class SlotsTest {
    * 0xE3069283.
    */
   @Test
-  void aKeysSlotIsItsChecksumModuloTheSlots() {
+  void theSlotOfAKeyIsItsChecksumModuloTheSlotCount() {
     assertThat(Slots.of("123456789", 1_024)).isEqualTo((int) (0xE3069283L % 1_024));
     assertThat(Slots.of("", 7)).isZero();
     assertThat(Slots.of("Zürich", 1_000)).isEqualTo(Slots.of("Zürich", 1_000));
@@ -35,7 +35,7 @@ final class SlotsTest {
   }
 
   @Test
-  void withoutSlotsThereIsNone() {
+  void rejectsASlotCountOfZero() {
     assertThatThrownBy(() -> Slots.of("a", 0)).hasMessageContaining("slots");
   }
 }

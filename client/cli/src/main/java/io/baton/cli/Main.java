@@ -25,13 +25,13 @@ public final class Main {
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
-  private final ProcessStreams shell;
+  private final ProcessStreams streams;
 
   /**
    * Creates a CLI that uses the given streams and environment.
    */
-  public Main(ProcessStreams shell) {
-    this.shell = shell;
+  public Main(ProcessStreams streams) {
+    this.streams = streams;
   }
 
   /**
@@ -47,29 +47,29 @@ public final class Main {
    * Runs one command line, blocks until it completes, and returns the exit code. Never throws.
    */
   public int run(String... args) {
-    quietGrpc();
-    Optional<String> joined = ArgumentAliases.joinedHyphens(args);
-    if (joined.isPresent()) {
-      shell.say(joined.get());
+    silenceGrpcLogging();
+    Optional<String> dashError = ArgumentAliases.findTypographicDash(args);
+    if (dashError.isPresent()) {
+      streams.printDiagnostic(dashError.get());
       return ExitCode.USAGE.number();
     }
-    String[] words = ArgumentAliases.translated(args);
+    String[] words = ArgumentAliases.translate(args);
     CommandLine command =
-        BatonCommand.commandLine(shell, words)
-            .setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8))
-            .setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8))
+        BatonCommand.commandLine(streams, words)
+            .setOut(new PrintWriter(streams.out(), true, StandardCharsets.UTF_8))
+            .setErr(new PrintWriter(streams.err(), true, StandardCharsets.UTF_8))
             .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
-            .setParameterExceptionHandler((failure, arguments) -> usage(failure));
+            .setParameterExceptionHandler((failure, arguments) -> reportUsageError(failure));
     int code = command.execute(words);
-    shell.out().flush();
-    shell.err().flush();
+    streams.out().flush();
+    streams.err().flush();
     return code;
   }
 
   /**
    * Turns off gRPC's logging. The CLI reports a failed call in one line, and gRPC would add stack traces. To see them, set {@code BATON_JAVA_OPTS=-Djava.util.logging.config.file=FILE}.
    */
-  private static void quietGrpc() {
+  private static void silenceGrpcLogging() {
     if (System.getProperty("java.util.logging.config.file") == null) {
       GRPC.setLevel(Level.OFF);
     }
@@ -80,18 +80,18 @@ public final class Main {
         exception instanceof CommandFailure known
             ? known
             : new CommandFailure(ExitCode.FAILED, "unexpected error: " + exception);
-    failure.lines().forEach(shell::say);
+    failure.lines().forEach(streams::printDiagnostic);
     return failure.code().number();
   }
 
-  private static String cause(CommandLine.ParameterException failure) {
+  private static String describe(CommandLine.ParameterException failure) {
     if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
       String word = unmatched.getUnmatched().get(0);
       if (!word.startsWith("-") && failure.getCommandLine().getParent() == null) {
-        return BatonCommand.noVerb(word);
+        return BatonCommand.unknownSubcommandMessage(word);
       }
-      List<String> meant = unmatched.getSuggestions();
-      String hint = meant.isEmpty() ? "" : " (did you mean '" + meant.get(0) + "'?)";
+      List<String> suggestions = unmatched.getSuggestions();
+      String hint = suggestions.isEmpty() ? "" : " (did you mean '" + suggestions.get(0) + "'?)";
       return (word.startsWith("-") ? "unknown option: '" : "unexpected argument: '")
           + word
           + "'"
@@ -100,9 +100,9 @@ public final class Main {
     return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
   }
 
-  private int usage(CommandLine.ParameterException failure) {
+  private int reportUsageError(CommandLine.ParameterException failure) {
     String help = failure.getCommandLine().getCommandSpec().qualifiedName() + " --help";
-    shell.say(cause(failure) + "; see: " + help);
+    streams.printDiagnostic(describe(failure) + "; see: " + help);
     return ExitCode.USAGE.number();
   }
 }

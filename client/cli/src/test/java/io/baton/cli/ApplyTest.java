@@ -50,7 +50,7 @@ final class ApplyTest {
   }
 
   @Test
-  void aFileWithAMistakeReachesNobody() throws IOException {
+  void anInvalidFileSendsNoRequest() throws IOException {
     CommandRun run = run("apply", "-f", file("group: a\n---\ngroup: b\nttl: soon\n"));
 
     assertThat(run.code()).isEqualTo(2);
@@ -63,8 +63,8 @@ final class ApplyTest {
   }
 
   @Test
-  void whatTheClusterRefusesIsNamedInTheFileAndNothingIsApplied() throws IOException {
-    noSuchGroup().replies(tried("a", 5_000)).noSuchGroup();
+  void aRejectedSettingIsReportedWithItsPositionAndNothingIsApplied() throws IOException {
+    noSuchGroup().replies(validated("a", 5_000)).noSuchGroup();
     coordinator.refuses(
         Status.Code.INVALID_ARGUMENT,
         ErrorCode.ERROR_CODE_INVALID,
@@ -81,9 +81,9 @@ final class ApplyTest {
   }
 
   @Test
-  void aDryRunThatGetsNoAnswerHasChangedNothing() throws IOException {
+  void aDryRunThatTimesOutReportsThatNothingChanged() throws IOException {
     noSuchGroup();
-    coordinator.isSilent();
+    coordinator.doesNotRespond();
 
     CommandRun run = run("apply", "--dry-run", "-f", file("group: a\n"), "--timeout", "1s");
 
@@ -94,9 +94,9 @@ final class ApplyTest {
   }
 
   @Test
-  void whatWasNotAppliedAfterAFailureIsNamed() throws IOException {
-    noSuchGroup().replies(tried("a", 5_000)).noSuchGroup().replies(tried("b", 5_000));
-    noSuchGroup().replies(tried("c", 5_000)).replies(tried("a", 5_000));
+  void listsTheGroupsThatWereNotAppliedAfterAFailure() throws IOException {
+    noSuchGroup().replies(validated("a", 5_000)).noSuchGroup().replies(validated("b", 5_000));
+    noSuchGroup().replies(validated("c", 5_000)).replies(validated("a", 5_000));
     coordinator.refuses(
         Status.Code.UNAVAILABLE, ErrorCode.ERROR_CODE_READ_ONLY, "", "a disk is nearly full");
 
@@ -108,10 +108,10 @@ final class ApplyTest {
   }
 
   @Test
-  void anOlderLeaderGetsThemOneByOne() throws IOException {
+  void appliesGroupsOneByOneIfTheLeaderLacksBatchSupport() throws IOException {
     coordinator.features("whole-specs", "apply-groups");
-    coordinator.isOlderThanItSays = true;
-    noSuchGroup().replies(tried("a", 5_000)).replies(created("a", 5_000));
+    coordinator.lacksApplyGroups = true;
+    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
 
     CommandRun run = run("apply", "-f", file("group: a\n"));
 
@@ -120,7 +120,7 @@ final class ApplyTest {
   }
 
   @Test
-  void whatIsPrintedHasTheOrderOfTheFile() throws IOException {
+  void printsGroupsInFileOrder() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
         .replies(updated(3_000))
@@ -135,7 +135,7 @@ final class ApplyTest {
   }
 
   @Test
-  void manyGroupsTakeFewRequestsAndOneLineEach() throws IOException {
+  void manyGroupsAreBatchedAndPrintedOnePerLine() throws IOException {
     coordinator.features("whole-specs", "apply-groups");
     String groups =
         IntStream.range(0, 600).mapToObj(i -> "group: g" + i + "\n").collect(joining("---\n"));
@@ -158,7 +158,7 @@ final class ApplyTest {
   }
 
   @Test
-  void programsGetOneListOfWhatBecameOfEachGroup() throws IOException {
+  void jsonListsTheResultForEachGroup() throws IOException {
     coordinator.features("whole-specs", "apply-groups");
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 5s\n"), "-o", "json=v2");
@@ -171,9 +171,9 @@ final class ApplyTest {
   }
 
   @Test
-  void thatSomebodyElseWasFasterIsNoMistakeInTheFile() throws IOException {
+  void aConcurrentChangeIsAFailedPreconditionNotAUsageError() throws IOException {
     coordinator.replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build());
-    refusesTheRevision();
+    rejectsWithRevisionConflict();
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 3s\n"));
 
@@ -182,11 +182,11 @@ final class ApplyTest {
   }
 
   @Test
-  void anEditThatCameTooLateIsKept() throws IOException {
-    coordinator.replies(GetGroupResponse.newBuilder().setGroup(complete()).build());
-    refusesTheRevision();
+  void aConflictingEditIsSavedToAFile() throws IOException {
+    coordinator.replies(GetGroupResponse.newBuilder().setGroup(completeGroup()).build());
+    rejectsWithRevisionConflict();
 
-    CommandRun run = editsTtl();
+    CommandRun run = editTtl();
 
     assertThat(run.code()).isEqualTo(PRECONDITION);
     Matcher kept = Pattern.compile("your edits were saved in (\\S+)").matcher(run.err());
@@ -197,15 +197,15 @@ final class ApplyTest {
   }
 
   @Test
-  void anEditSaysWhatTheClusterThinksOfIt() {
+  void anEditPrintsItsDiffAndTheClustersWarnings() {
     Group stored =
         group("a", 3_000).toBuilder().addWarnings("a TTL of 3s is below the safe TTL").build();
     coordinator
-        .replies(GetGroupResponse.newBuilder().setGroup(complete()).build())
+        .replies(GetGroupResponse.newBuilder().setGroup(completeGroup()).build())
         .replies(updated(3_000))
         .replies(UpdateGroupResponse.newBuilder().setGroup(stored).build());
 
-    CommandRun run = editsTtl();
+    CommandRun run = editTtl();
 
     assertThat(run.code()).isZero();
     assertThat(run.out()).startsWith("group a: changed\n").contains("  -ttl: 5s\n  +ttl: 3s\n");
@@ -213,7 +213,7 @@ final class ApplyTest {
   }
 
   /** Returns a group with enough stored settings that its YAML form can be parsed again. */
-  private static Group complete() {
+  private static Group completeGroup() {
     GroupSpec spec =
         group("a", 5_000).getSpec().toBuilder()
             .setSlots(1)
@@ -223,8 +223,8 @@ final class ApplyTest {
     return group("a", 5_000).toBuilder().setSpec(spec).build();
   }
 
-  private CommandRun editsTtl() {
-    return CommandRun.within(
+  private CommandRun editTtl() {
+    return CommandRun.withEnvironment(
         Map.of("EDITOR", "sed -i 's/^ttl: .*/ttl: 3s/'"),
         "-e",
         coordinator.address(),
@@ -233,7 +233,7 @@ final class ApplyTest {
         "a");
   }
 
-  private void refusesTheRevision() {
+  private void rejectsWithRevisionConflict() {
     coordinator.refuses(
         Status.Code.ABORTED,
         ErrorCode.ERROR_CODE_CONFLICT,
@@ -242,9 +242,9 @@ final class ApplyTest {
   }
 
   @Test
-  void whatIsPipedInHasTheSameLimitAsAFile() {
+  void standardInputHasTheSameSizeLimitAsAFile() {
     CommandRun run =
-        CommandRun.reading(
+        CommandRun.withStdin(
             "#".repeat((16 << 20) + 1), "-e", coordinator.address(), "apply", "-f", "-");
 
     assertThat(run.code()).isEqualTo(2);
@@ -252,7 +252,7 @@ final class ApplyTest {
   }
 
   @Test
-  void anOlderCoordinatorWhichWouldNotTryButDoIsAskedForNothing() throws IOException {
+  void sendsNoDryRunToAnOlderCoordinatorThatWouldExecuteIt() throws IOException {
     coordinator.features();
     noSuchGroup();
 
@@ -265,8 +265,8 @@ final class ApplyTest {
   }
 
   @Test
-  void aGroupThatIsNotThereIsCreated() throws IOException {
-    noSuchGroup().replies(tried("a", 5_000)).replies(created("a", 5_000));
+  void createsAMissingGroup() throws IOException {
+    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
 
     CommandRun run = run("apply", "-f", file("group: a\nttl: 5s\n"));
 
@@ -278,7 +278,7 @@ final class ApplyTest {
   }
 
   @Test
-  void aGroupThatIsThereIsReplacedUnlessSomebodyElseChangesIt() throws IOException {
+  void replacesAnExistingGroupOnlyAtTheRevisionThatWasRead() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
         .replies(updated(3_000))
@@ -297,7 +297,7 @@ final class ApplyTest {
 
   @Test
   void aDryRunChangesNothing() throws IOException {
-    noSuchGroup().replies(tried("a", 5_000));
+    noSuchGroup().replies(validated("a", 5_000));
 
     CommandRun run = run("apply", "--dry-run", "-f", file("group: a\n"));
 
@@ -308,7 +308,7 @@ final class ApplyTest {
   }
 
   @Test
-  void whatIsAsTheFileSaysIsLeftAlone() throws IOException {
+  void doesNotUpdateAGroupThatMatchesTheFile() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
         .replies(updated(5_000));
@@ -321,7 +321,7 @@ final class ApplyTest {
   }
 
   @Test
-  void aDiffSaysByItsExitCodeWhetherSomethingDiffers() throws IOException {
+  void diffReportsDifferencesInItsExitCode() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
         .replies(updated(3_000))
@@ -340,7 +340,7 @@ final class ApplyTest {
 
   /** The first release had no JSON form of a diff, so {@code -o json} prints text. */
   @Test
-  void aDiffIsTheSameTextInTheFirstReleasesJson() throws IOException {
+  void diffPrintsTextInTheLegacyJsonFormat() throws IOException {
     coordinator
         .replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build())
         .replies(updated(3_000));
@@ -351,8 +351,8 @@ final class ApplyTest {
 
   /** The command succeeds with a warning if only the final read of the stored groups fails. */
   @Test
-  void whatWasDoneIsTold() throws IOException {
-    noSuchGroup().replies(tried("a", 5_000)).replies(created("a", 5_000));
+  void reportsTheResultEvenIfTheGroupsCannotBeReadBack() throws IOException {
+    noSuchGroup().replies(validated("a", 5_000)).replies(created("a", 5_000));
     coordinator.fails(Status.UNAVAILABLE);
 
     CommandRun run = run("apply", "-o", "json", "--timeout", "1s", "-f", file("group: a\n"));
@@ -363,7 +363,7 @@ final class ApplyTest {
   }
 
   @Test
-  void oneGroupIsNoList() {
+  void describePrintsAJsonObjectNotAnArray() {
     coordinator.replies(GetGroupResponse.newBuilder().setGroup(group("a", 5_000)).build());
 
     String out = run("group", "describe", "a", "-o", "json=v2").out();
@@ -392,12 +392,12 @@ final class ApplyTest {
     return this;
   }
 
-  private static CreateGroupResponse tried(String name, long ttl) {
+  private static CreateGroupResponse validated(String name, long ttl) {
     return CreateGroupResponse.newBuilder().setGroup(group(name, ttl)).build();
   }
 
   private static CreateGroupResponse created(String name, long ttl) {
-    return tried(name, ttl).toBuilder().setRevision(9).setSpecRevision(9).build();
+    return validated(name, ttl).toBuilder().setRevision(9).setSpecRevision(9).build();
   }
 
   private static UpdateGroupResponse updated(long ttl) {

@@ -41,8 +41,8 @@ class ClusterClientTest {
   }
 
   @Test
-  void theNamedLeaderIsFollowedEvenIfItIsNoEndpoint() {
-    first.namesLeader(3, second.address());
+  void followsARedirectToALeaderThatIsNotAnEndpoint() {
+    first.redirectsToLeader(3, second.address());
     second.replies(GROUPS);
 
     CommandRun run = CommandRun.of("groups", "-e", first.address());
@@ -53,37 +53,37 @@ class ClusterClientTest {
   }
 
   @Test
-  void itWaitsForALeaderToBeElected() {
-    first.namesLeader(3, "").namesLeader(3, "").namesLeader(3, "").replies(GROUPS);
+  void waitsForALeaderToBeElected() {
+    first.redirectsToLeader(3, "").redirectsToLeader(3, "").redirectsToLeader(3, "").replies(GROUPS);
 
     assertThat(CommandRun.of("groups", "-e", first.address()).code()).isZero();
     assertThat(first.requests(ListGroupsRequest.class)).hasSize(4);
   }
 
   @Test
-  void aDeadEndpointIsPassedOver() {
+  void skipsADeadEndpoint() {
     second.replies(GROUPS);
 
-    assertThat(CommandRun.of("groups", "-e", dead() + "," + second.address()).code()).isZero();
+    assertThat(CommandRun.of("groups", "-e", deadAddress() + "," + second.address()).code()).isZero();
   }
 
-  private static String dead() {
+  private static String deadAddress() {
     try (FakeCoordinator gone = new FakeCoordinator()) {
       return gone.address();
     }
   }
 
   @Test
-  void aDeadLeaderIsLeftForTheOneThatCameAfterIt() {
-    first.namesLeader(3, dead()).namesLeader(4, second.address());
+  void movesFromADeadLeaderToItsSuccessor() {
+    first.redirectsToLeader(3, deadAddress()).redirectsToLeader(4, second.address());
     second.replies(GROUPS);
 
     assertThat(CommandRun.of("groups", "-e", first.address()).code()).isZero();
   }
 
   @Test
-  void aFrozenCoordinatorIsLeftForAnother() {
-    first.isSilent();
+  void movesFromAnUnresponsiveCoordinatorToAnother() {
+    first.doesNotRespond();
     second.replies(GROUPS);
 
     CommandRun run = CommandRun.of("groups", "-e", first.address() + "," + second.address());
@@ -92,7 +92,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void aCommandOfUnknownOutcomeIsRepeatedUnderTheSameId() {
+  void retriesARequestWithAnUnknownOutcomeUnderTheSameId() {
     first
         .refuses(Status.Code.UNKNOWN, ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN, "", "deposed")
         .fails(Status.UNAVAILABLE)
@@ -110,14 +110,14 @@ class ClusterClientTest {
   }
 
   @Test
-  void aGreetingFromLongAgoIsReplacedOnlyWhereNobodyCanHaveRunTheCommand() {
+  void refreshesAStaleBaseRevisionOnlyIfTheRequestCannotHaveBeenExecuted() {
     second.fails(Status.UNAVAILABLE);
-    assertThat(basesOfAStaleCommand(first)).containsExactly(3L, 17L);
-    assertThat(basesOfAStaleCommand(second)).containsExactly(3L, 3L);
+    assertThat(baseRevisionsOfAStaleRequest(first)).containsExactly(3L, 17L);
+    assertThat(baseRevisionsOfAStaleRequest(second)).containsExactly(3L, 3L);
   }
 
-  private static List<Long> basesOfAStaleCommand(FakeCoordinator leader) {
-    leader.revisionUntilAsked = 3;
+  private static List<Long> baseRevisionsOfAStaleRequest(FakeCoordinator leader) {
+    leader.initialRevision = 3;
     leader
         .refuses(Status.Code.FAILED_PRECONDITION, ErrorCode.ERROR_CODE_STALE_REQUEST, "", "too old")
         .replies(CREATED);
@@ -128,7 +128,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void whatHasNoIdIsNotRepeatedOnceItMayHaveHappened() {
+  void doesNotRetryARequestWithoutAnIdThatMayHaveBeenExecuted() {
     first.fails(Status.UNAVAILABLE).replies(AddCoordinatorResponse.getDefaultInstance());
 
     CommandRun run =
@@ -149,8 +149,8 @@ class ClusterClientTest {
   }
 
   @Test
-  void whatHasNoIdFollowsTheLeaderAllTheSame() {
-    first.namesLeader(3, second.address());
+  void aRequestWithoutAnIdStillFollowsRedirects() {
+    first.redirectsToLeader(3, second.address());
     second.replies(AddCoordinatorResponse.getDefaultInstance());
 
     CommandRun run =
@@ -170,7 +170,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void aLocalReadIsAskedOfAnybodyAndSaysSo() {
+  void aLocalReadSetsTheLocalFlag() {
     first.replies(GROUPS);
 
     assertThat(CommandRun.of("groups", "--local", "-e", first.address()).code()).isZero();
@@ -194,7 +194,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void theActorIsWhoTypedIt() {
+  void theActorIsTheUserWhoRanTheCommand() {
     first.replies(CREATED);
 
     CommandRun run =
@@ -217,7 +217,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void aLoweredTtlIsSaidToTakeEffectAfterTheOldOne() {
+  void loweringTheTtlPrintsThatTheOldTtlMustPassFirst() {
     first.replies(describedWithTtl(8_000)).replies(updatedToTtl(5_000));
 
     assertThat(setTtl("5s").err())
@@ -225,7 +225,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void aRaisedTtlNeedsNoSuchWord() {
+  void raisingTheTtlPrintsNoNotice() {
     first.replies(describedWithTtl(8_000)).replies(updatedToTtl(9_000));
 
     assertThat(setTtl("9s").err()).isEmpty();
@@ -251,7 +251,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void deletionAsksWhoeverIsThere() {
+  void deletePromptsForConfirmationOnATerminal() {
     assertThat(CommandRun.answering("n\n", "group", "delete", "g", "-e", first.address()).code())
         .isEqualTo(1);
     assertThat(first.requests).isEmpty();
@@ -267,12 +267,12 @@ class ClusterClientTest {
   }
 
   @Test
-  void deletionWithNobodyToAskSaysWhomItEnded() {
+  void deleteWithoutATerminalReportsTheMemberThatMustStop() {
     first
         .replies(ListLeasesResponse.newBuilder().addLeases(Samples.lease()).build())
         .replies(DELETED);
 
-    CommandRun run = CommandRun.reading("x", "group", "delete", "scheduler", "-e", first.address());
+    CommandRun run = CommandRun.withStdin("x", "group", "delete", "scheduler", "-e", first.address());
 
     assertThat(run.code()).isZero();
     assertThat(run.err())

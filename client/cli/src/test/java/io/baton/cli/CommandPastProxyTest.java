@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Timeout;
 /** Verifies that the CLI does not connect to coordinators through a JVM-wide HTTP proxy. */
 @Timeout(30)
 class CommandPastProxyTest {
-  private static final int NOBODY_LISTENS = 1;
+  private static final int CLOSED_PORT = 1;
 
-  private final ProxySelector usual = ProxySelector.getDefault();
+  private final ProxySelector originalSelector = ProxySelector.getDefault();
 
   @AfterEach
   void restore() {
-    ProxySelector.setDefault(usual);
+    ProxySelector.setDefault(originalSelector);
   }
 
   @Test
-  void itAsksPastAProxyThatLeadsNowhere() {
+  void bypassesAnUnreachableProxy() {
     ProxySelector.setDefault(
-        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), NOBODY_LISTENS)));
+        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), CLOSED_PORT)));
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.replies(ListGroupsResponse.getDefaultInstance());
 

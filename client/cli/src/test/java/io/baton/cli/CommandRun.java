@@ -24,12 +24,12 @@ record CommandRun(int code, String out, String err) {
   }
 
   /** Runs the CLI non-interactively, with additional environment variables. */
-  static CommandRun within(Map<String, String> environment, String... args) {
+  static CommandRun withEnvironment(Map<String, String> environment, String... args) {
     return with("", false, environment, args);
   }
 
   /** Runs the CLI with {@code piped} as standard input. */
-  static CommandRun reading(String piped, String... args) {
+  static CommandRun withStdin(String piped, String... args) {
     return with(piped, false, Map.of(), args);
   }
 
@@ -61,7 +61,7 @@ record CommandRun(int code, String out, String err) {
     Map<String, String> environment = new HashMap<>(Map.of("USER", "alice", "HOSTNAME", "desk"));
     environment.putAll(variables);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    ProcessStreams shell =
+    ProcessStreams streams =
         new ProcessStreams(
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
@@ -69,7 +69,7 @@ record CommandRun(int code, String out, String err) {
             interactive,
             environment,
             terminal);
-    int code = new Main(shell).run(args);
+    int code = new Main(streams).run(args);
     return new CommandRun(
         code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

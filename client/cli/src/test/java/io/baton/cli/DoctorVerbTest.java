@@ -30,16 +30,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class DoctorVerbTest {
   private final Instant nextYear = Instant.now().plus(Duration.ofDays(365));
 
-  private static LoneCoordinator old() throws IOException {
+  private static LoneCoordinator oldCoordinator() throws IOException {
     return new LoneCoordinator(Credentials.NONE, Optional.empty());
   }
 
   private static CommandRun doctor(
       Map<String, String> environment, String endpoints, String format) {
-    return CommandRun.within(environment, "doctor", "-e", endpoints, "--timeout=1m", "-o", format);
+    return CommandRun.withEnvironment(environment, "doctor", "-e", endpoints, "--timeout=1m", "-o", format);
   }
 
-  private static List<String> ids(CommandRun run) {
+  private static List<String> findingIds(CommandRun run) {
     return JsonParser.parseString(run.out())
         .getAsJsonObject()
         .getAsJsonArray("findings")
@@ -50,7 +50,7 @@ final class DoctorVerbTest {
   }
 
   @Test
-  void aFindingSaysWhatWasMeasuredAndWhatToDoInColourAndWithinTheTerminal() throws IOException {
+  void printsMeasurementsAndAdviceInColourWithinTheTerminalWidth() throws IOException {
     DiskExamination slow = DiskExamination.newBuilder().addFsyncMicros(212_000).build();
     try (LoneCoordinator coordinator = new LoneCoordinator(Credentials.NONE, Optional.of(slow))) {
       Terminal narrow = new Terminal(true, StandardCharsets.UTF_8, () -> new Terminal.Size(24, 60));
@@ -71,12 +71,12 @@ final class DoctorVerbTest {
   }
 
   @Test
-  void anOldCoordinatorIsJudgedAsFarAsItTellsAndProgramsGetEveryField() throws IOException {
-    try (LoneCoordinator coordinator = old()) {
+  void anOldCoordinatorIsPartlyCheckedAndJsonHasEveryField() throws IOException {
+    try (LoneCoordinator coordinator = oldCoordinator()) {
       coordinator.aheadMillis = Duration.ofHours(2).toMillis();
       CommandRun run = doctor(Map.of(), coordinator.address(), "json=v2");
 
-      assertThat(ids(run)).containsExactly("command-version", "too-old", "clock-offset");
+      assertThat(findingIds(run)).containsExactly("command-version", "too-old", "clock-offset");
       JsonObject json = JsonParser.parseString(run.out()).getAsJsonObject();
       assertThat(json.keySet())
           .containsExactly("health", "clusterName", "atMillis", "subjects", "findings");
@@ -91,35 +91,35 @@ final class DoctorVerbTest {
   }
 
   @Test
-  void itNeedsNoLeader() throws IOException {
-    try (LoneCoordinator coordinator = old()) {
-      coordinator.leads = false;
+  void worksWithoutALeader() throws IOException {
+    try (LoneCoordinator coordinator = oldCoordinator()) {
+      coordinator.isLeader = false;
       CommandRun run = doctor(Map.of(), coordinator.address(), "json=v2");
 
       assertThat(run.code()).isEqualTo(4);
-      assertThat(ids(run)).contains("no-leader", "too-old");
+      assertThat(findingIds(run)).contains("no-leader", "too-old");
     }
   }
 
   @Test
-  void itTellsWhyACertificateIsNotAccepted(@TempDir Path directory) throws Exception {
+  void reportsWhyACertificateIsRejected(@TempDir Path directory) throws Exception {
     Authority authority = Authority.create(directory.resolve("ca"), nextYear);
     Authority other = Authority.create(directory.resolve("other"), nextYear);
     authority.issue("admin", List.of(), nextYear, directory.resolve("admin"));
     Instant past = Instant.now().minusSeconds(60);
 
-    assertThat(against(directory, authority, "127.0.0.1", past))
+    assertThat(findingsForCertificate(directory, authority, "127.0.0.1", past))
         .containsExactly("certificate-expired");
-    assertThat(against(directory, authority, "n1.example", nextYear))
+    assertThat(findingsForCertificate(directory, authority, "n1.example", nextYear))
         .containsExactly("certificate-host");
-    assertThat(against(directory, other, "127.0.0.1", nextYear))
+    assertThat(findingsForCertificate(directory, other, "127.0.0.1", nextYear))
         .containsExactly("certificate-untrusted");
   }
 
-  private static List<String> against(Path directory, Authority by, String host, Instant until)
+  private static List<String> findingsForCertificate(Path directory, Authority issuer, String host, Instant until)
       throws Exception {
     Path keys = directory.resolve("n1");
-    by.issue("coordinator-n1", List.of(host), until, keys);
+    issuer.issue("coordinator-n1", List.of(host), until, keys);
     try (LoneCoordinator coordinator =
         new LoneCoordinator(Credentials.in(keys), Optional.empty())) {
       CommandRun run =
@@ -128,7 +128,7 @@ final class DoctorVerbTest {
               coordinator.address(),
               "json=v2");
       assertThat(run.code()).as(run.out()).isEqualTo(3);
-      return ids(run);
+      return findingIds(run);
     }
   }
 
@@ -137,8 +137,8 @@ final class DoctorVerbTest {
    * exceed.
    */
   @Test
-  void theListOfCoordinatorsHasTheVersionOfEachThatAnswers() throws IOException {
-    try (LoneCoordinator coordinator = old()) {
+  void coordinatorListShowsTheVersionOfEachReachableCoordinator() throws IOException {
+    try (LoneCoordinator coordinator = oldCoordinator()) {
       Function<String, String> list =
           format ->
               CommandRun.of("coordinator", "list", "-e", coordinator.address(), "-o", format).out();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests {@code baton drain} with a holder that first finishes its work. */
 @Timeout(30)
 final class DrainReleaseTest {
-  private static final DrainResponse TAKEN = DrainResponse.newBuilder().setRevision(50).build();
+  private static final DrainResponse ACCEPTED = DrainResponse.newBuilder().setRevision(50).build();
   private static final ListLeasesResponse NONE = ListLeasesResponse.getDefaultInstance();
   private static final ListLeasesResponse PENDING =
       ListLeasesResponse.newBuilder()
@@ -50,7 +50,7 @@ final class DrainReleaseTest {
 
   @Test
   void theDefaultTimeoutDoesNotRunWhileAHolderFinishes() {
-    coordinator.replies(TAKEN);
+    coordinator.replies(ACCEPTED);
     for (int poll = 0; poll < 6; poll++) {
       coordinator.replies(PENDING);
     }
@@ -72,7 +72,7 @@ final class DrainReleaseTest {
 
   @Test
   void anExplicitTimeoutLeavesTheDrainRunning() {
-    coordinator.replies(TAKEN).replies(PENDING);
+    coordinator.replies(ACCEPTED).replies(PENDING);
 
     CommandRun run = run("drain scheduler sched-a --timeout 500ms");
 
@@ -83,7 +83,7 @@ final class DrainReleaseTest {
   @Test
   void aForcedStopIsReportedEvenIfNoPollSawItsLease() {
     coordinator.history = List.of(forcedEnd(52));
-    coordinator.replies(TAKEN).replies(NONE);
+    coordinator.replies(ACCEPTED).replies(NONE);
 
     CommandRun run = run("drain scheduler sched-a");
 
@@ -102,7 +102,7 @@ final class DrainReleaseTest {
   void earlierStopsAndOtherMembersAreIgnored() {
     coordinator.history =
         List.of(forcedEnd(50), forcedEnd(52).toBuilder().setMember("other").build());
-    coordinator.replies(TAKEN).replies(NONE);
+    coordinator.replies(ACCEPTED).replies(NONE);
 
     assertThat(run("drain scheduler sched-a").out())
         .isEqualTo("sched-a of scheduler is drained.\n");
@@ -118,7 +118,7 @@ final class DrainReleaseTest {
   void anAbortFailsTheDrainUnlessTheClusterRetries(String reason, int code, String message) {
     coordinator.history =
         List.of(ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 0, "reason", reason));
-    coordinator.replies(TAKEN).replies(PENDING).replies(NONE);
+    coordinator.replies(ACCEPTED).replies(PENDING).replies(NONE);
 
     CommandRun run = run("drain scheduler sched-a");
 
@@ -130,7 +130,7 @@ final class DrainReleaseTest {
   void forceIsRepeatedForEachHandoverOfTheDrain() {
     ForceHandoverResponse forced = ForceHandoverResponse.newBuilder().setForced(1).build();
     coordinator
-        .replies(TAKEN)
+        .replies(ACCEPTED)
         .replies(PENDING)
         .replies(forced)
         .replies(PENDING)
@@ -152,7 +152,7 @@ final class DrainReleaseTest {
     if (level == 3) {
       coordinator.replies(AbortHandoverResponse.newBuilder().setAborted(1).build());
     }
-    coordinator.replies(TAKEN);
+    coordinator.replies(ACCEPTED);
 
     assertThat(run("drain --host rack1 --abort").out())
         .isEqualTo(message + " Host rack1 is no longer drained.\n");

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(30)
 @Tag("long")
 final class DrainTest {
-  private static final DrainResponse TAKEN = DrainResponse.getDefaultInstance();
+  private static final DrainResponse ACCEPTED = DrainResponse.getDefaultInstance();
 
   private final FakeCoordinator coordinator = new FakeCoordinator();
 
@@ -51,9 +51,9 @@ final class DrainTest {
   // Draining a member
 
   @Test
-  void aMemberIsDrainedOnceItsLeaseHasLeft() {
+  void aMemberIsDrainedOnceItsLeaseHasMoved() {
     coordinator
-        .replies(TAKEN)
+        .replies(ACCEPTED)
         .replies(leases(lease("scheduler", "sched-a"), lease("scheduler", "sched-b")))
         .replies(leases(lease("scheduler", "sched-b")));
 
@@ -63,15 +63,15 @@ final class DrainTest {
     assertThat(run.err()).isEqualTo("baton: waiting for sched-a of scheduler\n");
     assertThat(run.code()).isZero();
     assertThat(coordinator.requests(ListLeasesRequest.class)).hasSize(2);
-    DrainRequest asked = coordinator.requests(DrainRequest.class).get(0);
-    assertThat(asked.getMember())
+    DrainRequest request = coordinator.requests(DrainRequest.class).get(0);
+    assertThat(request.getMember())
         .isEqualTo(MemberName.newBuilder().setGroup("scheduler").setMember("sched-a").build());
-    assertThat(asked.getActor().getReason()).isEqualTo("kernel");
+    assertThat(request.getActor().getReason()).isEqualTo("kernel");
   }
 
   @Test
-  void whatIsLeftWhenTheTimeIsUpIsNamedWithItsReason() {
-    coordinator.replies(TAKEN).replies(leases(lease("scheduler", "sched-a")));
+  void aTimeoutListsTheRemainingHoldersWithReasons() {
+    coordinator.replies(ACCEPTED).replies(leases(lease("scheduler", "sched-a")));
 
     CommandRun run = run("drain scheduler sched-a --timeout 1s");
 
@@ -85,8 +85,8 @@ final class DrainTest {
   }
 
   @Test
-  void whoDoesNotWaitIsNotToldThatItIsDone() {
-    coordinator.replies(TAKEN);
+  void noWaitDoesNotReportTheDrainAsComplete() {
+    coordinator.replies(ACCEPTED);
 
     CommandRun run = run("drain scheduler sched-a --no-wait");
 
@@ -98,12 +98,12 @@ final class DrainTest {
   }
 
   @Test
-  void aPauseBetweenTwoLeadersEndsNoWaiting() {
-    coordinator.replies(TAKEN);
+  void keepsWaitingThroughALeaderChange() {
+    coordinator.replies(ACCEPTED);
     for (int attempt = 0;
         attempt < 5;
         attempt++) { // one more than the attempts of a single request
-      coordinator.isSilent();
+      coordinator.doesNotRespond();
     }
     coordinator.replies(leases());
 
@@ -114,9 +114,9 @@ final class DrainTest {
   }
 
   @Test
-  void whoCannotSeeTheEndKnowsThatTheOrderStands() {
+  void aFailedWaitReportsThatTheDrainContinues() {
     coordinator
-        .replies(TAKEN)
+        .replies(ACCEPTED)
         .refuses(Status.Code.UNAVAILABLE, ErrorCode.ERROR_CODE_NOT_LEADER, "", "no leader");
 
     CommandRun run = run("drain scheduler sched-a --timeout 1s");
@@ -128,8 +128,8 @@ final class DrainTest {
 
   /** The drain request loses two attempts of 1.5 s each, which leaves one second for the wait. */
   @Test
-  void theTimeoutIsOneForTheOrderAndTheWaiting() {
-    coordinator.isSilent().isSilent().replies(TAKEN).isSilent();
+  void theRequestAndTheWaitShareOneTimeout() {
+    coordinator.doesNotRespond().doesNotRespond().replies(ACCEPTED).doesNotRespond();
 
     CommandRun run = run("drain scheduler sched-a --timeout 4s");
 
@@ -140,17 +140,17 @@ final class DrainTest {
   // Draining a host
 
   @Test
-  void aHostIsDrainedOnceEveryMemberOfItIsEmpty() {
+  void aHostIsDrainedOnceNoneOfItsMembersHoldsALease() {
     ListMembersResponse members =
-        members(on("rack1", "cart", "a"), on("rack1", "search", "a"), on("rack2", "cart", "b"));
-    Lease waits = lease("search", "a").toBuilder().setDrainWaitsFor("cart").build();
+        members(memberOn("rack1", "cart", "a"), memberOn("rack1", "search", "a"), memberOn("rack2", "cart", "b"));
+    Lease waiting = lease("search", "a").toBuilder().setDrainWaitsFor("cart").build();
     coordinator
         .replies(members)
-        .replies(TAKEN)
+        .replies(ACCEPTED)
         .replies(members)
-        .replies(leases(lease("cart", "a"), waits, lease("cart", "b")))
+        .replies(leases(lease("cart", "a"), waiting, lease("cart", "b")))
         .replies(members)
-        .replies(leases(waits, lease("cart", "b")))
+        .replies(leases(waiting, lease("cart", "b")))
         .replies(members)
         .replies(leases(lease("cart", "b")))
         .replies(members);
@@ -166,8 +166,8 @@ final class DrainTest {
 
   @Test
   void aHostThatNoPresentMemberReportsIsRefused() {
-    Member gone = on("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
-    coordinator.replies(members(on("rack1", "cart", "a"), on("rack2", "cart", "b"), gone));
+    Member gone = memberOn("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
+    coordinator.replies(members(memberOn("rack1", "cart", "a"), memberOn("rack2", "cart", "b"), gone));
 
     CommandRun run = run("drain --host rak1");
 
@@ -181,7 +181,7 @@ final class DrainTest {
 
   @Test
   void aHostCanBeDrainedAheadOfItsFirstMember() {
-    coordinator.replies(members()).replies(TAKEN).replies(members());
+    coordinator.replies(members()).replies(ACCEPTED).replies(members());
 
     CommandRun run = run("drain --host rack9 --skip-host-check");
 
@@ -192,8 +192,8 @@ final class DrainTest {
 
   @Test
   void aLeaseHolderWithoutAHostMightBeOnTheHost() {
-    Member holder = on("", "search", "old").toBuilder().setEpoch(7).build();
-    coordinator.replies(members(on("rack1", "cart", "a"), holder, on("", "search", "standby")));
+    Member holder = memberOn("", "search", "old").toBuilder().setEpoch(7).build();
+    coordinator.replies(members(memberOn("rack1", "cart", "a"), holder, memberOn("", "search", "standby")));
 
     CommandRun run = run("drain --host rack1");
 
@@ -204,13 +204,13 @@ final class DrainTest {
 
   @Test
   void aLeaseThatMovesToAMemberWithoutAHostFailsTheDrain() {
-    Member standby = on("", "cart", "old");
+    Member standby = memberOn("", "cart", "old");
     coordinator
-        .replies(members(on("rack1", "cart", "a"), standby))
-        .replies(TAKEN)
-        .replies(members(on("rack1", "cart", "a"), standby))
+        .replies(members(memberOn("rack1", "cart", "a"), standby))
+        .replies(ACCEPTED)
+        .replies(members(memberOn("rack1", "cart", "a"), standby))
         .replies(leases(lease("cart", "old")))
-        .replies(members(on("rack1", "cart", "a"), standby.toBuilder().setEpoch(9).build()));
+        .replies(members(memberOn("rack1", "cart", "a"), standby.toBuilder().setEpoch(9).build()));
 
     CommandRun run = run("drain --host rack1");
 
@@ -228,7 +228,7 @@ final class DrainTest {
     "vm1.a, vm1.a"
   })
   void aHostIsDrainedUnderTheNameThatItsMembersReport(String typed, String reported) {
-    coordinator.replies(members(on(reported, "cart", "a"), on("vm10", "cart", "b"))).replies(TAKEN);
+    coordinator.replies(members(memberOn(reported, "cart", "a"), memberOn("vm10", "cart", "b"))).replies(ACCEPTED);
 
     assertThat(run("drain --no-wait --host " + typed).code()).isZero();
     assertThat(coordinator.requests(DrainRequest.class).get(0).getHost()).isEqualTo(reported);
@@ -241,8 +241,8 @@ final class DrainTest {
     "vm1.c, vm1.a, vm1.b, no present member"
   })
   void aHostNameWithoutExactlyOneMatchIsRefused(
-      String typed, String one, String other, String error) {
-    coordinator.replies(members(on(one, "cart", "a"), on(other, "cart", "b")));
+      String typed, String firstHost, String secondHost, String error) {
+    coordinator.replies(members(memberOn(firstHost, "cart", "a"), memberOn(secondHost, "cart", "b")));
 
     CommandRun run = run("drain --host " + typed);
 
@@ -252,7 +252,7 @@ final class DrainTest {
 
   @Test
   void undrainMatchesHostNamesLikeDrain() {
-    coordinator.replies(status("vm1.example.com", "")).replies(TAKEN);
+    coordinator.replies(status("vm1.example.com", "")).replies(ACCEPTED);
 
     assertThat(run("undrain --host VM1").out())
         .isEqualTo("Host vm1.example.com may be active again.\n");
@@ -263,8 +263,8 @@ final class DrainTest {
   // Undraining
 
   @Test
-  void whoeverIsUndrainedMayBeActiveAgain() {
-    coordinator.replies(status("", "sched-a")).replies(TAKEN);
+  void anUndrainedMemberMayBeActiveAgain() {
+    coordinator.replies(status("", "sched-a")).replies(ACCEPTED);
 
     assertThat(run("undrain scheduler sched-a").out())
         .isEqualTo("sched-a of scheduler may be active again.\n");
@@ -272,8 +272,8 @@ final class DrainTest {
   }
 
   @Test
-  void aMemberWhoseHostIsDrainedStaysSo() {
-    coordinator.replies(status("rack1", "sched-a")).replies(TAKEN);
+  void aMemberStaysDrainedWhileItsHostIsDrained() {
+    coordinator.replies(status("rack1", "sched-a")).replies(ACCEPTED);
 
     assertThat(run("undrain scheduler sched-a").out())
         .isEqualTo(
@@ -282,22 +282,22 @@ final class DrainTest {
   }
 
   @Test
-  void whoWasNotDrainedIsProbablyMisspelt() {
-    coordinator.replies(status("rack2", "sched-a")).replies(TAKEN);
+  void undrainingAMemberThatIsNotDrainedListsTheDrainedMembers() {
+    coordinator.replies(status("rack2", "sched-a")).replies(ACCEPTED);
     assertThat(run("undrain scheduler shed-a").out())
         .isEqualTo("shed-a of scheduler was not drained; currently drained: sched-a\n");
   }
 
   @Test
-  void aHostThatWasNotDrainedIsProbablyMisspelt() {
-    coordinator.replies(status("rack2", "sched-a")).replies(TAKEN);
+  void undrainingAHostThatIsNotDrainedListsTheDrainedHosts() {
+    coordinator.replies(status("rack2", "sched-a")).replies(ACCEPTED);
     assertThat(run("undrain --host rak2").out())
         .isEqualTo("Host rak2 was not drained; currently drained: rack2\n");
   }
 
   @Test
-  void aHostsMembersMayBeDrainedByThemselvesToo() {
-    coordinator.replies(status("rack1", "sched-a")).replies(TAKEN);
+  void undrainingAHostListsMembersThatAreStillDrainedIndividually() {
+    coordinator.replies(status("rack1", "sched-a")).replies(ACCEPTED);
 
     CommandRun run = run("undrain --host rack1 -o json");
 
@@ -314,11 +314,11 @@ final class DrainTest {
     GetStatusResponse.Builder status =
         GetStatusResponse.newBuilder()
             .addGroups(Group.newBuilder().setName("scheduler").addDrained(drainedMember))
-            .addMembers(on("rack1", "scheduler", "sched-a"));
+            .addMembers(memberOn("rack1", "scheduler", "sched-a"));
     return drainedHost.isEmpty() ? status.build() : status.addDrainedHosts(drainedHost).build();
   }
 
-  private static Member on(String host, String group, String id) {
+  private static Member memberOn(String host, String group, String id) {
     return Samples.member(id).setGroup(group).setSite(Site.newBuilder().setHost(host)).build();
   }
 

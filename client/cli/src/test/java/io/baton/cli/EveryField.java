@@ -61,22 +61,22 @@ final class EveryField implements AutoCloseable {
     PrototypeMarshaller<A> marshaller = (PrototypeMarshaller<A>) method.getResponseMarshaller();
     Message prototype = (Message) marshaller.getMessagePrototype();
     @SuppressWarnings("unchecked")
-    List<A> answers = (List<A>) answers(prototype);
+    List<A> responses = (List<A>) responses(prototype);
     service.addMethod(
         method,
         method.getType() == MethodType.UNARY
-            ? ServerCalls.asyncUnaryCall((question, out) -> unary(answers.get(0), out))
-            : ServerCalls.asyncServerStreamingCall((question, out) -> stream(answers, out)));
+            ? ServerCalls.asyncUnaryCall((request, out) -> unary(responses.get(0), out))
+            : ServerCalls.asyncServerStreamingCall((request, out) -> stream(responses, out)));
   }
 
-  private static <A> void unary(A answer, StreamObserver<A> out) {
-    out.onNext(answer);
+  private static <A> void unary(A response, StreamObserver<A> out) {
+    out.onNext(response);
     out.onCompleted();
   }
 
   /** Sends the responses, then fails with an error that the CLI does not retry. */
-  private static <A> void stream(List<A> answers, StreamObserver<A> out) {
-    answers.forEach(out::onNext);
+  private static <A> void stream(List<A> responses, StreamObserver<A> out) {
+    responses.forEach(out::onNext);
     out.onError(Status.PERMISSION_DENIED.asRuntimeException());
   }
 
@@ -84,41 +84,41 @@ final class EveryField implements AutoCloseable {
    * Returns one filled message per alternative of the prototype's oneof, or a single message if it
    * has no oneof.
    */
-  private static List<Message> answers(Message prototype) {
+  private static List<Message> responses(Message prototype) {
     Descriptor type = prototype.getDescriptorForType();
-    List<Message> answers = new ArrayList<>();
+    List<Message> responses = new ArrayList<>();
     for (FieldDescriptor choice : type.getFields()) {
       if (choice.getRealContainingOneof() != null) {
-        Message.Builder answer = prototype.newBuilderForType();
-        fill(answer, choice);
-        answers.add(common(answer));
+        Message.Builder response = prototype.newBuilderForType();
+        fill(response, choice);
+        responses.add(fillCommonFields(response));
       }
     }
-    return answers.isEmpty() ? List.of(common(prototype.newBuilderForType())) : answers;
+    return responses.isEmpty() ? List.of(fillCommonFields(prototype.newBuilderForType())) : responses;
   }
 
-  private static Message common(Message.Builder answer) {
-    for (FieldDescriptor field : answer.getDescriptorForType().getFields()) {
+  private static Message fillCommonFields(Message.Builder response) {
+    for (FieldDescriptor field : response.getDescriptorForType().getFields()) {
       if (field.getRealContainingOneof() == null) {
-        fill(answer, field);
+        fill(response, field);
       }
     }
-    return answer.build();
+    return response.build();
   }
 
-  private static void fill(Message.Builder answer, FieldDescriptor field) {
+  private static void fill(Message.Builder response, FieldDescriptor field) {
     List<?> values =
         field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-            ? answers(answer.newBuilderForField(field).build())
-            : List.of(least(field));
+            ? responses(response.newBuilderForField(field).build())
+            : List.of(minimalValue(field));
     if (field.isRepeated()) {
-      values.forEach(value -> answer.addRepeatedField(field, value));
+      values.forEach(value -> response.addRepeatedField(field, value));
     } else {
-      answer.setField(field, values.get(0));
+      response.setField(field, values.get(0));
     }
   }
 
-  private static Object least(FieldDescriptor field) {
+  private static Object minimalValue(FieldDescriptor field) {
     return switch (field.getJavaType()) {
       case INT -> 0;
       // Events without a revision would be dropped as already seen.

@@ -28,7 +28,7 @@ class ExamplesTest {
         if (file.toString().endsWith(".yaml")) {
           new Load(LoadSettings.builder().build())
               .loadAllFromString(Files.readString(file))
-              .forEach(object -> find(object, lines));
+              .forEach(object -> collectCommandLines(object, lines));
         } else {
           Files.readString(file)
               .lines()
@@ -42,19 +42,19 @@ class ExamplesTest {
     return lines;
   }
 
-  private static void find(Object part, List<List<String>> lines) {
+  private static void collectCommandLines(Object part, List<List<String>> lines) {
     if (part instanceof Map<?, ?> map) {
-      map.values().forEach(value -> find(value, lines));
+      map.values().forEach(value -> collectCommandLines(value, lines));
     } else if (part instanceof List<?> list && list.contains(BATON)) {
       lines.add(list.stream().map(String::valueOf).toList());
     } else if (part instanceof List<?> list) {
-      list.forEach(value -> find(value, lines));
+      list.forEach(value -> collectCommandLines(value, lines));
     }
   }
 
   @ParameterizedTest
   @MethodSource("lines")
-  void isTaken(List<String> line) {
+  void theCommandLineIsValid(List<String> line) {
     String[] arguments = line.subList(1, line.size()).toArray(String[]::new);
     assertThat(
             BatonCommand.commandLine(ProcessStreams.ofThisProcess(), arguments)

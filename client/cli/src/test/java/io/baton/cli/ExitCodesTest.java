@@ -88,7 +88,7 @@ class ExitCodesTest {
     "group set scheduler --promote-deadline 5s --if-revision 4",
     "group delete scheduler -y --if-revision 4",
   })
-  void aSpecThatHasChangedIsToBeReadAgain(String line) {
+  void aRevisionConflictSuggestsReadingTheGroupAgain(String line) {
     coordinator.refuses(Status.Code.ABORTED, ErrorCode.ERROR_CODE_CONFLICT, "if_revision", "is 5");
 
     assertThat(run(line.split(" ")).err())
@@ -98,15 +98,15 @@ class ExitCodesTest {
   }
 
   @Test
-  void anyOtherConflictIsToldInTheCoordinatorsWords() {
-    String words = "n1 was the leader and is transferring leadership; retry in a moment";
-    coordinator.refuses(Status.Code.ABORTED, ErrorCode.ERROR_CODE_CONFLICT, "id", words);
+  void anyOtherConflictPrintsTheCoordinatorsMessage() {
+    String message = "n1 was the leader and is transferring leadership; retry in a moment";
+    coordinator.refuses(Status.Code.ABORTED, ErrorCode.ERROR_CODE_CONFLICT, "id", message);
 
-    assertThat(run("coordinator", "remove", "n1").err()).isEqualTo("baton: " + words + "\n");
+    assertThat(run("coordinator", "remove", "n1").err()).isEqualTo("baton: " + message + "\n");
   }
 
   @Test
-  void whatIsNotThereComesWithTheVerbThatListsItsKind() {
+  void aMissingCoordinatorSuggestsListingCoordinators() {
     coordinator.refuses(
         Status.Code.NOT_FOUND,
         ErrorCode.ERROR_CODE_NOT_FOUND,
@@ -119,14 +119,14 @@ class ExitCodesTest {
   }
 
   @Test
-  void whatElseIsNotThereIsAGroupOrAMember() {
+  void anyOtherNotFoundErrorSuggestsListingGroupsOrMembers() {
     coordinator.refuses(
         Status.Code.NOT_FOUND, ErrorCode.ERROR_CODE_NOT_FOUND, "name", "there is no group x");
     assertThat(run("group", "describe", "x").err()).endsWith("baton groups or baton members\n");
   }
 
   @Test
-  void anUnknownOutcomeGivesNoAdviceThatOnlyAProgramCanFollow() {
+  void anUnknownOutcomeDoesNotMentionRequestIds() {
     coordinator.refuses(
         Status.Code.UNKNOWN,
         ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
@@ -140,7 +140,7 @@ class ExitCodesTest {
   }
 
   @Test
-  void whatGrpcLogsIsNotShown() {
+  void grpcLogOutputIsSuppressed() {
     List<LogRecord> shown = new CopyOnWriteArrayList<>();
     Handler terminal =
         new Handler() {
@@ -167,7 +167,7 @@ class ExitCodesTest {
   }
 
   @Test
-  void nobodyThereIsUnreachable() throws IOException {
+  void aClosedPortIsUnreachable() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -182,8 +182,8 @@ class ExitCodesTest {
 
   @ParameterizedTest
   @CsvSource({"group create scheduler", "switchover scheduler", "coordinator remove n3"})
-  void whatWasSentToACoordinatorThatFrozeMayHaveBeenCarriedOut(String line) {
-    coordinator.freezesWhenAsked();
+  void aChangeSentToAFrozenCoordinatorMayHaveBeenExecuted(String line) {
+    coordinator.freezesOnRequest();
 
     CommandRun run = run(line.split(" "));
 
@@ -193,15 +193,15 @@ class ExitCodesTest {
   }
 
   @Test
-  void aReadOfACoordinatorThatFrozeIsUnreachable() {
-    coordinator.freezesWhenAsked();
+  void aReadFromAFrozenCoordinatorIsUnreachable() {
+    coordinator.freezesOnRequest();
 
     assertThat(run("groups").code()).isEqualTo(3);
   }
 
   @Test
-  void aLaterRefusalSaysNothingOfWhatWasSentBefore() {
-    coordinator.isSilent().namesLeader(3, "");
+  void aLaterRejectionLeavesTheOutcomeOfAnEarlierAttemptUnknown() {
+    coordinator.doesNotRespond().redirectsToLeader(3, "");
 
     CommandRun run = run("group", "create", "scheduler");
 
@@ -210,7 +210,7 @@ class ExitCodesTest {
   }
 
   @Test
-  void aCommandThatReachedNobodyIsUnreachable() throws IOException {
+  void aChangeThatReachedNoCoordinatorIsUnreachable() throws IOException {
     // This socket accepts connections but never responds, like a stopped process.
     try (ServerSocket stopped = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       CommandRun run =
@@ -229,9 +229,9 @@ class ExitCodesTest {
   }
 
   @Test
-  void whatWaitedForAConnectionInVainWasNotCarriedOut() throws IOException {
+  void aChangeThatNeverConnectedToTheLeaderWasNotExecuted() throws IOException {
     try (ServerSocket stopped = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      coordinator.namesLeader(3, "127.0.0.1:" + stopped.getLocalPort());
+      coordinator.redirectsToLeader(3, "127.0.0.1:" + stopped.getLocalPort());
 
       CommandRun run = run("group", "create", "scheduler");
 
@@ -267,7 +267,7 @@ class ExitCodesTest {
     "coordinator add n4 --raft n4:7002",
     "server",
   })
-  void aWrongCommandLineIsUsage(String line) {
+  void anInvalidCommandLineIsAUsageError(String line) {
     CommandRun run = CommandRun.of(line.split(" "));
 
     assertThat(run.code()).isEqualTo(2);
@@ -276,12 +276,12 @@ class ExitCodesTest {
   }
 
   @Test
-  void aWrongEndpointIsNamed() {
+  void theErrorQuotesAnInvalidEndpoint() {
     assertThat(CommandRun.of("status", "-e", "n1:7000,%%:1").err()).contains("'%%:1'");
   }
 
   @Test
-  void helpListsEveryVerbAndSucceeds() {
+  void helpListsTheSubcommandsAndSucceeds() {
     CommandRun run = CommandRun.of("--help");
 
     assertThat(run.code()).isZero();

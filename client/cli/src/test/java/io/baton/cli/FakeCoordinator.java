@@ -94,23 +94,23 @@ final class FakeCoordinator implements AutoCloseable {
 
   final List<Message> requests = new CopyOnWriteArrayList<>();
   private final Deque<Answer> answers = new ArrayDeque<>();
-  private final Map<Class<?>, Answer> given = new HashMap<>();
+  private final Map<Class<?>, Answer> lastAnswerByType = new HashMap<>();
   private final Deque<BiConsumer<WatchRequest, StreamObserver<WatchResponse>>> watches =
       new ArrayDeque<>();
-  private final Deque<BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>> pictures =
+  private final Deque<BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>> groupWatches =
       new ArrayDeque<>();
   private final Server server;
   private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
 
   /** The revision that {@code Hello} reports until the first request of another kind arrives. */
-  volatile long revisionUntilAsked = 17;
+  volatile long initialRevision = 17;
 
   /**
    * If set, {@code ApplyGroups} is unimplemented even if it is advertised. This simulates an older
    * leader behind a newer follower.
    */
-  volatile boolean isOlderThanItSays;
+  volatile boolean lacksApplyGroups;
 
   /** If set, history is served from this list instead of from the queued replies. */
   volatile @Nullable List<Event> history;
@@ -147,7 +147,7 @@ final class FakeCoordinator implements AutoCloseable {
         status, ErrorDetail.newBuilder().setCode(code).setField(field).setMessage(message).build());
   }
 
-  FakeCoordinator namesLeader(long term, String address) {
+  FakeCoordinator redirectsToLeader(long term, String address) {
     return refuses(
         Status.Code.UNAVAILABLE,
         ErrorDetail.newBuilder()
@@ -168,13 +168,13 @@ final class FakeCoordinator implements AutoCloseable {
   }
 
   /** Queues a request that gets no response. */
-  synchronized FakeCoordinator isSilent() {
+  synchronized FakeCoordinator doesNotRespond() {
     answers.add(new Answer(this));
     return this;
   }
 
   /** Queues a freeze: the request gets no response, and neither does any later {@code Hello}. */
-  synchronized FakeCoordinator freezesWhenAsked() {
+  synchronized FakeCoordinator freezesOnRequest() {
     answers.add(new Answer(Freeze.FOR_EVER));
     return this;
   }
@@ -188,7 +188,7 @@ final class FakeCoordinator implements AutoCloseable {
   /** Queues the handler for a {@code WatchGroup} call. The last handler is reused. */
   synchronized FakeCoordinator picture(
       BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>> next) {
-    pictures.add(next);
+    groupWatches.add(next);
     return this;
   }
 
@@ -201,13 +201,13 @@ final class FakeCoordinator implements AutoCloseable {
    * a request whose response arrived too late, and gets the previous outcome again.
    */
   private synchronized Object nextAnswer(Class<?> type) {
-    Answer before = given.get(type);
+    Answer before = lastAnswerByType.get(type);
     Object next = answers.element().value();
     if (before != null && next instanceof Message && !type.isInstance(next)) {
       return before.value();
     }
     Answer answer = answers.size() > 1 ? answers.remove() : answers.element();
-    given.put(type, answer);
+    lastAnswerByType.put(type, answer);
     frozen |= answer.value() == Freeze.FOR_EVER;
     return answer.value();
   }
@@ -221,8 +221,8 @@ final class FakeCoordinator implements AutoCloseable {
   }
 
   private synchronized BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>
-      nextPicture() {
-    return pictures.size() > 1 ? pictures.remove() : pictures.element();
+      nextGroupWatch() {
+    return groupWatches.size() > 1 ? groupWatches.remove() : groupWatches.element();
   }
 
   private <T extends Message> void answer(
@@ -247,7 +247,7 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void watchGroup(WatchGroupRequest request, StreamObserver<WatchGroupResponse> observer) {
       requests.add(request);
-      nextPicture().accept(request, observer);
+      nextGroupWatch().accept(request, observer);
     }
   }
 
@@ -267,7 +267,7 @@ final class FakeCoordinator implements AutoCloseable {
           HelloResponse.newBuilder()
               .setRevision(
                   requests.stream().allMatch(HelloRequest.class::isInstance)
-                      ? revisionUntilAsked
+                      ? initialRevision
                       : 17)
               .addAllFeatures(features)
               .build());
@@ -312,7 +312,7 @@ final class FakeCoordinator implements AutoCloseable {
     public void applyGroups(
         ApplyGroupsRequest request, StreamObserver<ApplyGroupsResponse> observer) {
       requests.add(request);
-      if (isOlderThanItSays) {
+      if (lacksApplyGroups) {
         observer.onError(Status.UNIMPLEMENTED.asRuntimeException());
         return;
       }

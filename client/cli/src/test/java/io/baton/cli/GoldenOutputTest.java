@@ -93,7 +93,7 @@ class GoldenOutputTest {
   }
 
   @Test
-  void statusAsksEachCoordinatorWhetherItAnswers() {
+  void statusProbesEachCoordinator() {
     // Nothing listens on port 1.
     GetStatusResponse status = Samples.status(coordinator.address(), "127.0.0.1:1");
 
@@ -128,7 +128,7 @@ class GoldenOutputTest {
   }
 
   @Test
-  void membersWithWhatElseThereIsToSay() throws IOException {
+  void membersWithNotes() throws IOException {
     ListMembersResponse reply =
         ListMembersResponse.newBuilder()
             .addMembers(syncing("sched-a", 520))
@@ -167,7 +167,7 @@ class GoldenOutputTest {
   }
 
   @Test
-  void whoSharesManySlotsIsCounted() {
+  void groupsShowsACountInsteadOfManyActiveMembers() {
     ListGroupsResponse reply =
         ListGroupsResponse.newBuilder()
             .addAllGroups(Samples.troubled().getGroupsList().subList(1, 3))
@@ -197,7 +197,7 @@ class GoldenOutputTest {
   }
 
   @Test
-  void historyHasTheNewestLast() throws IOException {
+  void historyListsTheNewestEventLast() throws IOException {
     ListEventsResponse reply =
         ListEventsResponse.newBuilder()
             .addEvents(
@@ -266,9 +266,9 @@ class GoldenOutputTest {
    * where it can be copied if the change is intended.
    */
   private static void assertGolden(String name, String printed) throws IOException {
-    Path left = Path.of("target", "golden", name);
-    Files.createDirectories(left.getParent());
-    Files.writeString(left, printed);
+    Path actualFile = Path.of("target", "golden", name);
+    Files.createDirectories(actualFile.getParent());
+    Files.writeString(actualFile, printed);
     try (InputStream file = GoldenOutputTest.class.getResourceAsStream("/golden/" + name)) {
       assertThat(file).as("golden/" + name).isNotNull();
       assertThat(printed).isEqualTo(new String(file.readAllBytes(), StandardCharsets.UTF_8));

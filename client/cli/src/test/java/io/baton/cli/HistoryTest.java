@@ -35,16 +35,16 @@ class HistoryTest {
     "history --group scheduler",
     "history scheduler --group scheduler",
   })
-  void aGroupIsNamedEitherWay(String line) {
+  void theGroupCanBeAnArgumentOrAnOption(String line) {
     coordinator.replies(ListEventsResponse.getDefaultInstance());
 
     run(line);
 
-    assertThat(asked()).extracting(ListEventsRequest::getGroup).containsExactly("scheduler");
+    assertThat(sentRequests()).extracting(ListEventsRequest::getGroup).containsExactly("scheduler");
   }
 
   @Test
-  void aGroupWithoutHistoryMayBeMisspelt() {
+  void warnsIfAGroupWithoutHistoryDoesNotExist() {
     coordinator
         .replies(ListEventsResponse.getDefaultInstance())
         .refuses(
@@ -58,7 +58,7 @@ class HistoryTest {
   }
 
   @Test
-  void twoGroupsAreOneTooMany() {
+  void rejectsTwoDifferentGroups() {
     CommandRun run = CommandRun.of("history", "a", "--group", "b", "-e", coordinator.address());
 
     assertThat(run.code()).isEqualTo(2);
@@ -66,7 +66,7 @@ class HistoryTest {
   }
 
   @Test
-  void onlyTheCausesAskedForAreShown() {
+  void filtersEventsByCause() {
     coordinator.replies(
         page(
             0,
@@ -75,36 +75,36 @@ class HistoryTest {
             event(12, Cause.CAUSE_SESSION_EXPIRED, 2),
             event(11, Cause.CAUSE_UNSPECIFIED, 1)));
 
-    assertThat(shown("history --cause FORCED,session-expired")).containsExactly(12L, 14L);
-    assertThat(shown("history --cause FORCED --cause STOPPED")).containsExactly(13L, 14L);
+    assertThat(shownRevisions("history --cause FORCED,session-expired")).containsExactly(12L, 14L);
+    assertThat(shownRevisions("history --cause FORCED --cause STOPPED")).containsExactly(13L, 14L);
   }
 
   @Test
-  void ofHandoversTheCauseIsTheirs() {
+  void filtersHandoversByTheCauseOfTheHandover() {
     coordinator.replies(
         page(0, Samples.handedOver(), Samples.failedOver(), event(12, Cause.CAUSE_FAILOVER, 2)));
 
-    assertThat(shown("history --handovers")).containsExactly(53L, 60L);
-    assertThat(shown("history --handovers --cause FAILOVER")).containsExactly(60L);
+    assertThat(shownRevisions("history --handovers")).containsExactly(53L, 60L);
+    assertThat(shownRevisions("history --handovers --cause FAILOVER")).containsExactly(60L);
   }
 
   @Test
-  void filteringReadsOnThroughPagesThatHoldNothing() {
+  void filteringContinuesPastPagesWithoutAMatch() {
     coordinator
         .replies(page(90, event(100, Cause.CAUSE_STOPPED, 9)))
         .replies(page(80))
         .replies(page(70, event(80, Cause.CAUSE_FORCED, 8), event(79, Cause.CAUSE_FORCED, 7)))
         .replies(page(0, event(70, Cause.CAUSE_FORCED, 6)));
 
-    assertThat(shown("history --cause FORCED")).containsExactly(70L, 79L, 80L);
-    assertThat(asked())
+    assertThat(shownRevisions("history --cause FORCED")).containsExactly(70L, 79L, 80L);
+    assertThat(sentRequests())
         .extracting(ListEventsRequest::getFromRevision)
         .containsExactly(0L, 90L, 80L, 70L);
-    assertThat(asked()).extracting(ListEventsRequest::getLimit).containsOnly(1_000);
+    assertThat(sentRequests()).extracting(ListEventsRequest::getLimit).containsOnly(1_000);
   }
 
   @Test
-  void itReadsNoFurtherThanTheLimit() {
+  void stopsReadingAtTheLimit() {
     coordinator.replies(
         page(
             70,
@@ -116,11 +116,11 @@ class HistoryTest {
 
     assertThat(revisions(run)).containsExactly(79L, 80L);
     assertThat(run.out()).contains("\"nextRevision\": \"78\"");
-    assertThat(asked()).hasSize(1);
+    assertThat(sentRequests()).hasSize(1);
   }
 
   @Test
-  void onlyOfTheNewestItIsSaidThatThereAreMore() {
+  void printsTheTruncationNoticeOnlyWhenShowingTheNewestEvents() {
     coordinator.replies(
         page(82, event(80, Cause.CAUSE_FORCED, 1), event(81, Cause.CAUSE_FORCED, 2)));
 
@@ -130,7 +130,7 @@ class HistoryTest {
   }
 
   @Test
-  void itReadsNoFurtherBackThanAsked() {
+  void stopsReadingAtTheSinceTime() {
     coordinator.replies(
         page(
             70,
@@ -140,8 +140,8 @@ class HistoryTest {
             event(80, Cause.CAUSE_FORCED, 2),
             Samples.event(79, "LEASE_ENDED", "sched-a", 4, Cause.CAUSE_FORCED, -HOUR)));
 
-    assertThat(shown("history --since 2026-11-21T08:06:57.980Z")).containsExactly(80L, 82L);
-    assertThat(asked()).hasSize(1);
+    assertThat(shownRevisions("history --since 2026-11-21T08:06:57.980Z")).containsExactly(80L, 82L);
+    assertThat(sentRequests()).hasSize(1);
   }
 
   @Test
@@ -153,12 +153,12 @@ class HistoryTest {
             event(9, Cause.CAUSE_FORCED, 0).toBuilder().setAtMillis(now - HOUR / 2).build(),
             event(8, Cause.CAUSE_FORCED, 0).toBuilder().setAtMillis(now - HOUR * 2).build()));
 
-    assertThat(shown("history --since 1h")).containsExactly(9L);
-    assertThat(shown("history --since 3h")).containsExactly(8L, 9L);
+    assertThat(shownRevisions("history --since 1h")).containsExactly(9L);
+    assertThat(shownRevisions("history --since 3h")).containsExactly(8L, 9L);
   }
 
   @Test
-  void whereHistoryDoesNotReachBackSoFarItIsSaid() {
+  void warnsIfTheRequestedPeriodWasCompacted() {
     Event oldest = event(78, Cause.CAUSE_FORCED, 5);
     coordinator.replies(page(0, oldest).toBuilder().setCompactedRevision(77).build());
 
@@ -170,7 +170,7 @@ class HistoryTest {
   }
 
   @Test
-  void whereOlderEventsLastOnlyInPartItIsSaid() {
+  void warnsIfOlderEventsAreOnlyPartlyRetained() {
     Event oldest = event(78, Cause.CAUSE_FORCED, 5);
     coordinator.replies(
         page(0, oldest).toBuilder().setCompactedRevision(77).setLastingRevision(3).build());
@@ -183,7 +183,7 @@ class HistoryTest {
   }
 
   @Test
-  void whatLastsMayHaveBegunLaterThanThat() {
+  void ignoresARetainedHistoryThatStartsAfterTheCompactedRevision() {
     Event oldest = event(78, Cause.CAUSE_FORCED, 5);
     coordinator.replies(
         page(0, oldest).toBuilder().setCompactedRevision(77).setLastingRevision(90).build());
@@ -193,13 +193,13 @@ class HistoryTest {
   }
 
   @Test
-  void fromARevisionOnTheOldestComeFirst() {
+  void fromRevisionReadsTheOldestEventsFirst() {
     coordinator
         .replies(page(13, event(11, Cause.CAUSE_FORCED, 1), event(12, Cause.CAUSE_STOPPED, 2)))
         .replies(page(0, event(13, Cause.CAUSE_FORCED, 3)));
 
-    assertThat(shown("history --from-revision 11 --cause FORCED")).containsExactly(11L, 13L);
-    assertThat(asked()).extracting(ListEventsRequest::getNewestFirst).containsOnly(false);
+    assertThat(shownRevisions("history --from-revision 11 --cause FORCED")).containsExactly(11L, 13L);
+    assertThat(sentRequests()).extracting(ListEventsRequest::getNewestFirst).containsOnly(false);
   }
 
   @ParameterizedTest
@@ -212,11 +212,11 @@ class HistoryTest {
         "--limit 0 | --limit: 0 must be at least 1",
         "--limit -3 | --limit: -3 must be at least 1",
       })
-  void whatMakesNoSenseIsRefused(String options, String words) {
+  void rejectsInvalidOptions(String options, String message) {
     CommandRun run = run("history " + options);
 
     assertThat(run.code()).isEqualTo(2);
-    assertThat(run.err()).contains(words);
+    assertThat(run.err()).contains(message);
     assertThat(coordinator.requests).isEmpty();
   }
 
@@ -224,11 +224,11 @@ class HistoryTest {
     return CommandRun.of((line + " -e " + coordinator.address()).split(" "));
   }
 
-  private List<ListEventsRequest> asked() {
+  private List<ListEventsRequest> sentRequests() {
     return coordinator.requests(ListEventsRequest.class);
   }
 
-  private List<Long> shown(String line) {
+  private List<Long> shownRevisions(String line) {
     CommandRun run = run(line + " -o json");
     assertThat(run.err()).isEmpty();
     assertThat(run.code()).isZero();

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LauncherTest {
   private static final String SERIAL = "-XX:+UseSerialGC";
-  private static final String FEW_YOUNG = "-Xmn32m";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String SMALL_YOUNG_GENERATION = "-Xmn32m";
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String JAVA =
       """
       #!/bin/sh
@@ -63,7 +63,7 @@ final class LauncherTest {
   }
 
   @Test
-  void theVersionIsToldWithoutJava() throws IOException, InterruptedException {
+  void printsTheVersionWithoutStartingJava() throws IOException, InterruptedException {
     Files.createFile(home.resolve("lib/baton-cli-1.2.3-SNAPSHOT.jar"));
     Files.delete(directory.resolve("jdk/bin/java"));
 
@@ -83,7 +83,7 @@ final class LauncherTest {
 
     assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
 
-    await().atMost(PATIENCE).until(this::hasOnlyAFinishedArchive);
+    await().atMost(TIMEOUT).until(this::hasOnlyAFinishedArchive);
   }
 
   private boolean hasOnlyAFinishedArchive() throws IOException {
@@ -102,7 +102,7 @@ final class LauncherTest {
   }
 
   @Test
-  void serverAndCommandFindTheArchive() throws Exception {
+  void theServerAndTheCliUseTheArchive() throws Exception {
     String option = "-XX:SharedArchiveFile=" + archives().get(0).toRealPath();
 
     assertThat(start(Map.of(), "server")).contains("-Xshare:auto", option);
@@ -110,7 +110,7 @@ final class LauncherTest {
   }
 
   @Test
-  void theServerLoadsTheLibraryThatLiesUnpackedBesideTheArchive() throws Exception {
+  void theServerLoadsTheNativeLibraryUnpackedNextToTheArchive() throws Exception {
     String archive = archives().get(0).toRealPath().toString();
     Path libraries = Path.of(archive.replace(".jsa", ".lib"));
 
@@ -119,16 +119,16 @@ final class LauncherTest {
   }
 
   @Test
-  void aChangedJarNeedsAnotherArchiveThoughItsSizeAndTimeAreTheSame() throws Exception {
-    jar("one");
+  void aChangedJarInvalidatesTheArchiveEvenWithTheSameSizeAndTimestamp() throws Exception {
+    writeJar("one");
     start(Map.of(), "server", "--prepare");
     assertThat(start(Map.of(), "status")).anyMatch(option -> option.contains("SharedArchive"));
-    jar("two");
+    writeJar("two");
     assertThat(start(Map.of(), "status")).noneMatch(option -> option.contains("SharedArchive"));
   }
 
   @Test
-  void anotherBuildOfTheSameJarsNeedsNoOtherArchive() throws Exception {
+  void aRebuildWithIdenticalJarsKeepsTheArchive() throws Exception {
     Path directory = Files.createDirectory(home.resolve("lib/kubernetes"));
     start(Map.of(), "server", "--prepare");
     Files.setLastModifiedTime(directory, FileTime.fromMillis(0));
@@ -136,20 +136,20 @@ final class LauncherTest {
     assertThat(start(Map.of(), "status")).anyMatch(option -> option.contains("SharedArchive"));
   }
 
-  private void jar(String content) throws IOException {
-    Path jar = Files.writeString(home.resolve("lib/baton-cli.jar"), content);
-    Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+  private void writeJar(String content) throws IOException {
+    Path writeJar = Files.writeString(home.resolve("lib/baton-cli.jar"), content);
+    Files.setLastModifiedTime(writeJar, FileTime.fromMillis(0));
   }
 
   @Test
-  void aServerWithoutArchiveHasOneMadeAndDoesNotWait() throws Exception {
+  void theServerCreatesAMissingArchiveInTheBackground() throws Exception {
     Files.delete(archives().get(0));
     Path wait = Files.createFile(directory.resolve("jdk/bin/wait"));
 
     assertThat(start(Map.of(), "server")).noneMatch(option -> option.contains("SharedArchive"));
     Files.delete(wait);
 
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (archives().stream().noneMatch(file -> file.toString().endsWith(".jsa"))
         || archives().size() > 1) {
       assertThat(System.nanoTime()).as("time to create an archive").isLessThan(end);
@@ -159,14 +159,14 @@ final class LauncherTest {
   }
 
   @Test
-  void aUsersWordOnClassDataCounts() throws Exception {
+  void theUsersClassDataSharingOptionOverridesTheDefault() throws Exception {
     assertThat(start(Map.of("BATON_JAVA_OPTS", "-Xshare:off"), "server"))
         .contains("-Xshare:off")
         .doesNotContain("-Xshare:auto");
   }
 
   @Test
-  void anArchiveIsMadeWhateverTheEnvironmentSaysToJava() throws Exception {
+  void prepareCreatesAnArchiveRegardlessOfTheUsersJvmOptions() throws Exception {
     Files.delete(archives().get(0));
 
     start(Map.of("BATON_JAVA_OPTS", "-Xshare:off"), "server", "--prepare");
@@ -175,7 +175,7 @@ final class LauncherTest {
   }
 
   @Test
-  void whoAsksForHelpHasNoArchiveMade() throws Exception {
+  void helpDoesNotCreateAnArchive() throws Exception {
     Files.delete(archives().get(0));
 
     start(Map.of(), "server", "--help");
@@ -184,11 +184,11 @@ final class LauncherTest {
   }
 
   @Test
-  void serverAndCommandStartQuickly() throws Exception {
-    for (String verb : List.of("server", "status")) {
-      assertThat(start(Map.of(), verb)).contains("-XX:TieredStopAtLevel=1", SERIAL);
+  void theServerAndTheCliGetOptionsForFastStartup() throws Exception {
+    for (String subcommand : List.of("server", "status")) {
+      assertThat(start(Map.of(), subcommand)).contains("-XX:TieredStopAtLevel=1", SERIAL);
     }
-    assertThat(start(Map.of(), "server")).contains(FEW_YOUNG);
+    assertThat(start(Map.of(), "server")).contains(SMALL_YOUNG_GENERATION);
   }
 
   @Test
@@ -202,16 +202,16 @@ final class LauncherTest {
   }
 
   @Test
-  void aUsersCollectorIsTheOnlyOne() throws Exception {
+  void theUsersGarbageCollectorReplacesTheDefault() throws Exception {
     for (String variable : List.of("BATON_JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
       for (String options : List.of("-Da=b -XX:+UseG1GC", "-Da=b\n-XX:+UseG1GC", "@jvm.args")) {
-        assertThat(start(Map.of(variable, options), "server")).doesNotContain(SERIAL, FEW_YOUNG);
+        assertThat(start(Map.of(variable, options), "server")).doesNotContain(SERIAL, SMALL_YOUNG_GENERATION);
       }
     }
   }
 
   @Test
-  void aLargeHeapHasTheCollectorThatTheJvmChooses() throws Exception {
+  void aLargeHeapUsesTheJvmsDefaultGarbageCollector() throws Exception {
     for (String large : List.of("1g", "2048m", "16G")) {
       assertThat(start(Map.of("BATON_HEAP", large), "server")).doesNotContain(SERIAL);
       assertThat(start(Map.of("BATON_JAVA_OPTS", "-Xmx" + large), "server")).doesNotContain(SERIAL);

@@ -36,7 +36,7 @@ final class LoneCoordinator implements AutoCloseable {
   private final Server server;
 
   /** Whether this coordinator is the leader. */
-  volatile boolean leads = true;
+  volatile boolean isLeader = true;
 
   volatile long aheadMillis;
 
@@ -44,7 +44,7 @@ final class LoneCoordinator implements AutoCloseable {
     NettyServerBuilder builder =
         TlsOrPlain.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
             .addService(new Admin());
-    disk.ifPresent(told -> builder.addService(new Doctor(told)));
+    disk.ifPresent(examination -> builder.addService(new Doctor(examination)));
     server = builder.build().start();
   }
 
@@ -56,8 +56,8 @@ final class LoneCoordinator implements AutoCloseable {
     return Samples.coordinator("n1", address(), "LEADER", 0).toBuilder().clearHttpAddress().build();
   }
 
-  private static <T> void send(StreamObserver<T> out, T answer) {
-    out.onNext(answer);
+  private static <T> void send(StreamObserver<T> out, T response) {
+    out.onNext(response);
     out.onCompleted();
   }
 
@@ -75,7 +75,7 @@ final class LoneCoordinator implements AutoCloseable {
 
     @Override
     public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
-      if (!leads && !request.getLocal()) {
+      if (!isLeader && !request.getLocal()) {
         out.onError(
             FakeCoordinator.refusal(
                 Status.Code.UNAVAILABLE,
@@ -87,7 +87,7 @@ final class LoneCoordinator implements AutoCloseable {
           GetStatusResponse.newBuilder()
               .setClusterName("prod")
               .setClusterId("c-1")
-              .setLeaderId(leads ? "n1" : "")
+              .setLeaderId(isLeader ? "n1" : "")
               .setAtMillis(System.currentTimeMillis() + aheadMillis)
               .addCoordinators(self())
               .build());

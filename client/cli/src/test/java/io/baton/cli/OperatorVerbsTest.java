@@ -51,21 +51,21 @@ final class OperatorVerbsTest {
         .isEqualTo(
             "Started the failover of scheduler. To follow it: baton watch scheduler --from-revision"
                 + " 41\n");
-    FailoverRequest asked = asked(FailoverRequest.class);
-    assertThat(asked.getSlot()).isEqualTo(2);
-    assertThat(asked.getTo()).isEqualTo("sched-b");
-    assertThat(asked.getActor().getName()).isEqualTo("alice@desk");
-    assertThat(asked.getActor().getReason()).isEqualTo("rack");
-    assertThat(asked.getId().getBaseRevision()).isEqualTo(17);
+    FailoverRequest sentRequest = sentRequest(FailoverRequest.class);
+    assertThat(sentRequest.getSlot()).isEqualTo(2);
+    assertThat(sentRequest.getTo()).isEqualTo("sched-b");
+    assertThat(sentRequest.getActor().getName()).isEqualTo("alice@desk");
+    assertThat(sentRequest.getActor().getReason()).isEqualTo("rack");
+    assertThat(sentRequest.getId().getBaseRevision()).isEqualTo(17);
   }
 
   @Test
-  void anOperatorVouchesThatTheLastHolderIsDead() {
+  void failoverSendsTheHolderIsDeadFlag() {
     coordinator.replies(FailoverResponse.newBuilder().setRevision(41).build());
 
     out("failover scheduler --holder-is-dead --reason fire");
 
-    assertThat(asked(FailoverRequest.class).getHolderIsDead()).isTrue();
+    assertThat(sentRequest(FailoverRequest.class).getHolderIsDead()).isTrue();
   }
 
   @Test
@@ -79,7 +79,7 @@ final class OperatorVerbsTest {
         .isEqualTo(
             "Revoked the lease of sched-a. To follow the handover: baton watch scheduler"
                 + " --from-revision 41\n");
-    assertThat(asked(RevokeRequest.class).getFrom()).isEqualTo("sched-a");
+    assertThat(sentRequest(RevokeRequest.class).getFrom()).isEqualTo("sched-a");
   }
 
   @Test
@@ -93,9 +93,9 @@ final class OperatorVerbsTest {
 
   @Test
   void pauseAndResume() {
-    PauseResponse taken = PauseResponse.getDefaultInstance();
-    GetStatusResponse quiet = GetStatusResponse.getDefaultInstance();
-    coordinator.replies(taken).replies(taken).replies(quiet).replies(taken);
+    PauseResponse accepted = PauseResponse.getDefaultInstance();
+    GetStatusResponse notPaused = GetStatusResponse.getDefaultInstance();
+    coordinator.replies(accepted).replies(accepted).replies(notPaused).replies(accepted);
 
     assertThat(out("pause scheduler --for 90s")).isEqualTo("Group scheduler is paused for 90s\n");
     assertThat(out("pause --cluster"))
@@ -110,7 +110,7 @@ final class OperatorVerbsTest {
   }
 
   @Test
-  void aGroupThatIsResumedWaitsForTheClusterThatIsPaused() {
+  void resumingAGroupReportsThatTheClusterIsStillPaused() {
     coordinator
         .replies(GetStatusResponse.newBuilder().setPaused(Noted.getDefaultInstance()).build())
         .replies(PauseResponse.getDefaultInstance());
@@ -122,7 +122,7 @@ final class OperatorVerbsTest {
   }
 
   @Test
-  void aClusterThatIsResumedMayHaveGroupsThatArePaused() {
+  void resumingTheClusterListsGroupsThatAreStillPaused() {
     Group paused = Samples.group().toBuilder().setPaused(Noted.getDefaultInstance()).build();
     coordinator
         .replies(GetStatusResponse.newBuilder().addGroups(paused).build())
@@ -139,7 +139,7 @@ final class OperatorVerbsTest {
     coordinator.replies(AcknowledgeResponse.getDefaultInstance());
 
     assertThat(out("ack scheduler")).isEqualTo("The failovers of scheduler were acknowledged.\n");
-    assertThat(asked(AcknowledgeRequest.class).getGroup()).isEqualTo("scheduler");
+    assertThat(sentRequest(AcknowledgeRequest.class).getGroup()).isEqualTo("scheduler");
   }
 
   @ParameterizedTest
@@ -155,7 +155,7 @@ final class OperatorVerbsTest {
         "pause scheduler --cluster",
         "resume"
       })
-  void whatNamesNothingOrTwoThingsIsRefused(String line) {
+  void rejectsMissingOrConflictingArguments(String line) {
     CommandRun run = run(line);
 
     assertThat(run.code()).isEqualTo(2);
@@ -166,9 +166,9 @@ final class OperatorVerbsTest {
   // Explain
 
   @Test
-  void explainOfWhatWouldBeDecidedNow() {
+  void explainShowsTheDecisionThatWouldBeMadeNow() {
     coordinator.replies(
-        explained()
+        explanation()
             .setHolder("sched-a")
             .setEpoch(40)
             .setHeldBack("MANUAL")
@@ -183,12 +183,12 @@ final class OperatorVerbsTest {
             """)
         .contains("sched-b  MOST_CAUGHT_UP        12  it has the highest position\n")
         .contains("sched-c  UNHEALTHY                 a health check is failing\n");
-    assertThat(asked(ExplainRequest.class).getAtRevision()).isZero();
+    assertThat(sentRequest(ExplainRequest.class).getAtRevision()).isZero();
   }
 
   @Test
   void explainNamesTheSlotThatTheCoordinatorHasChosen() {
-    coordinator.replies(explained().setSlot(3).build());
+    coordinator.replies(explanation().setSlot(3).build());
 
     assertThat(out("explain web"))
         .startsWith(
@@ -199,7 +199,7 @@ final class OperatorVerbsTest {
   }
 
   @Test
-  void explainOfASlotThatIsNotThereSaysSoAndNotThatTheGroupIsMissing() {
+  void explainReportsAMissingSlotNotAMissingGroup() {
     coordinator.refuses(
         Status.Code.NOT_FOUND,
         ErrorCode.ERROR_CODE_NOT_FOUND,
@@ -213,13 +213,13 @@ final class OperatorVerbsTest {
         .isEqualTo(
             "baton: group web has no slot 9; it has 0-3; to list what exists, run: baton groups or"
                 + " baton members\n");
-    assertThat(asked(ExplainRequest.class).getSlot()).isEqualTo(9);
+    assertThat(sentRequest(ExplainRequest.class).getSlot()).isEqualTo(9);
   }
 
   @Test
-  void explainOfAPastDecision() {
+  void explainShowsAPastDecision() {
     coordinator.replies(
-        explained()
+        explanation()
             .setEvent(
                 Event.newBuilder()
                     .setRevision(38)
@@ -235,10 +235,10 @@ final class OperatorVerbsTest {
             Revision 38, 2026-11-21T08:06:57.980Z: slot 0 was granted to sched-b.
             Candidates kept in the history: 1; omitted: 7.
             """);
-    assertThat(asked(ExplainRequest.class).getAtRevision()).isEqualTo(38);
+    assertThat(sentRequest(ExplainRequest.class).getAtRevision()).isEqualTo(38);
   }
 
-  private static ExplainResponse.Builder explained() {
+  private static ExplainResponse.Builder explanation() {
     return ExplainResponse.newBuilder()
         .setChosen("sched-b")
         .addCandidates(
@@ -267,7 +267,7 @@ final class OperatorVerbsTest {
     return CommandRun.of(all.toArray(String[]::new));
   }
 
-  private <T extends Message> T asked(Class<T> type) {
+  private <T extends Message> T sentRequest(Class<T> type) {
     return coordinator.requests(type).get(0);
   }
 }

@@ -61,7 +61,7 @@ record Page(Path path, String text) {
   }
 
   /** Returns the commands in the {@code sh} blocks, with continuation lines joined. */
-  List<String> typed() {
+  List<String> shellCommands() {
     return blocks("sh").stream()
         .flatMap(block -> block.replaceAll("\\\\\\n\\s*", "").lines())
         .map(String::strip)
@@ -102,7 +102,7 @@ record Page(Path path, String text) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     char quote = 0;
-    boolean begun = false;
+    boolean inWord = false;
     for (char next : (line + " ").toCharArray()) {
       if (quote != 0) {
         if (next == quote) {
@@ -112,16 +112,16 @@ record Page(Path path, String text) {
         }
       } else if (next == '\'' || next == '"') {
         quote = next;
-        begun = true;
+        inWord = true;
       } else if (next == '|' || next == '>' || next == ';' || next == '&') {
         break;
       } else if (next != ' ') {
         word.append(next);
-        begun = true;
-      } else if (begun) {
+        inWord = true;
+      } else if (inWord) {
         words.add(word.toString());
         word.setLength(0);
-        begun = false;
+        inWord = false;
       }
     }
     return List.copyOf(words);

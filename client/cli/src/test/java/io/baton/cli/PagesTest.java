@@ -47,37 +47,37 @@ final class PagesTest {
   }
 
   static List<String> typed() throws IOException {
-    return calls(pages().stream().flatMap(page -> page.typed().stream()));
+    return batonCommands(pages().stream().flatMap(page -> page.shellCommands().stream()));
   }
 
   static List<String> mentioned() throws IOException {
-    return calls(pages().stream().flatMap(page -> page.code().stream()));
+    return batonCommands(pages().stream().flatMap(page -> page.code().stream()));
   }
 
   static List<String> withJq() throws IOException {
     return typed().stream().filter(line -> line.contains("| jq ")).toList();
   }
 
-  private static List<String> calls(Stream<String> lines) {
-    List<String> calls =
+  private static List<String> batonCommands(Stream<String> lines) {
+    List<String> batonCommands =
         lines
             .filter(line -> line.startsWith("baton ") && !line.startsWith("baton " + SERVER))
             .distinct()
             .toList();
-    assertThat(calls).hasSizeGreaterThan(5);
-    return calls;
+    assertThat(batonCommands).hasSizeGreaterThan(5);
+    return batonCommands;
   }
 
   @ParameterizedTest
   @MethodSource("typed")
-  void aLineToTypeIsTaken(String line) {
+  void everyCommandInAShellBlockIsValid(String line) {
     parse(line);
   }
 
   /** A command that is mentioned in a sentence may omit required arguments. */
   @ParameterizedTest
   @MethodSource("mentioned")
-  void aCallThatIsMentionedExists(String line) {
+  void everyCommandInInlineCodeExists(String line) {
     try {
       parse(line);
     } catch (MissingParameterException shortened) {
@@ -101,7 +101,7 @@ final class PagesTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void everyLinkLeadsSomewhere(Page page) {
+  void everyLinkResolves(Page page) {
     List<String> broken = new ArrayList<>();
     for (String link : page.links()) {
       if (link.startsWith("https://") || link.startsWith("http://")) {
@@ -154,7 +154,7 @@ final class PagesTest {
   }
 
   @Test
-  void theGroupsThatAreShownAreRead() throws IOException, InvalidSettingsException {
+  void theExampleGroupFilesAreValid() throws IOException, InvalidSettingsException {
     List<String> files = Page.of(Page.ROOT.resolve("docs/guides/groups.md")).blocks("yaml");
 
     assertThat(files).isNotEmpty();
@@ -165,23 +165,23 @@ final class PagesTest {
 
   @ParameterizedTest
   @MethodSource("withJq")
-  void jqFindsWhatTheLineAsksFor(String line) throws IOException {
+  void everyJqQueryReturnsAResult(String line) throws IOException {
     String[] words = Page.words(line).stream().skip(1).toArray(String[]::new);
     String query = line.substring(line.indexOf('\'') + 1, line.lastIndexOf('\''));
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.replies(reply(words[0]));
-      String[] asked = Arrays.copyOf(words, words.length + 2);
-      asked[words.length] = "--endpoints";
-      asked[words.length + 1] = coordinator.address();
-      CommandRun run = CommandRun.of(asked);
+      String[] arguments = Arrays.copyOf(words, words.length + 2);
+      arguments[words.length] = "--endpoints";
+      arguments[words.length + 1] = coordinator.address();
+      CommandRun run = CommandRun.of(arguments);
       assertThat(run.code()).as(run.err()).isZero();
 
       assertThat(jq(query, run.out())).as(query + " applied to\n" + run.out()).isNotEmpty();
     }
   }
 
-  private static Message reply(String verb) {
-    return switch (verb) {
+  private static Message reply(String subcommand) {
+    return switch (subcommand) {
       case "groups" ->
           ListGroupsResponse.newBuilder()
               .addGroups(

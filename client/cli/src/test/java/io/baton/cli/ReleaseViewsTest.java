@@ -159,7 +159,7 @@ final class ReleaseViewsTest {
     coordinator.replies(levels(2, latest));
 
     CommandRun run =
-        CommandRun.reading(
+        CommandRun.withStdin(
             "group: g\non-demote-deadline: abort",
             (line + " -e " + coordinator.address()).split(" "));
 

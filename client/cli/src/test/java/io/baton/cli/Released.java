@@ -15,13 +15,13 @@ import java.util.Set;
  */
 final class Released {
   private static final Path RECORDED = Path.of("../../proto/src/recorded/released");
-  private static final Path NOW = Path.of("target/released");
+  private static final Path CURRENT = Path.of("target/released");
 
   private Released() {}
 
   /** Returns the guarantees recorded in a file, without their versions. */
-  static List<String> promises(String file) throws IOException {
-    return Files.readAllLines(RECORDED.resolve(file)).stream().map(Released::promise).toList();
+  static List<String> guarantees(String file) throws IOException {
+    return Files.readAllLines(RECORDED.resolve(file)).stream().map(Released::withoutVersion).toList();
   }
 
   /**
@@ -29,15 +29,15 @@ final class Released {
    * changed.
    */
   static void assertKept(String file, Set<String> offered) throws IOException {
-    Files.createDirectories(NOW);
-    Files.write(NOW.resolve(file), offered);
+    Files.createDirectories(CURRENT);
+    Files.write(CURRENT.resolve(file), offered);
     assertThat(Files.readAllLines(RECORDED.resolve(file)))
-        .filteredOn(line -> !offered.contains(promise(line)))
+        .filteredOn(line -> !offered.contains(withoutVersion(line)))
         .as("removed or changed since the release at the start of the line")
         .isEmpty();
   }
 
-  private static String promise(String line) {
+  private static String withoutVersion(String line) {
     return line.substring(line.indexOf(' ') + 1);
   }
 }

@@ -35,14 +35,14 @@ class ReleasedCommandTest {
    * Extracts a default from the help text, for defaults that are only computed when the subcommand
    * runs.
    */
-  private static final Pattern SAID_DEFAULT = Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
+  private static final Pattern DOCUMENTED_DEFAULT = Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
 
   private final CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
   private final Set<String> offered = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws IOException {
-    verb(command);
+  void everyReleasedCallDefaultAndExitCodeIsUnchanged() throws IOException {
+    recordSubcommand(command);
     for (ExitCode code : ExitCode.values()) {
       offered.add("exit code " + code.number() + " " + code.name());
     }
@@ -50,7 +50,7 @@ class ReleasedCommandTest {
     offered.add(
         "default of baton run --stop-grace: "
             + Duration.ofMillis(GroupSpec.DEFAULT.demoteMillis()));
-    Released.promises(FILE).forEach(this::call);
+    Released.guarantees(FILE).forEach(this::call);
     Released.assertKept(FILE, offered);
   }
 
@@ -58,9 +58,9 @@ class ReleasedCommandTest {
    * Records the valid calls of a subcommand and its children: with only the required arguments,
    * with all positional arguments, and with each flag.
    */
-  private void verb(CommandLine line) {
+  private void recordSubcommand(CommandLine line) {
     CommandSpec spec = line.getCommandSpec();
-    String least =
+    String minimalCall =
         Stream.concat(
                 spec.positionalParameters().stream().filter(ArgSpec::required).map(p -> "1"),
                 spec.requiredArgs().stream()
@@ -68,22 +68,22 @@ class ReleasedCommandTest {
                     .map(option -> ((OptionSpec) option).longestName() + "=1"))
             .map(" "::concat)
             .collect(Collectors.joining("", spec.qualifiedName(), ""));
-    call(least);
+    call(minimalCall);
     call(spec.qualifiedName() + " 1".repeat(spec.positionalParameters().size()));
     Map<String, OptionSpec> flags = new HashMap<>(spec.optionsMap());
     flags.putAll(spec.negatedOptionsMap());
     flags.values().removeIf(OptionSpec::inherited);
     flags.forEach(
         (flag, option) -> {
-          values(option).forEach(value -> call(least + " " + flag + value));
+          values(option).forEach(value -> call(minimalCall + " " + flag + value));
           String prefix = "default of " + spec.qualifiedName() + " " + flag + ": ";
-          offered.add(prefix + byDefault(option));
+          offered.add(prefix + defaultValue(option));
           // A release whose help did not state the default recorded the initial value instead.
           if (option.initialValue() instanceof Duration initial && !initial.isZero()) {
             offered.add(prefix + initial);
           }
         });
-    line.getSubcommands().values().forEach(this::verb);
+    line.getSubcommands().values().forEach(this::recordSubcommand);
   }
 
   private void call(String call) {
@@ -114,9 +114,9 @@ class ReleasedCommandTest {
     return values;
   }
 
-  private static String byDefault(OptionSpec option) {
-    Matcher said = SAID_DEFAULT.matcher(String.join(" ", option.description()));
-    String value = said.find() ? said.group(1) : String.valueOf(option.initialValue());
+  private static String defaultValue(OptionSpec option) {
+    Matcher documented = DOCUMENTED_DEFAULT.matcher(String.join(" ", option.description()));
+    String value = documented.find() ? documented.group(1) : String.valueOf(option.initialValue());
     return value.isEmpty() ? "nothing" : value;
   }
 }

@@ -19,27 +19,27 @@ class ReleasedGroupFileTest {
   private final Set<String> offered = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws IOException {
-    for (String key : known(UNKNOWN + ": 1", "valid keys: ")) {
+  void everyReleasedKeyAndValueIsStillAccepted() throws IOException {
+    for (String key : alternativesInError(UNKNOWN + ": 1", "valid keys: ")) {
       offered.add("key " + key);
-      known(key + ": " + UNKNOWN, " is not one of ")
+      alternativesInError(key + ": " + UNKNOWN, " is not one of ")
           .forEach(word -> offered.add("key " + key + ": " + word));
     }
-    known("members: {m: {" + UNKNOWN + ": 1}}", "valid keys: ")
+    alternativesInError("members: {m: {" + UNKNOWN + ": 1}}", "valid keys: ")
         .forEach(key -> offered.add("key " + key));
-    known("checks: {c: {" + UNKNOWN + ": 1}}", "valid keys: ")
+    alternativesInError("checks: {c: {" + UNKNOWN + ": 1}}", "valid keys: ")
         .forEach(key -> offered.add("key " + key));
     Released.assertKept("groups.txt", offered);
   }
 
-  private static List<String> known(String setting, String before) {
+  private static List<String> alternativesInError(String setting, String marker) {
     try {
       SpecFile.read("file", "group: g\n" + setting, Map.of());
       return List.of();
     } catch (InvalidSettingsException refusal) {
       return refusal.mistakes().stream()
-          .filter(problem -> problem.contains(before))
-          .map(problem -> problem.substring(problem.indexOf(before) + before.length()))
+          .filter(problem -> problem.contains(marker))
+          .map(problem -> problem.substring(problem.indexOf(marker) + marker.length()))
           .flatMap(words -> List.of(words.split(", ")).stream())
           .toList();
     }

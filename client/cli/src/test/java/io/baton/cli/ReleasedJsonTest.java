@@ -58,24 +58,24 @@ class ReleasedJsonTest {
 
   @ParameterizedTest(name = "-o {0}")
   @CsvSource({"json, json.txt", "json=v2, json-v2.txt"})
-  void whatWasReleasedIsThereAndMeansTheSame(String format, String file) throws IOException {
+  void everyReleasedFieldIsPresentWithTheSameType(String format, String file) throws IOException {
     try (EveryField coordinator = new EveryField()) {
       for (String call : Stream.concat(CALLS.stream(), LATER_CALLS.stream()).toList()) {
         String line = call + " --timeout=1m -o " + format + " -e " + coordinator.address();
-        CommandRun run = CommandRun.reading("group: g", line.split(" "));
+        CommandRun run = CommandRun.withStdin("group: g", line.split(" "));
         assertThat(run.out()).as(call + ": " + run.err()).isNotEmpty();
         new JsonStreamParser(run.out())
-            .forEachRemaining(json -> fields("baton " + call + ": ", json));
+            .forEachRemaining(json -> recordFields("baton " + call + ": ", json));
       }
     }
     Released.assertKept(file, offered);
   }
 
-  private void fields(String path, JsonElement json) {
+  private void recordFields(String path, JsonElement json) {
     if (json.isJsonObject()) {
-      json.getAsJsonObject().asMap().forEach((name, value) -> fields(path + "." + name, value));
+      json.getAsJsonObject().asMap().forEach((name, value) -> recordFields(path + "." + name, value));
     } else if (json.isJsonArray()) {
-      json.getAsJsonArray().forEach(element -> fields(path + "[]", element));
+      json.getAsJsonArray().forEach(element -> recordFields(path + "[]", element));
     } else if (json.isJsonNull()) {
       offered.add(path + " may be null");
     } else {

@@ -83,7 +83,7 @@ final class Samples {
    * in observe mode.
    */
   private static List<Group> troubledGroups() {
-    Group.Builder waits =
+    Group.Builder manual =
         group().toBuilder()
             .clearLeases()
             .clearWarnings()
@@ -98,7 +98,7 @@ final class Samples {
                     .addPeers("sched-b")
                     .addPeers("sched-c"))
             .addDrained("sched-c");
-    Group.Builder orders = kind("orders", Mode.MODE_SHARDED, 64).setMembersReady(5);
+    Group.Builder orders = groupBuilder("orders", Mode.MODE_SHARDED, 64).setMembersReady(5);
     for (int slot = 0; slot < 50; slot++) {
       orders.addLeases(lease("orders", slot, "node-" + slot % 5));
     }
@@ -107,19 +107,19 @@ final class Samples {
     }
     orders.addHeldBack(heldBack(63, "PAUSED"));
     Group.Builder web =
-        kind("web", Mode.MODE_ALL_ACTIVE, 0)
+        groupBuilder("web", Mode.MODE_ALL_ACTIVE, 0)
             .setMembersReady(2)
             .addLeases(lease("web", 0, "web-1"))
             .addLeases(lease("web", 1, "web-2"));
     Group.Builder pair =
-        kind("pair", Mode.MODE_N_ACTIVE, 2).addLeases(lease("pair", 0, "p")).setMembersReady(1);
-    return List.of(waits.build(), orders.build(), web.build(), pair.build(), observed(3));
+        groupBuilder("pair", Mode.MODE_N_ACTIVE, 2).addLeases(lease("pair", 0, "p")).setMembersReady(1);
+    return List.of(manual.build(), orders.build(), web.build(), pair.build(), observed(3));
   }
 
   /** Returns a group in observe mode that would have failed over the given number of times. */
   static Group observed(int times) {
     Group.Builder trial =
-        kind("trial", Mode.MODE_ACTIVE_PASSIVE, 1)
+        groupBuilder("trial", Mode.MODE_ACTIVE_PASSIVE, 1)
             .addLeases(lease("trial", 0, "t"))
             .setMembersReady(2);
     trial
@@ -130,7 +130,7 @@ final class Samples {
         : trial.setFailoversWithheld(times).setLastWithheldAtMillis(AT - 12_000).build();
   }
 
-  private static Group.Builder kind(String name, Mode mode, int slots) {
+  private static Group.Builder groupBuilder(String name, Mode mode, int slots) {
     return Group.newBuilder()
         .setName(name)
         .setMembersPresent(5)

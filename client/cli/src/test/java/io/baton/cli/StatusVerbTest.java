@@ -21,16 +21,16 @@ final class StatusVerbTest {
   // Output for scripts
 
   @Test
-  void aCheckEndsWithTheHealth() {
-    CommandRun run = run("status --check", status(well("orders")));
+  void checkReportsTheHealthInItsExitCode() {
+    CommandRun run = run("status --check", status(healthy("orders")));
     assertThat(run.out()).isEqualTo("OK: cluster prod, groups: 1\n");
     assertThat(run.code()).isZero();
 
-    run = run("status --check", status(well("orders"), alone("web")));
+    run = run("status --check", status(healthy("orders"), withoutStandby("web")));
     assertThat(run.out()).startsWith("WARNING: cluster prod, groups: 2\n  web has no standby");
     assertThat(run.code()).isEqualTo(10);
 
-    run = run("status --check", status(well("orders"), alone("web"), down("cart")));
+    run = run("status --check", status(healthy("orders"), withoutStandby("web"), down("cart")));
     assertThat(run.out())
         .startsWith("DOWN: cluster prod, groups: 3\n")
         .contains("cart has no active member");
@@ -38,24 +38,24 @@ final class StatusVerbTest {
   }
 
   @Test
-  void aCheckOfOneGroupIsNotConcernedByOthers() {
-    GetStatusResponse.Builder status = status(well("orders"), down("cart"));
+  void aCheckOfOneGroupIgnoresOtherGroups() {
+    GetStatusResponse.Builder status = status(healthy("orders"), down("cart"));
 
     CommandRun orders = run("status --check orders", status);
     CommandRun cart = run("status --check cart", status);
-    CommandRun nobody = run("status --check card", status);
+    CommandRun missing = run("status --check card", status);
 
     assertThat(orders.out()).isEqualTo("OK: group orders, active: sched-b\n");
     assertThat(orders.code()).isZero();
     assertThat(cart.out()).startsWith("DOWN: group cart\n  cart has no active member");
     assertThat(cart.code()).isEqualTo(11);
-    assertThat(nobody.err()).contains("there is no group card");
-    assertThat(nobody.code()).isEqualTo(6);
+    assertThat(missing.err()).contains("there is no group card");
+    assertThat(missing.code()).isEqualTo(6);
   }
 
   @Test
-  void jsonHoldsTheAnswerWithHealthAndProblems() {
-    CommandRun run = run("status -o json", status(well("orders"), down("cart")));
+  void jsonAddsHealthAndProblemsToTheResponse() {
+    CommandRun run = run("status -o json", status(healthy("orders"), down("cart")));
 
     JsonObject json = JsonParser.parseString(run.out()).getAsJsonObject();
     assertThat(run.code()).isZero();
@@ -72,7 +72,7 @@ final class StatusVerbTest {
   // Without a leader
 
   @Test
-  void whoHearsNoLeaderDoesNotKnowWhoIsActive() {
+  void theActiveMembersAreUnknownWithoutALeader() {
     CommandRun run = run("status --local", leaderless());
 
     assertThat(run.out())
@@ -85,7 +85,7 @@ final class StatusVerbTest {
   }
 
   @Test
-  void itsListsComeWithAWarning() {
+  void aLocalListWarnsIfThereIsNoLeader() {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.replies(ListLeasesResponse.getDefaultInstance());
 
@@ -96,13 +96,13 @@ final class StatusVerbTest {
   }
 
   @Test
-  void aScreenOfAllGroupsSaysWhoWasActiveLast() {
+  void topShowsTheLastActiveMembersWithoutALeader() {
     assertThat(run("top --count 1 --local", leaderless()).out())
         .contains("LAST ACTIVE", "LAST BY", "UNKNOWN");
   }
 
   private static GetStatusResponse.Builder leaderless() {
-    return status(well("orders"))
+    return status(healthy("orders"))
         .addMembers(Samples.member("sched-b").setGroup("orders"))
         .clearLeaderId()
         .setLocal(true)
@@ -126,16 +126,16 @@ final class StatusVerbTest {
     return status;
   }
 
-  private static Group.Builder well(String name) {
+  private static Group.Builder healthy(String name) {
     return Samples.group().toBuilder().setName(name).clearWarnings().setCandidates(1);
   }
 
-  private static Group.Builder alone(String name) {
-    return well(name).setCandidates(0);
+  private static Group.Builder withoutStandby(String name) {
+    return healthy(name).setCandidates(0);
   }
 
   private static Group.Builder down(String name) {
-    return well(name).clearLeases();
+    return healthy(name).clearLeases();
   }
 
   /** Runs a command line against a coordinator that responds with the given status. */

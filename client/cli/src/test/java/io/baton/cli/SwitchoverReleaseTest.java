@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests {@code baton switchover} with a holder that first finishes its work. */
 @Timeout(30)
 final class SwitchoverReleaseTest {
-  private static final SwitchoverResponse BEGUN =
+  private static final SwitchoverResponse ACCEPTED =
       SwitchoverResponse.newBuilder().setRevision(50).setFrom("sched-a").setEpoch(42).build();
   private static final Event REQUESTED =
       ofHolder(50, "LEASE_RELEASE_REQUESTED", Cause.CAUSE_SWITCHOVER, 0);
@@ -62,8 +62,8 @@ final class SwitchoverReleaseTest {
 
   @Test
   void aCleanStopIsDone() {
-    coordinator.replies(BEGUN).replies(group());
-    happens(REQUESTED, revoked("STOPPED"), CLEAN_END, GRANTED, STARTED);
+    coordinator.replies(ACCEPTED).replies(group());
+    watchDelivers(REQUESTED, revoked("STOPPED"), CLEAN_END, GRANTED, STARTED);
 
     assertThat(run("switchover scheduler").out())
         .isEqualTo(
@@ -80,7 +80,7 @@ final class SwitchoverReleaseTest {
   @Test
   void aLongWaitShowsTheDeadlineAndHowToEndIt() {
     coordinator
-        .replies(BEGUN)
+        .replies(ACCEPTED)
         .replies(group(releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_ABORT)));
     finishesOnce(() -> !coordinator.requests(GetGroupRequest.class).isEmpty());
 
@@ -93,20 +93,20 @@ final class SwitchoverReleaseTest {
 
   @Test
   void theDefaultTimeoutIsExtendedToTheDemoteDeadline() {
-    coordinator.replies(BEGUN).replies(group(PENDING));
-    Duration patience = Duration.ofSeconds(2);
+    coordinator.replies(ACCEPTED).replies(group(PENDING));
+    Duration timeout = Duration.ofSeconds(2);
     try (Operator operator = Operator.builder(coordinator.address()).connect()) {
       Switchover switchover = operator.switchover("scheduler", "");
-      finishesOnce(Deadline.in(patience.plusMillis(200))::passed);
+      finishesOnce(Deadline.in(timeout.plusMillis(200))::hasPassed);
 
-      assertThat(switchover.awaitWhileHolderFinishes(patience, step -> {}).active())
+      assertThat(switchover.awaitWhileHolderFinishes(timeout, step -> {}).active())
           .isEqualTo("sched-b");
     }
   }
 
   @Test
   void anExplicitTimeoutIsNotExtendedAndLeavesTheHandoverRunning() {
-    coordinator.replies(BEGUN).replies(group(PENDING));
+    coordinator.replies(ACCEPTED).replies(group(PENDING));
     finishesOnce(() -> false);
 
     CommandRun run = run("switchover scheduler --timeout 2s");
@@ -121,8 +121,8 @@ final class SwitchoverReleaseTest {
 
   @Test
   void aForcedStopSucceedsButIsNotReportedAsDone() {
-    coordinator.replies(BEGUN);
-    happens(REQUESTED, revoked("DEADLINE_PASSED"), forcedEnd(52), GRANTED, STARTED);
+    coordinator.replies(ACCEPTED);
+    watchDelivers(REQUESTED, revoked("DEADLINE_PASSED"), forcedEnd(52), GRANTED, STARTED);
 
     CommandRun run = run("switchover scheduler");
 
@@ -142,8 +142,8 @@ final class SwitchoverReleaseTest {
   @ParameterizedTest
   @CsvSource({"CAUSE_FORCED, within the TTL", "CAUSE_SESSION_EXPIRED, SESSION_EXPIRED"})
   void anOlderClusterRevealsAForcedStopByItsCause(Cause cause, String reason) {
-    coordinator.replies(BEGUN);
-    happens(
+    coordinator.replies(ACCEPTED);
+    watchDelivers(
         ofHolder(50, "LEASE_REVOKED", Cause.CAUSE_SWITCHOVER, 0),
         ofHolder(52, "LEASE_ENDED", cause, 5_000),
         GRANTED,
@@ -161,8 +161,8 @@ final class SwitchoverReleaseTest {
     "spec_changed, because the group's settings changed"
   })
   void anAbortFailsTheWaitingCommand(String reason, String message) {
-    coordinator.replies(BEGUN);
-    happens(
+    coordinator.replies(ACCEPTED);
+    watchDelivers(
         REQUESTED,
         ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 9_000, "reason", reason));
 
@@ -175,7 +175,7 @@ final class SwitchoverReleaseTest {
   @Test
   void forceAppliesToThePendingHandoverInsteadOfStartingAnother() {
     coordinator.replies(group(PENDING)).replies(ForceHandoverResponse.getDefaultInstance());
-    happens(revoked("REQUESTED"), forcedEnd(52), GRANTED, STARTED);
+    watchDelivers(revoked("REQUESTED"), forcedEnd(52), GRANTED, STARTED);
 
     CommandRun run = run("switchover scheduler --force");
 
@@ -193,7 +193,7 @@ final class SwitchoverReleaseTest {
 
   @Test
   void forceStartsAForcedSwitchoverIfNoneIsPending() {
-    coordinator.replies(group(Samples.lease())).replies(BEGUN);
+    coordinator.replies(group(Samples.lease())).replies(ACCEPTED);
 
     assertThat(run("switchover scheduler --force --no-wait").code()).isZero();
     assertThat(coordinator.requests(SwitchoverRequest.class).get(0).getForce()).isTrue();
@@ -240,7 +240,7 @@ final class SwitchoverReleaseTest {
     return WatchResponse.newBuilder().addAllEvents(List.of(events)).build();
   }
 
-  private void happens(Event... events) {
+  private void watchDelivers(Event... events) {
     coordinator.watch((request, observer) -> observer.onNext(batch(events)));
   }
 

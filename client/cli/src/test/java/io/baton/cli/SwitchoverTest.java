@@ -57,8 +57,8 @@ class SwitchoverTest {
   }
 
   @Test
-  void theHandoverIsToldUntilTheNewActiveHasStarted() {
-    happens(REVOKED, ENDED, GRANTED, STARTED);
+  void printsEachStepUntilTheNewActiveMemberHasStarted() {
+    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
 
     CommandRun run = switchover("--to", "sched-b", "--from", "sched-a", "--reason", "kernel");
 
@@ -80,8 +80,8 @@ class SwitchoverTest {
   }
 
   @Test
-  void waitingEndsWithItsTimeout() {
-    happens(REVOKED, ENDED, GRANTED);
+  void stopsWaitingAtTheTimeout() {
+    watchDelivers(REVOKED, ENDED, GRANTED);
 
     CommandRun run = switchover("--timeout", "500ms");
 
@@ -90,7 +90,7 @@ class SwitchoverTest {
   }
 
   @Test
-  void whoDoesNotWaitIsToldHowToFollow() {
+  void noWaitPrintsHowToFollowTheHandover() {
     CommandRun run = switchover("--no-wait");
 
     assertThat(run.code()).isZero();
@@ -99,15 +99,15 @@ class SwitchoverTest {
   }
 
   @Test
-  void waitIsWhatItDoesAnyway() {
-    happens(REVOKED, ENDED, GRANTED, STARTED);
+  void acceptsAnExplicitWaitFlag() {
+    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
 
     assertThat(switchover("--wait").out()).contains("Done in 494 ms");
   }
 
   @Test
-  void asJsonItIsTheReplyAlone() {
-    happens(REVOKED, ENDED, GRANTED, STARTED);
+  void jsonPrintsOnlyTheResponse() {
+    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
 
     assertThat(switchover("-o", "json").out())
         .isEqualTo(
@@ -122,8 +122,8 @@ class SwitchoverTest {
   }
 
   @Test
-  void anotherActiveThanAskedForIsAFailure() {
-    happens(
+  void failsIfAMemberOtherThanTheTargetBecomesActive() {
+    watchDelivers(
         REVOKED,
         ENDED,
         GRANTED,
@@ -142,8 +142,8 @@ class SwitchoverTest {
   // Groups with several slots
 
   @Test
-  void anotherSlotThanTheFirstIsNamed() {
-    happens(
+  void printsTheSlotIfItIsNotZero() {
+    watchDelivers(
         Stream.of(REVOKED, ENDED, GRANTED, STARTED)
             .map(event -> event.toBuilder().setSlot(2).build())
             .toArray(Event[]::new));
@@ -160,12 +160,12 @@ class SwitchoverTest {
             08:06:58.474  sched-b       slot 2: reported ACTIVE              (176 ms)
             Done in 494 ms. Time that slot 2 was without an active member: 188 ms.
             """);
-    assertThat(asked().getSlot()).isEqualTo(2);
+    assertThat(sentRequest().getSlot()).isEqualTo(2);
   }
 
   @Test
-  void whatHappensInOtherSlotsIsNotItsStory() {
-    happens(REVOKED, ENDED, GRANTED, STARTED);
+  void ignoresEventsOfOtherSlots() {
+    watchDelivers(REVOKED, ENDED, GRANTED, STARTED);
 
     CommandRun run = switchover("--slot", "2", "--timeout", "500ms");
 
@@ -175,7 +175,7 @@ class SwitchoverTest {
   }
 
   @Test
-  void whoDoesNotWaitIsToldOfWhichSlot() {
+  void noWaitPrintsTheSlot() {
     assertThat(switchover("--no-wait", "--slot", "2").out())
         .isEqualTo(
             "sched-a is stepping down from slot 2 of scheduler. Follow the handover: baton watch"
@@ -185,9 +185,9 @@ class SwitchoverTest {
   // Waiting for the target to become a candidate
 
   @Test
-  void aTargetThatIsNoCandidateYetIsWaitedFor() {
-    explained();
-    happens(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+  void waitsForTheTargetToBecomeACandidate() {
+    queueExplanation();
+    watchDelivers(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -202,13 +202,13 @@ class SwitchoverTest {
             08:07:05.474  sched-b       reported ACTIVE                      (176 ms)
             Done in 494 ms. Time without an active member: 188 ms.
             """);
-    assertThat(asked().getWaitMillis()).isEqualTo(30_000);
+    assertThat(sentRequest().getWaitMillis()).isEqualTo(30_000);
   }
 
   @Test
-  void whoeverIsACandidateFirstIsWaitedForWhereNobodyIsNamed() {
-    explained();
-    happens(
+  void waitsForAnyCandidateIfThereIsNoTarget() {
+    queueExplanation();
+    watchDelivers(
         PLANNED.toBuilder().clearDetails().build(),
         at(REVOKED, 7_000),
         at(ENDED, 7_306),
@@ -222,14 +222,14 @@ class SwitchoverTest {
         .contains(
             "waiting up to 30s for any member to become a candidate: sched-b SYNCING, sched-c"
                 + " DRAINED\n");
-    assertThat(asked().getTo()).isEmpty();
-    assertThat(asked().getWaitMillis()).isEqualTo(30_000);
+    assertThat(sentRequest().getTo()).isEmpty();
+    assertThat(sentRequest().getWaitMillis()).isEqualTo(30_000);
   }
 
   @Test
-  void anOrderThatIsDroppedIsAFailureAtOnce() {
-    explained();
-    happens(PLANNED, DROPPED);
+  void failsImmediatelyIfTheSwitchoverIsDropped() {
+    queueExplanation();
+    watchDelivers(PLANNED, DROPPED);
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -242,9 +242,9 @@ class SwitchoverTest {
   }
 
   @Test
-  void aFailureOfAnotherSlotNamesIt() {
-    explained();
-    happens(
+  void aFailureNamesTheSlotIfItIsNotZero() {
+    queueExplanation();
+    watchDelivers(
         PLANNED.toBuilder().setSlot(2).build(),
         DROPPED,
         DROPPED.toBuilder().setRevision(59).setSlot(2).build());
@@ -263,8 +263,8 @@ class SwitchoverTest {
   }
 
   @Test
-  void asJsonNobodyIsAskedWhyItWaits() {
-    happens(PLANNED, DROPPED);
+  void jsonDoesNotRequestAnExplanation() {
+    watchDelivers(PLANNED, DROPPED);
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "-o", "json");
 
@@ -274,10 +274,10 @@ class SwitchoverTest {
   }
 
   @Test
-  void thatNobodyCanSayWhyItWaitsIsNoReasonToFail() {
+  void aFailedExplainRequestDoesNotFailTheSwitchover() {
     coordinator.refuses(
         Status.Code.INTERNAL, ErrorCode.ERROR_CODE_UNSPECIFIED, "", "internal error");
-    happens(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+    watchDelivers(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -286,9 +286,9 @@ class SwitchoverTest {
   }
 
   @Test
-  void whileItWaitsItsTimeoutEndsTheWatchOnly() {
-    explained();
-    happens(PLANNED);
+  void aTimeoutLeavesThePendingSwitchoverInPlace() {
+    queueExplanation();
+    watchDelivers(PLANNED);
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "--timeout", "700ms");
 
@@ -300,7 +300,7 @@ class SwitchoverTest {
   }
 
   @Test
-  void whoDoesNotWaitIsToldWhatTheOrderWaitsFor() {
+  void noWaitPrintsTheConditionOfAPendingSwitchover() {
     CommandRun run = switchover("--no-wait", "--to", "sched-b", "--deadline", "30s");
 
     assertThat(run.code()).isZero();
@@ -321,15 +321,15 @@ class SwitchoverTest {
     "--deadline, 0s, '0s' must be greater than zero",
     "--deadline, soon, 'soon' is not a duration"
   })
-  void whatTheClusterWouldRefuseIsAskedOfNobody(String option, String value, String words) {
+  void rejectsInvalidOptionsWithoutSendingARequest(String option, String value, String message) {
     CommandRun run = switchover(option, value);
 
     assertThat(run.code()).isEqualTo(2);
-    assertThat(run.err()).contains(words);
+    assertThat(run.err()).contains(message);
     assertThat(coordinator.requests).isEmpty();
   }
 
-  private void explained() {
+  private void queueExplanation() {
     coordinator.replies(
         ExplainResponse.newBuilder()
             .setHolder("sched-a")
@@ -352,11 +352,11 @@ class SwitchoverTest {
         .build();
   }
 
-  private SwitchoverRequest asked() {
+  private SwitchoverRequest sentRequest() {
     return coordinator.requests(SwitchoverRequest.class).get(0);
   }
 
-  private void happens(Event... events) {
+  private void watchDelivers(Event... events) {
     coordinator.watch(
         (request, observer) ->
             observer.onNext(

@@ -38,7 +38,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void allOfHistoryIsReadForWhatWasSoBefore() {
+  void readsTheWholeHistoryToFindTheInitialState() {
     coordinator
         .replies(page(3, event(1, "GROUP_CREATED", ""), joined(2)))
         .replies(page(0, granted(3), started(3)));
@@ -54,19 +54,19 @@ class TimelineVerbTest {
   }
 
   @Test
-  void ofOlderHistoryTheGroupsOwnIsRead() {
-    ListEventsResponse lasting =
+  void readsTheGroupsRetainedHistoryForCompactedRevisions() {
+    ListEventsResponse retained =
         page(0, event(1, "GROUP_CREATED", "")).toBuilder()
             .setCompactedRevision(70)
             .setLastingRevision(1)
             .build();
     coordinator
-        .replies(lasting)
+        .replies(retained)
         .replies(
             page(0, joined(71), granted(72), started(72)).toBuilder()
                 .setCompactedRevision(70)
                 .build())
-        .replies(lasting)
+        .replies(retained)
         .replies(GetStatusResponse.getDefaultInstance());
 
     assertThat(run(Terminal.NONE, "timeline scheduler").out())
@@ -77,7 +77,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void aHostMayHaveBeenDrainedBeforeAllThatIsKept() {
+  void showsAHostDrainThatPredatesTheHistory() {
     Member member =
         Samples.member("sched-a").setSite(Site.newBuilder().setHost("h1").build()).build();
     coordinator
@@ -89,7 +89,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void aDrainedHostIsLookedUp() {
+  void looksUpTheMembersOfADrainedHost() {
     Event drained =
         Event.newBuilder().setType("HOST_DRAINED").putDetails("host", "h1").setRevision(3).build();
     Member member =
@@ -102,7 +102,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void blocksAreForTerminalsThatShowThem() {
+  void usesBlockCharactersOnlyIfTheTerminalSupportsThem() {
     coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(run(terminal(StandardCharsets.UTF_8, 80), "timeline scheduler").out())
@@ -113,7 +113,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void itIsAsWideAsTheTerminalOrAsAsked() {
+  void fitsTheTerminalOrTheRequestedWidth() {
     coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(columns(terminal(StandardCharsets.US_ASCII, 200), "")).isEqualTo(120);
@@ -123,7 +123,7 @@ class TimelineVerbTest {
 
   /** The rows of the diagram are only readable if they line up, so they must not be wrapped. */
   @Test
-  void thePictureIsNotBroken() {
+  void doesNotWrapTheDiagram() {
     coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(columns(terminal(StandardCharsets.US_ASCII, 80), " --width 200")).isEqualTo(120);
@@ -144,7 +144,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void jsonHoldsTheEventsOfThatTimeAndGroup() {
+  void jsonContainsOnlyTheEventsOfThePeriodAndGroup() {
     coordinator.replies(
         page(
             0,
@@ -159,7 +159,7 @@ class TimelineVerbTest {
   }
 
   @Test
-  void aGroupOfWhichNothingIsKnownHasToBeThere() {
+  void failsIfTheGroupHasNoHistoryAndDoesNotExist() {
     coordinator
         .replies(page(0, event(1, "GROUP_CREATED", "").toBuilder().setGroup("other").build()))
         .refuses(
@@ -174,7 +174,7 @@ class TimelineVerbTest {
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 39, 1_001})
-  void aWidthHasItsBounds(int width) {
+  void rejectsAWidthThatIsOutOfRange(int width) {
     CommandRun run = run(Terminal.NONE, "timeline scheduler --width " + width);
 
     assertThat(run.code()).isEqualTo(2);

@@ -36,7 +36,7 @@ class TopTest {
   }
 
   @Test
-  void intoAPipeItPrintsOnce() {
+  void printsOnceIntoAPipe() {
     coordinator.replies(status(41));
 
     CommandRun run = run(Terminal.NONE, "top");
@@ -46,11 +46,11 @@ class TopTest {
         .startsWith("CLUSTER prod")
         .contains("revision 41")
         .doesNotContain("\u001b");
-    assertThat(asked()).hasSize(1);
+    assertThat(sentRequests()).hasSize(1);
   }
 
   @Test
-  void countedItPrintsOneAfterTheOther() {
+  void countPrintsTheViewsInSequence() {
     coordinator.replies(status(41)).replies(status(42)).replies(status(43));
 
     CommandRun run = run(terminal(24), "top --count 3 --interval 100ms");
@@ -59,11 +59,11 @@ class TopTest {
     assertThat(run.out())
         .containsSubsequence("revision 41", "\n\nCLUSTER", "revision 42", "revision 43")
         .doesNotContain("\u001b[?");
-    assertThat(asked()).hasSize(3);
+    assertThat(sentRequests()).hasSize(3);
   }
 
   @Test
-  void asJsonItIsOneLineATime() {
+  void jsonPrintsOneLinePerRefresh() {
     coordinator.replies(status(41)).replies(status(42));
 
     CommandRun run = run(terminal(24), "top --count 2 --interval 100ms -o json");
@@ -72,11 +72,11 @@ class TopTest {
   }
 
   @Test
-  void aTerminalIsDrawnOverAndGivenBack() throws Exception {
+  void redrawsInPlaceAndRestoresTheTerminal() throws Exception {
     coordinator.replies(status(41)).replies(status(42));
-    List<CommandRun> ended = interruptedAfter("revision 42");
+    List<CommandRun> result = interruptedAfter("revision 42");
 
-    assertThat(ended).extracting(CommandRun::code).containsExactly(130);
+    assertThat(result).extracting(CommandRun::code).containsExactly(130);
     assertThat(printed())
         .startsWith(OPEN + "\u001b[HCLUSTER")
         .containsSubsequence(
@@ -86,7 +86,7 @@ class TopTest {
   }
 
   @Test
-  void whileNobodyAnswersTheLastScreenStaysAndSaysSo() throws Exception {
+  void keepsTheLastScreenWithANoticeWhileRequestsFail() throws Exception {
     coordinator
         .replies(status(41))
         .fails(Status.PERMISSION_DENIED)
@@ -110,7 +110,7 @@ class TopTest {
   }
 
   @Test
-  void withoutAFirstAnswerTheTerminalIsLeftAlone() {
+  void doesNotTouchTheTerminalIfTheFirstRequestFails() {
     coordinator.fails(Status.PERMISSION_DENIED);
 
     CommandRun run = run(terminal(24), "top");
@@ -127,28 +127,28 @@ class TopTest {
         "--interval 20ms | --interval: 20ms is less than 100ms",
         "--interval soon | is not a duration",
       })
-  void whatMakesNoSenseIsRefused(String options, String words) {
+  void rejectsInvalidOptions(String options, String text) {
     CommandRun run = run(Terminal.NONE, "top " + options);
 
     assertThat(run.code()).isEqualTo(2);
-    assertThat(run.err()).contains(words);
+    assertThat(run.err()).contains(text);
     assertThat(coordinator.requests).isEmpty();
   }
 
-  private List<CommandRun> interruptedAfter(String words) throws Exception {
-    return interruptedAfter(60, words);
+  private List<CommandRun> interruptedAfter(String text) throws Exception {
+    return interruptedAfter(60, text);
   }
 
   /** Runs the live view until the given text is on the screen, then interrupts it. */
-  private List<CommandRun> interruptedAfter(int rows, String words) throws Exception {
-    CompletableFuture<CommandRun> ended = new CompletableFuture<>();
+  private List<CommandRun> interruptedAfter(int rows, String text) throws Exception {
+    CompletableFuture<CommandRun> result = new CompletableFuture<>();
     String[] line = ("top --interval 100ms -e " + coordinator.address()).split(" ");
     Thread thread =
-        new Thread(() -> ended.complete(CommandRun.on(terminal(rows), out, line)), "top");
+        new Thread(() -> result.complete(CommandRun.on(terminal(rows), out, line)), "top");
     thread.start();
-    await().until(() -> printed().contains(words));
+    await().until(() -> printed().contains(text));
     thread.interrupt();
-    return List.of(ended.get(10, SECONDS));
+    return List.of(result.get(10, SECONDS));
   }
 
   private String printed() {
@@ -159,7 +159,7 @@ class TopTest {
     return CommandRun.on(terminal, (line + " -e " + coordinator.address()).split(" "));
   }
 
-  private List<GetStatusRequest> asked() {
+  private List<GetStatusRequest> sentRequests() {
     return coordinator.requests(GetStatusRequest.class);
   }
 

@@ -32,7 +32,7 @@ class WatchSnapshotTest {
   }
 
   @Test
-  void thePictureComesFirstAndThenWhatChanges() {
+  void printsTheSnapshotAndThenTheChanges() {
     first.picture(
         (request, observer) -> {
           observer.onNext(snapshot());
@@ -53,7 +53,7 @@ class WatchSnapshotTest {
   }
 
   @Test
-  void programsGetTheCoordinatorsMessages() {
+  void jsonPrintsTheCoordinatorsMessages() {
     first.picture(
         (request, observer) -> {
           observer.onNext(snapshot());
@@ -69,7 +69,7 @@ class WatchSnapshotTest {
   }
 
   @Test
-  void aBrokenStreamGoesOnElsewhereAndACompactedOneBeginsAnew() {
+  void resumesABrokenStreamElsewhereAndRestartsACompactedOne() {
     first.picture(
         (request, observer) -> {
           observer.onNext(snapshot());
@@ -113,7 +113,7 @@ class WatchSnapshotTest {
   }
 
   @Test
-  void itNeedsAGroupAndNoRevision() {
+  void requiresAGroupAndRejectsFromRevision() {
     assertThat(watch().code()).isEqualTo(2);
     assertThat(watch("scheduler", "--from-revision", "7").code()).isEqualTo(2);
   }

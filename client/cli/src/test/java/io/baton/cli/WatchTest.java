@@ -27,7 +27,7 @@ class WatchTest {
   }
 
   @Test
-  void aBrokenStreamGoesOnElsewhereWithoutGapOrDuplicate() {
+  void resumesABrokenStreamElsewhereWithoutGapsOrDuplicates() {
     first.watch(
         (request, observer) -> {
           observer.onNext(batch(12, 10, 12));
@@ -47,7 +47,7 @@ class WatchTest {
   }
 
   @Test
-  void aHeartbeatMovesThePointOfResumption() {
+  void aHeartbeatAdvancesTheResumeRevision() {
     first.watch(
         (request, observer) -> {
           observer.onNext(batch(10, 10));
@@ -73,7 +73,7 @@ class WatchTest {
   }
 
   @Test
-  void withoutARevisionItBeginsAfterWhatIsThere() {
+  void startsAfterTheCurrentRevisionByDefault() {
     first.watch((request, observer) -> end(observer));
 
     watch("scheduler");
@@ -84,7 +84,7 @@ class WatchTest {
   }
 
   @Test
-  void aGroupThatIsNotThereIsWaitedForAndSaidToBeMissing() {
+  void reportsAMissingGroupAndWaitsForIt() {
     first.watch((request, observer) -> end(observer));
     first.refuses(
         Status.Code.NOT_FOUND, ErrorCode.ERROR_CODE_NOT_FOUND, "name", "there is no group nosuch");
@@ -97,7 +97,7 @@ class WatchTest {
   }
 
   @Test
-  void compactedHistoryIsSaidWithWhatIsLeft() {
+  void reportsTheOldestRetainedRevisionAfterCompaction() {
     first.watch(
         (request, observer) ->
             observer.onError(
@@ -119,7 +119,7 @@ class WatchTest {
   }
 
   @Test
-  void aLineIsForPeople() {
+  void printsAnEventAsOneReadableLine() {
     first.watch(
         (request, observer) -> {
           observer.onNext(batch(10, 10));

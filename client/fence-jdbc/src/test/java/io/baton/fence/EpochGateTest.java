@@ -22,7 +22,7 @@ final class EpochGateTest {
   @TempDir Path directory;
 
   @Test
-  void anOlderEpochIsRefusedAndDoesNothing() throws Exception {
+  void rejectsAnOlderEpochWithoutRunningItsWork() throws Exception {
     EpochGate gate = EpochGate.inMemory("valve");
     assertThat(gate.run(23, () -> "open")).isEqualTo("open");
 
@@ -38,42 +38,42 @@ final class EpochGateTest {
   }
 
   @Test
-  void aNewerEpochWaitsUntilTheOlderIsOut() throws Exception {
+  void aNewerEpochWaitsForTheWorkOfTheOlderEpoch() throws Exception {
     EpochGate gate = EpochGate.inMemory("valve");
-    CountDownLatch inside = new CountDownLatch(1);
-    CountDownLatch leave = new CountDownLatch(1);
+    CountDownLatch entered = new CountDownLatch(1);
+    CountDownLatch mayReturn = new CountDownLatch(1);
     CompletableFuture<Long> older =
         CompletableFuture.supplyAsync(
             () ->
-                unchecked(
+                runUnchecked(
                     gate,
                     17,
                     () -> {
-                      inside.countDown();
-                      leave.await();
+                      entered.countDown();
+                      mayReturn.await();
                       return System.nanoTime();
                     }));
-    inside.await();
+    entered.await();
     CompletableFuture<Long> newer =
-        CompletableFuture.supplyAsync(() -> unchecked(gate, 23, System::nanoTime));
-    leave.countDown();
+        CompletableFuture.supplyAsync(() -> runUnchecked(gate, 23, System::nanoTime));
+    mayReturn.countDown();
 
     assertThat(newer.join()).isGreaterThan(older.join());
   }
 
   @Test
-  void aFileRemembersTheNewestEpoch() throws Exception {
+  void persistsTheNewestEpochInAFile() throws Exception {
     Path file = directory.resolve("epoch");
     assertThat(EpochGate.inFile("valve", file).run(23, () -> true)).isTrue();
 
-    EpochGate again = EpochGate.inFile("valve", file);
+    EpochGate reopened = EpochGate.inFile("valve", file);
 
-    assertThat(again.newest()).isEqualTo(23);
-    assertThatExceptionOfType(FencedException.class).isThrownBy(() -> again.run(17, () -> true));
+    assertThat(reopened.newest()).isEqualTo(23);
+    assertThatExceptionOfType(FencedException.class).isThrownBy(() -> reopened.run(17, () -> true));
   }
 
   @Test
-  void aFileThatIsSomethingElseIsNamed() throws Exception {
+  void reportsAFileThatDoesNotContainAnEpoch() throws Exception {
     Path file = Files.writeString(directory.resolve("epoch"), "hello");
 
     assertThatExceptionOfType(UncheckedIOException.class)
@@ -126,7 +126,7 @@ final class EpochGateTest {
     }
   }
 
-  private static long unchecked(EpochGate gate, long epoch, Callable<Long> work) {
+  private static long runUnchecked(EpochGate gate, long epoch, Callable<Long> work) {
     try {
       return gate.run(epoch, work);
     } catch (Exception e) {

@@ -26,36 +26,36 @@ public interface Drain {
   /**
    * Blocks until the drained members hold no lease. It does not wait for locks.
    *
-   * @param patience the maximum time to wait, measured from when the drain request was sent
+   * @param timeout the maximum time to wait, measured from when the drain request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or
    *     with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain
    *     continues
    */
-  default void await(Duration patience) {
-    await(patience, line -> {});
+  default void await(Duration timeout) {
+    await(timeout, line -> {});
   }
 
   /**
    * Blocks until the drained members hold no lease, and reports progress.
    *
-   * @param patience the maximum time to wait, measured from when the drain request was sent
+   * @param timeout the maximum time to wait, measured from when the drain request was sent
    * @param progress receives human-readable lines that name the remaining holders, on the calling
    *     thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
-  void await(Duration patience, Consumer<String> progress);
+  void await(Duration timeout, Consumer<String> progress);
 
   /**
    * Blocks until the drained members hold no lease, for as long as the drain makes progress. The
    * timeout restarts whenever a lease moves away, and does not run while a holder is finishing its
    * work. The wait therefore covers each group's {@code demote-deadline}.
    *
-   * @param patience the maximum time to wait without progress
+   * @param timeout the maximum time to wait without progress
    * @param progress receives human-readable lines that name the remaining holders, on the calling
    *     thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
-  void awaitWhileLeasesLeave(Duration patience, Consumer<String> progress);
+  void awaitWhileLeasesLeave(Duration timeout, Consumer<String> progress);
 
   /**
    * Returns the holders that did not stop cleanly. The list has only the stops that were observed

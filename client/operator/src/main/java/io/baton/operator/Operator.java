@@ -120,7 +120,7 @@ public interface Operator extends AutoCloseable {
    * @return a handle for waiting until the switchover is complete
    * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
    */
-  Switchover switchover(SwitchoverRequest order);
+  Switchover switchover(SwitchoverRequest request);
 
   /**
    * Aborts the pending handover of a group's first slot. The holder keeps its role, or regains it
@@ -165,20 +165,20 @@ public interface Operator extends AutoCloseable {
    * @return a handle for waiting until the member holds no lease
    */
   default Drain drain(String group, String member) {
-    return drain(of(group, member));
+    return drain(drainRequest(group, member));
   }
 
   /**
    * Drains a member or a host. A host drain only affects members that report exactly that host
    * name, and succeeds if there are none: call {@link #verifyHost} before it and after it.
    */
-  Drain drain(DrainRequest order);
+  Drain drain(DrainRequest request);
 
   /**
    * Drains a member or a host without waiting for holders to finish their work. Handovers that are
    * pending now are forced at once. Later ones are forced only while the caller awaits the result.
    */
-  default Drain forceDrain(DrainRequest order) {
+  default Drain forceDrain(DrainRequest request) {
     throw notImplemented("forceDrain");
   }
 
@@ -187,7 +187,7 @@ public interface Operator extends AutoCloseable {
    * moved do not move back. Below feature level 3 no handover is ever pending, so this only
    * undrains.
    */
-  default AbortHandoverResponse abortDrain(DrainRequest order) {
+  default AbortHandoverResponse abortDrain(DrainRequest request) {
     throw notImplemented("abortDrain");
   }
 
@@ -210,11 +210,11 @@ public interface Operator extends AutoCloseable {
    * @param member the member's id
    */
   default DrainResponse undrain(String group, String member) {
-    return undrain(of(group, member));
+    return undrain(drainRequest(group, member));
   }
 
   /** Ends the drain of the member or the host that the request names. */
-  DrainResponse undrain(DrainRequest order);
+  DrainResponse undrain(DrainRequest request);
 
   /**
    * Creates or updates groups. A setting that a spec omits is reset to its default. All specs are
@@ -234,12 +234,12 @@ public interface Operator extends AutoCloseable {
    *
    * @param group the group's name, or an empty string for the whole cluster
    * @param fromRevision the first revision to deliver, or 0 for new events only
-   * @param wantsMore receives each event, and returns false to end the watch
+   * @param listener receives each event, and returns false to end the watch
    * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the thread is interrupted or the
    *     client is {@linkplain #close closed}, with {@link ExitCode#FAILED} if the requested history
    *     has been compacted, or with {@link ExitCode#UNREACHABLE} if no coordinator serves the watch
    */
-  void watch(String group, long fromRevision, Predicate<Event> wantsMore);
+  void watch(String group, long fromRevision, Predicate<Event> listener);
 
   /** Closes the client's connections. Operations that the cluster has accepted continue. */
   @Override
@@ -251,7 +251,7 @@ public interface Operator extends AutoCloseable {
         "this Operator implementation does not support " + method);
   }
 
-  private static DrainRequest of(String group, String member) {
+  private static DrainRequest drainRequest(String group, String member) {
     return DrainRequest.newBuilder()
         .setMember(MemberName.newBuilder().setGroup(group).setMember(member))
         .build();

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * class is not thread-safe.
  */
 public final class OperatorBuilder {
-  private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
   private final String endpoints;
   private Supplier<Credentials> credentials = Credentials::ofThisProcess;
@@ -45,7 +45,7 @@ public final class OperatorBuilder {
    * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
    */
   public OperatorBuilder timeout(Duration time) {
-    if (time.isNegative() || time.isZero() || time.compareTo(LONGEST_TIMEOUT) > 0) {
+    if (time.isNegative() || time.isZero() || time.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException("timeout: must be positive and at most one day");
     }
     timeout = time;
@@ -97,8 +97,8 @@ public final class OperatorBuilder {
     List<Endpoint> parsed;
     try {
       parsed = Endpoint.parseList(endpoints);
-    } catch (CommandFailure wrong) {
-      throw new IllegalArgumentException("endpoints: " + wrong.getMessage(), wrong);
+    } catch (CommandFailure invalid) {
+      throw new IllegalArgumentException("endpoints: " + invalid.getMessage(), invalid);
     }
     return ClusterOperator.shared(
         parsed, credentials.get().renewing(renewed -> {}, notices), timeout, notices, name);

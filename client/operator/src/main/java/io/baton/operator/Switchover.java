@@ -56,33 +56,33 @@ public interface Switchover {
   /**
    * Blocks until the new member is active.
    *
-   * @param patience the maximum time to wait, measured from when the switchover request was sent
+   * @param timeout the maximum time to wait, measured from when the switchover request was sent
    * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped,
    *     or if a member other than the requested one became active; with {@link
    *     ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the handover continues
    */
-  default Result await(Duration patience) {
-    return await(patience, step -> {});
+  default Result await(Duration timeout) {
+    return await(timeout, step -> {});
   }
 
   /**
    * Blocks until the new member is active, and reports progress.
    *
-   * @param patience the maximum time to wait, measured from when the switchover request was sent
+   * @param timeout the maximum time to wait, measured from when the switchover request was sent
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
-  Result await(Duration patience, Consumer<Step> steps);
+  Result await(Duration timeout, Consumer<Step> steps);
 
   /**
    * Blocks until the new member is active, and extends the timeout while the holder is finishing
    * its work. The wait therefore covers the group's {@code demote-deadline}.
    *
-   * @param patience the time allowed for the rest of the handover
+   * @param timeout the time allowed for the rest of the handover
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
-  default Result awaitWhileHolderFinishes(Duration patience, Consumer<Step> steps) {
-    return await(patience, steps);
+  default Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
+    return await(timeout, steps);
   }
 }

@@ -60,7 +60,7 @@ final class InProcessCluster implements AutoCloseable {
   InProcessCluster(int featureLevel, TrustSettings trust) {
     try {
       coordinator = new InMemoryCoordinator(coreThread, System::nanoTime, featureLevel, api -> api);
-      CoordinatorCore core = coordinator.onNode(node -> node).join();
+      CoordinatorCore core = coordinator.callOnCore(node -> node).join();
       var unused = coreThread.scheduleWithFixedDelay(core::tick, 0, 5, TimeUnit.MILLISECONDS);
       adminPort = openAdminPort(core, trust);
     } catch (IOException e) {
@@ -88,7 +88,7 @@ final class InProcessCluster implements AutoCloseable {
             System::currentTimeMillis,
             state -> "",
             List.of(new LoggingEndpoint("n1", auth, logLevels)));
-    server.serving();
+    server.startServing();
     server.ready(true);
     return server;
   }

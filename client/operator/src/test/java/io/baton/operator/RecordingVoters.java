@@ -40,14 +40,14 @@ final class RecordingVoters implements VoterChanges {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
     SortedMap<String, Integer> levels = new TreeMap<>();
     coordinators.forEach(each -> levels.put(each.id(), FeatureLevel.LATEST));
     return CompletableFuture.completedFuture(levels);
   }
 
   @Override
-  public CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(List.of());
   }
 }

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * <p>Each test gets its own cluster, which it shares with its {@code @BeforeEach} and {@code @AfterEach} methods. If a {@code @BeforeAll} method takes a cluster, all tests of the class share that one.
  */
 public final class BatonExtension implements ParameterResolver {
-  private static final ExtensionContext.Namespace OURS =
+  private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(BatonExtension.class);
 
   /**
    * Implements both interfaces, because JUnit before 5.13 closes only a {@code CloseableResource}, and later versions prefer {@code AutoCloseable}.
    */
   @SuppressWarnings("deprecation")
-  private record Kept(TestCluster cluster)
+  private record ClusterResource(TestCluster cluster)
       implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     @Override
     public void close() {
@@ -50,8 +50,8 @@ public final class BatonExtension implements ParameterResolver {
   @Override
   public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return context
-        .getStore(OURS)
-        .getOrComputeIfAbsent(Kept.class, key -> new Kept(TestCluster.start()), Kept.class)
+        .getStore(NAMESPACE)
+        .getOrComputeIfAbsent(ClusterResource.class, key -> new ClusterResource(TestCluster.start()), ClusterResource.class)
         .cluster();
   }
 }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>To test several members, slots, or handovers that wait for the holder, use {@link TestCluster}. This class is thread-safe.
  */
 public final class FakeAgent implements Agent {
-  private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+  private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
   private final String group;
   private final String member;
@@ -50,7 +50,7 @@ public final class FakeAgent implements Agent {
   private long epoch;
   private long position;
   private Readiness readiness = Readiness.SYNCING;
-  private String why = "";
+  private String readinessReason = "";
   private boolean closed;
 
   /**
@@ -85,7 +85,7 @@ public final class FakeAgent implements Agent {
     }
     FakeLease granted = new FakeLease(group, 0, ++epoch);
     listeners.forEach(listener -> call(() -> listener.onActive(granted)));
-    show(granted);
+    publishLease(granted);
     return granted;
   }
 
@@ -99,7 +99,7 @@ public final class FakeAgent implements Agent {
     if (ended != null) {
       ended.end();
       interruptWorker();
-      show(null);
+      publishLease(null);
       forcedStop = null;
       listeners.forEach(listener -> call(() -> stop(listener, ended, cause)));
     }
@@ -121,7 +121,7 @@ public final class FakeAgent implements Agent {
     FakeLease held = requireLease();
     held.releaseRequested(true);
     interruptWorker();
-    show(held);
+    publishLease(held);
   }
 
   /**
@@ -131,7 +131,7 @@ public final class FakeAgent implements Agent {
   public synchronized void withdrawRelease() {
     FakeLease held = requireLease();
     held.releaseRequested(false);
-    show(held);
+    publishLease(held);
   }
 
   /**
@@ -169,8 +169,8 @@ public final class FakeAgent implements Agent {
     return position;
   }
 
-  private void show(@Nullable FakeLease now) {
-    lease = now;
+  private void publishLease(@Nullable FakeLease value) {
+    lease = value;
     notifyAll();
     observers.forEach(observer -> observer.changed(group, activeMembers(group)));
   }
@@ -187,7 +187,7 @@ public final class FakeAgent implements Agent {
     }
   }
 
-  private void requireOwn(String name) {
+  private void requireOwnGroup(String name) {
     if (!name.equals(group)) {
       throw new IllegalArgumentException("the agent does not belong to group " + name);
     }
@@ -207,7 +207,7 @@ public final class FakeAgent implements Agent {
 
   @Override
   public synchronized Optional<Lease> lease(String name) {
-    requireOwn(name);
+    requireOwnGroup(name);
     return Optional.<Lease>ofNullable(lease)
         .filter(held -> held.isHeld() && !held.isReleaseRequested());
   }
@@ -230,11 +230,11 @@ public final class FakeAgent implements Agent {
   @Override
   public synchronized Optional<Lease> awaitActive(String name, Duration timeout)
       throws InterruptedException {
-    long begun = System.nanoTime();
-    long left = TimeUnit.NANOSECONDS.convert(timeout);
-    while (lease(name).isEmpty() && !closed && left > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-      left = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - begun);
+    long startNanos = System.nanoTime();
+    long remainingNanos = TimeUnit.NANOSECONDS.convert(timeout);
+    while (lease(name).isEmpty() && !closed && remainingNanos > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, remainingNanos);
+      remainingNanos = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - startNanos);
     }
     return lease(name);
   }
@@ -256,7 +256,7 @@ public final class FakeAgent implements Agent {
   }
 
   private synchronized Optional<Lease> beginWork(String name) throws InterruptedException {
-    Optional<Lease> granted = awaitActive(name, FOR_EVER);
+    Optional<Lease> granted = awaitActive(name, FOREVER);
     worker = granted.isPresent() ? Thread.currentThread() : null;
     return granted;
   }
@@ -264,11 +264,11 @@ public final class FakeAgent implements Agent {
   /**
    * Finishes a task, and clears the interrupt if this agent sent it. Any other interrupt stays set, and ends the next wait.
    */
-  private synchronized void endWork(Lease worked, Cause cause) {
+  private synchronized void endWork(Lease taskLease, Cause cause) {
     worker = null;
     boolean interrupted = workerInterrupted;
     workerInterrupted = false;
-    if (worked.equals(lease) && !interrupted) {
+    if (taskLease.equals(lease) && !interrupted) {
       passivate(cause);
     } else {
       boolean unused = Thread.interrupted();
@@ -296,42 +296,42 @@ public final class FakeAgent implements Agent {
 
   @Override
   public void resign(String name, String reason) {
-    requireOwn(name);
+    requireOwnGroup(name);
     passivate(Cause.RESIGNED);
   }
 
   @Override
   public void fail(String name, String reason) {
-    requireOwn(name);
+    requireOwnGroup(name);
     passivate(Cause.FAILED);
   }
 
   @Override
-  public synchronized void setReadiness(String name, Readiness now, String reason) {
-    requireOwn(name);
-    readiness = now;
-    why = reason;
+  public synchronized void setReadiness(String name, Readiness value, String reason) {
+    requireOwnGroup(name);
+    readiness = value;
+    readinessReason = reason;
   }
 
   @Override
-  public synchronized void position(String name, long now) {
-    requireOwn(name);
-    position = now;
+  public synchronized void position(String name, long value) {
+    requireOwnGroup(name);
+    position = value;
   }
 
   @Override
   public void resyncing(String name, double done) {
-    requireOwn(name);
+    requireOwnGroup(name);
   }
 
   @Override
   public void progress(String name, String loop) {
-    requireOwn(name);
+    requireOwnGroup(name);
   }
 
   @Override
   public Locks locks(String name) {
-    requireOwn(name);
+    requireOwnGroup(name);
     return locks;
   }
 
@@ -355,7 +355,7 @@ public final class FakeAgent implements Agent {
 
   @Override
   public synchronized Optional<String> problem() {
-    return readiness == Readiness.UNHEALTHY ? Optional.of(why) : Optional.empty();
+    return readiness == Readiness.UNHEALTHY ? Optional.of(readinessReason) : Optional.empty();
   }
 
   /** Ends the lease at once, and refuses new locks. Held locks stay valid until released. */

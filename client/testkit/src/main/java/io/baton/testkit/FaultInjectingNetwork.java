@@ -25,51 +25,51 @@ import org.jspecify.annotations.Nullable;
  * Sits between the agents and the coordinator, and drops all messages to and from the agents of partitioned members. It learns which members an agent has from the agent's join messages. Only the coordinator's thread uses it.
  */
 final class FaultInjectingNetwork {
-  private final Set<String> cutOff = new HashSet<>();
+  private final Set<String> partitioned = new HashSet<>();
   private final Map<String, Set<String>> membersByAgent = new HashMap<>();
-  private final Set<Line> lines = new LinkedHashSet<>();
+  private final Set<Link> links = new LinkedHashSet<>();
 
-  void cut(String member) {
-    cutOff.add(member);
+  void partition(String member) {
+    partitioned.add(member);
   }
 
-  boolean isCut(String member) {
-    return cutOff.contains(member);
+  boolean isPartitioned(String member) {
+    return partitioned.contains(member);
   }
 
   /**
    * Ends a member's partition. Its streams may have lost messages, so they are reset, and the agent opens new ones.
    */
-  void mend(String member) {
-    if (cutOff.remove(member)) {
-      List.copyOf(lines).stream()
-          .filter(line -> line.members.contains(member))
-          .forEach(Line::reset);
+  void heal(String member) {
+    if (partitioned.remove(member)) {
+      List.copyOf(links).stream()
+          .filter(link -> link.members.contains(member))
+          .forEach(Link::reset);
     }
   }
 
   /**
    * Returns a wrapper of the coordinator's API whose agent streams pass through this network.
    */
-  CoordinatorApi before(CoordinatorApi node) {
-    return new Front(node);
+  CoordinatorApi wrap(CoordinatorApi delegate) {
+    return new FilteredApi(delegate);
   }
 
   /**
    * One agent stream, in both directions.
    */
-  private final class Line implements AgentStream, CoordinatorApi.AgentConnection {
+  private final class Link implements AgentStream, CoordinatorApi.AgentConnection {
     private final Set<String> members;
     private final AgentStream agent;
     private CoordinatorApi.@Nullable AgentConnection coordinator;
 
-    Line(Set<String> members, AgentStream agent) {
+    Link(Set<String> members, AgentStream agent) {
       this.members = members;
       this.agent = agent;
     }
 
-    boolean passes() {
-      return members.stream().noneMatch(cutOff::contains);
+    boolean isConnected() {
+      return members.stream().noneMatch(partitioned::contains);
     }
 
     void reset() {
@@ -79,16 +79,16 @@ final class FaultInjectingNetwork {
 
     @Override
     public void send(ToAgent message) {
-      if (passes()) {
+      if (isConnected()) {
         agent.send(message);
       }
     }
 
     @Override
-    public void close(RequestFailure why) {
-      if (passes()) {
-        lines.remove(this);
-        agent.close(why);
+    public void close(RequestFailure failure) {
+      if (isConnected()) {
+        links.remove(this);
+        agent.close(failure);
       }
     }
 
@@ -97,7 +97,7 @@ final class FaultInjectingNetwork {
       if (message instanceof FromAgent.Join join) {
         members.add(join.member());
       }
-      if (coordinator != null && passes()) {
+      if (coordinator != null && isConnected()) {
         coordinator.received(message);
       }
     }
@@ -113,7 +113,7 @@ final class FaultInjectingNetwork {
 
     @Override
     public void closed() {
-      lines.remove(this);
+      links.remove(this);
       if (coordinator != null) {
         coordinator.closed();
         coordinator = null;
@@ -121,54 +121,54 @@ final class FaultInjectingNetwork {
     }
   }
 
-  private final class Front implements CoordinatorApi {
-    private final CoordinatorApi node;
+  private final class FilteredApi implements CoordinatorApi {
+    private final CoordinatorApi delegate;
 
-    Front(CoordinatorApi node) {
-      this.node = node;
+    FilteredApi(CoordinatorApi delegate) {
+      this.delegate = delegate;
     }
 
     @Override
     public AgentConnection open(OpenRequest open, AgentStream stream) {
-      Line line =
-          new Line(membersByAgent.computeIfAbsent(open.agentId(), id -> new HashSet<>()), stream);
-      lines.add(line);
-      if (line.passes()) {
-        line.coordinator = node.open(open, line);
+      Link link =
+          new Link(membersByAgent.computeIfAbsent(open.agentId(), id -> new HashSet<>()), stream);
+      links.add(link);
+      if (link.isConnected()) {
+        link.coordinator = delegate.open(open, link);
       }
-      return line;
+      return link;
     }
 
     @Override
     public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-      node.submit(request, reply);
+      delegate.submit(request, reply);
     }
 
     @Override
     public <T> void read(
         boolean linearizable, Function<StateView, T> query, ResponseHandler<T> reply) {
-      node.read(linearizable, query, reply);
+      delegate.read(linearizable, query, reply);
     }
 
     @Override
     public Subscription watch(long fromRevision, String group, WatchSink sink) {
-      return node.watch(fromRevision, group, sink);
+      return delegate.watch(fromRevision, group, sink);
     }
 
     @Override
     public Subscription watchGroup(
         String group, long fromRevision, String clusterId, GroupSink sink) {
-      return node.watchGroup(group, fromRevision, clusterId, sink);
+      return delegate.watchGroup(group, fromRevision, clusterId, sink);
     }
 
     @Override
-    public Subscription leaders(Consumer<LeaderHint> listener) {
-      return node.leaders(listener);
+    public Subscription watchLeader(Consumer<LeaderHint> listener) {
+      return delegate.watchLeader(listener);
     }
 
     @Override
     public void drain() {
-      node.drain();
+      delegate.drain();
     }
   }
 }

@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
 
   private final TestCoordinator coordinator = new TestCoordinator();
   private final Map<String, Machine> machines = new LinkedHashMap<>();
-  private long turnedSinceRenewals;
+  private long nanosSinceRenewals;
 
   private TestCluster() {}
 
@@ -88,7 +88,7 @@ public final class TestCluster implements AutoCloseable {
    * @throws IllegalStateException if the cluster rejects the group; the message has the reason
    */
   public void createGroup(String name, TestGroup kind) {
-    coordinator.order(new GroupCommand.CreateGroup(name, kind.spec()));
+    coordinator.submit(new GroupCommand.CreateGroup(name, kind.spec()));
   }
 
   /**
@@ -122,14 +122,14 @@ public final class TestCluster implements AutoCloseable {
    * Returns whether the group exists.
    */
   public boolean hasGroup(String name) {
-    return coordinator.look(state -> state.group(name) != null);
+    return coordinator.read(state -> state.group(name) != null);
   }
 
   /**
    * Returns the ids of the group's active members in slot order, according to the coordinator. A member is active if it holds a lease, has started, and is not stopping.
    */
   public List<String> active(String group) {
-    return coordinator.look(state -> started(state, group).map(Lease::member).toList());
+    return coordinator.read(state -> activeLeases(state, group).map(Lease::member).toList());
   }
 
   /**
@@ -139,7 +139,7 @@ public final class TestCluster implements AutoCloseable {
   public void awaitActive(String group, String member) {
     coordinator.await(
         member + " to be active in " + group,
-        state -> started(state, group).anyMatch(lease -> lease.member().equals(member)));
+        state -> activeLeases(state, group).anyMatch(lease -> lease.member().equals(member)));
   }
 
   /**
@@ -156,17 +156,17 @@ public final class TestCluster implements AutoCloseable {
                     each -> each.readiness() == io.baton.coordinator.state.model.Readiness.READY));
   }
 
-  private static Stream<Lease> started(ClusterState state, String name) {
+  private static Stream<Lease> activeLeases(ClusterState state, String name) {
     return Stream.ofNullable(state.group(name))
         .flatMap(group -> group.slots().values().stream())
         .flatMap(slot -> Stream.ofNullable(slot.lease()))
-        .filter(lease -> lease.started() && !lease.leaving());
+        .filter(lease -> lease.started() && !lease.isLeaving());
   }
 
   private static Stream<Member> members(ClusterState state) {
     return state.groups().values().stream()
         .flatMap(group -> group.members().values().stream())
-        .filter(Member::present);
+        .filter(Member::isCurrent);
   }
 
   // ------------------------------------------------------------------ admin operations
@@ -178,14 +178,14 @@ public final class TestCluster implements AutoCloseable {
    * @throws IllegalStateException if the cluster rejects the switchover; the message has the reason
    */
   public void switchover(String group, String to) {
-    coordinator.order(new OperatorCommand.Switchover(group, 0, "", to, 0));
+    coordinator.submit(new OperatorCommand.Switchover(group, 0, "", to, 0));
   }
 
   /**
    * Forces a member's pending handovers. The leases that it is releasing are revoked, which interrupts their work. Does nothing if no handover is pending.
    */
   public void forceHandover(String group, String holder) {
-    coordinator.order(
+    coordinator.submit(
         new OperatorCommand.ForceHandover(new HandoverSelector.OfMember(group, holder)));
   }
 
@@ -193,7 +193,7 @@ public final class TestCluster implements AutoCloseable {
    * Aborts a member's pending handovers. The member keeps its leases, or gets new epochs if {@code onPassive} has begun. Does nothing if no handover is pending.
    */
   public void abortHandover(String group, String holder) {
-    coordinator.order(
+    coordinator.submit(
         new OperatorCommand.AbortHandover(new HandoverSelector.OfMember(group, holder)));
   }
 
@@ -203,7 +203,7 @@ public final class TestCluster implements AutoCloseable {
    * Drops all messages between the member and the cluster until {@link #heal} is called. Neither side is notified.
    */
   public void partition(String member) {
-    coordinator.change(network -> network.cut(member));
+    coordinator.updateNetwork(network -> network.partition(member));
   }
 
   /**
@@ -215,7 +215,7 @@ public final class TestCluster implements AutoCloseable {
     if (machine == null) {
       throw new IllegalArgumentException("cannot freeze " + member + ": its agent was not built with agent() or runtimeOf() of this cluster");
     }
-    machine.clock().stop();
+    machine.clock().freeze();
     partition(member);
   }
 
@@ -223,8 +223,8 @@ public final class TestCluster implements AutoCloseable {
    * Ends a partition or a freeze. A frozen clock immediately jumps forward by the time that it missed.
    */
   public void heal(String member) {
-    Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().run());
-    coordinator.change(network -> network.mend(member));
+    Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().resume());
+    coordinator.updateNetwork(network -> network.heal(member));
   }
 
   /**
@@ -232,13 +232,13 @@ public final class TestCluster implements AutoCloseable {
    * @throws IllegalArgumentException if the member is not present in any group
    */
   public void expire(String member) {
-    Predicate<ClusterState> isThere = state -> members(state).anyMatch(m -> m.id().equals(member));
-    if (!coordinator.look(isThere::test)) {
+    Predicate<ClusterState> isPresent = state -> members(state).anyMatch(m -> m.id().equals(member));
+    if (!coordinator.read(isPresent::test)) {
       throw new IllegalArgumentException(member + " is not a member of any group");
     }
     partition(member);
-    while (coordinator.look(isThere::test)) {
-      stride(strideNanos());
+    while (coordinator.read(isPresent::test)) {
+      step(maxStepNanos());
     }
     heal(member);
   }
@@ -253,10 +253,10 @@ public final class TestCluster implements AutoCloseable {
     if (time.isNegative()) {
       throw new IllegalArgumentException("time must not be negative: " + time);
     }
-    for (long left = time.toNanos(); left > 0; ) {
-      long next = Math.min(left, Math.max(1, strideNanos() - turnedSinceRenewals));
-      stride(next);
-      left -= next;
+    for (long remainingNanos = time.toNanos(); remainingNanos > 0; ) {
+      long next = Math.min(remainingNanos, Math.max(1, maxStepNanos() - nanosSinceRenewals));
+      step(next);
+      remainingNanos -= next;
     }
   }
 
@@ -274,9 +274,9 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Returns the largest clock step that costs no connected member its session: a third of the shortest TTL.
    */
-  private long strideNanos() {
+  private long maxStepNanos() {
     long ttlMillis =
-        coordinator.look(
+        coordinator.read(
             state ->
                 state.groups().values().stream()
                     .map(Group::info)
@@ -288,22 +288,22 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Advances all clocks by one step. The clocks of partitioned members advance first, so that their leases expire locally before the coordinator grants new ones.
    */
-  private void stride(long nanos) {
-    Map<Boolean, List<Machine>> byCut =
-        coordinator.look(
+  private void step(long nanos) {
+    Map<Boolean, List<Machine>> byPartitioned =
+        coordinator.read(
             state ->
                 machines.entrySet().stream()
                     .collect(
                         partitioningBy(
-                            each -> coordinator.isCut(each.getKey()),
+                            each -> coordinator.isPartitioned(each.getKey()),
                             mapping(Map.Entry::getValue, toList()))));
-    byCut.getOrDefault(true, List.of()).forEach(machine -> machine.clock().turn(nanos));
-    coordinator.turn(nanos);
-    Map<Long, Long> before = coordinator.look(this::renewals);
-    byCut.getOrDefault(false, List.of()).forEach(machine -> machine.clock().turn(nanos));
-    turnedSinceRenewals += nanos;
-    if (turnedSinceRenewals >= strideNanos()) {
-      turnedSinceRenewals = 0;
+    byPartitioned.getOrDefault(true, List.of()).forEach(machine -> machine.clock().advance(nanos));
+    coordinator.advanceTime(nanos);
+    Map<Long, Long> before = coordinator.read(this::renewals);
+    byPartitioned.getOrDefault(false, List.of()).forEach(machine -> machine.clock().advance(nanos));
+    nanosSinceRenewals += nanos;
+    if (nanosSinceRenewals >= maxStepNanos()) {
+      nanosSinceRenewals = 0;
       coordinator.await(
           "all members to renew",
           state -> renewals(state).entrySet().stream().noneMatch(before.entrySet()::contains));
@@ -321,7 +321,7 @@ public final class TestCluster implements AutoCloseable {
         last.put(session.id(), session.renewalNumber());
       }
     }
-    members(state).filter(m -> coordinator.isCut(m.id())).forEach(m -> last.remove(m.session()));
+    members(state).filter(m -> coordinator.isPartitioned(m.id())).forEach(m -> last.remove(m.session()));
     return last;
   }
 
@@ -334,7 +334,7 @@ public final class TestCluster implements AutoCloseable {
     List<Machine> all = List.copyOf(machines.values());
     CompletableFuture<Void> giveUp =
         CompletableFuture.runAsync(
-            () -> all.forEach(machine -> machine.clock().turn(BEYOND_ANY_TIMEOUT.toNanos())),
+            () -> all.forEach(machine -> machine.clock().advance(BEYOND_ANY_TIMEOUT.toNanos())),
             CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
     CompletableFuture.allOf(all.stream().map(TestCluster::close).toArray(CompletableFuture[]::new))
         .join();

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * The coordinator of a {@link TestCluster}, together with its core thread and its clock. All methods that use the core thread block until it has finished.
  */
 final class TestCoordinator implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
   private static final long TICK_MILLIS = 5;
 
   /**
@@ -42,7 +42,7 @@ final class TestCoordinator implements AutoCloseable {
   TestCoordinator() {
     try {
       coordinator =
-          new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::before);
+          new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::wrap);
     } catch (IOException e) {
       core.shutdownNow();
       throw new UncheckedIOException(e);
@@ -66,8 +66,8 @@ final class TestCoordinator implements AutoCloseable {
    * Advances the clock in small steps, and runs a tick after each.
    */
   void advanceTime(long nanos) {
-    for (long left = nanos; left > 0; left -= STEP_NANOS) {
-      tickAfter(Math.min(left, STEP_NANOS)).join();
+    for (long remainingNanos = nanos; remainingNanos > 0; remainingNanos -= STEP_NANOS) {
+      tickAfter(Math.min(remainingNanos, STEP_NANOS)).join();
     }
   }
 
@@ -76,31 +76,31 @@ final class TestCoordinator implements AutoCloseable {
   }
 
   private CompletableFuture<CoordinatorCore> tickAfter(long nanos) {
-    return coordinator.onNode(
+    return coordinator.callOnCore(
         node -> {
-          clock.turn(nanos);
+          clock.advance(nanos);
           node.tick();
           return node;
         });
   }
 
-  void change(Consumer<FaultInjectingNetwork> how) {
-    CompletableFuture.runAsync(() -> how.accept(network), core).join();
+  void updateNetwork(Consumer<FaultInjectingNetwork> update) {
+    CompletableFuture.runAsync(() -> update.accept(network), core).join();
   }
 
   /**
-   * Returns whether a member is partitioned. Call this only on the core thread, from a function passed to {@link #look} or {@link #await}.
+   * Returns whether a member is partitioned. Call this only on the core thread, from a function passed to {@link #read} or {@link #await}.
    */
-  boolean isCut(String member) {
-    return network.isCut(member);
+  boolean isPartitioned(String member) {
+    return network.isPartitioned(member);
   }
 
   /**
    * Submits a command and waits for its outcome.
    * @throws IllegalStateException with the cluster's message if the command is rejected
    */
-  void order(Command command) {
-    Outcome outcome = ask((node, reply) -> node.submit(CommandRequest.of(command), reply));
+  void submit(Command command) {
+    Outcome outcome = callCore((node, reply) -> node.submit(CommandRequest.of(command), reply));
     if (outcome instanceof Outcome.Rejected rejected) {
       throw new IllegalStateException(rejected.message());
     }
@@ -109,34 +109,34 @@ final class TestCoordinator implements AutoCloseable {
   /**
    * Runs a query on the core thread. The result must not refer to any part of the mutable state.
    */
-  <T> T look(Function<ClusterState, T> query) {
-    return ask((node, reply) -> node.read(false, view -> query.apply(view.state()), reply));
+  <T> T read(Function<ClusterState, T> query) {
+    return callCore((node, reply) -> node.read(false, view -> query.apply(view.state()), reply));
   }
 
   /**
    * Waits until the condition holds.
    * @throws AssertionError if the timeout expires first
    */
-  void await(String what, Predicate<ClusterState> condition) {
-    long begun = System.nanoTime();
-    while (!look(condition::test)) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new AssertionError("timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
+  void await(String description, Predicate<ClusterState> condition) {
+    long startNanos = System.nanoTime();
+    while (!read(condition::test)) {
+      if (System.nanoTime() - startNanos > AWAIT_TIMEOUT.toNanos()) {
+        throw new AssertionError("timed out after " + AWAIT_TIMEOUT.toSeconds() + " s waiting for " + description);
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
   }
 
-  private <T> T ask(BiConsumer<CoordinatorCore, ResponseHandler<T>> question) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+  private <T> T callCore(BiConsumer<CoordinatorCore, ResponseHandler<T>> request) {
+    CompletableFuture<T> response = new CompletableFuture<>();
     coordinator
-        .onNode(
+        .callOnCore(
             node -> {
-              question.accept(node, ResponseHandler.into(answer));
+              request.accept(node, ResponseHandler.into(response));
               return node;
             })
         .join();
-    return answer.join();
+    return response.join();
   }
 
   @Override

@@ -58,23 +58,23 @@ public final class TestGroup {
   }
 
   private static TestGroup of(GroupMode mode, int slots) {
-    FailoverPolicy usual = FailoverPolicy.DEFAULT;
-    FailoverPolicy atOnce =
+    FailoverPolicy defaults = FailoverPolicy.DEFAULT;
+    FailoverPolicy withoutCoolDown =
         new FailoverPolicy(
-            usual.kind(),
-            usual.disconnectGraceMillis(),
-            usual.lockDelayMillis(),
+            defaults.kind(),
+            defaults.disconnectGraceMillis(),
+            defaults.lockDelayMillis(),
             /* coolDownMillis= */ 0,
-            usual.flapBudget(),
-            usual.flapWindowMillis(),
-            usual.failback(),
-            usual.onCoordinatorLoss());
+            defaults.flapBudget(),
+            defaults.flapWindowMillis(),
+            defaults.failback(),
+            defaults.onCoordinatorLoss());
     return new TestGroup(
         GroupSpec.of(mode, slots)
             .withTtlMillis(TTL.toMillis())
-            .withFailover(atOnce)
+            .withFailover(withoutCoolDown)
             .withSettings(
-                GroupSetting.GATHER.isFor(mode) ? Map.of(GroupSetting.GATHER, 0L) : Map.of()));
+                GroupSetting.GATHER.appliesTo(mode) ? Map.of(GroupSetting.GATHER, 0L) : Map.of()));
   }
 
   /**

@@ -23,7 +23,7 @@ final class FakeAgentTest {
   private final FakeAgent agent = new FakeAgent("reports", "a");
 
   @Test
-  void callsComeInPairsUnderGrowingEpochs() {
+  void callbacksArePairedAndEpochsIncrease() {
     List<String> calls = new ArrayList<>();
     agent.listener(
         new RoleListener() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(BatonExtension.class)
 @Timeout(60)
 final class LocksEndToEndTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String NAME = "TaskScheduler_dailyReport/Ä";
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -51,11 +51,11 @@ final class LocksEndToEndTest {
   }
 
   private static HeldLock awaitFree(Locks locks) throws InterruptedException {
-    return locks.acquire(LockRequest.of(NAME).waitTimeout(PATIENCE)).orElseThrow();
+    return locks.acquire(LockRequest.of(NAME).waitTimeout(TIMEOUT)).orElseThrow();
   }
 
   @Test
-  void oneHoldsItAndTheNextHasAGreaterEpoch() {
+  void aLockIsExclusiveAndTheNextHolderHasAGreaterEpoch() {
     HeldLock first = a.tryLock(NAME).orElseThrow();
     assertThat(b.tryLock(NAME)).isEmpty();
     assertThat(a.tryLock(NAME)).isEmpty();
@@ -70,7 +70,7 @@ final class LocksEndToEndTest {
   }
 
   @Test
-  void itOutlivesTheTtlWhileItsHolderRenews(TestCluster cluster) {
+  void aLockOutlivesTheTtlWhileItsHolderRenews(TestCluster cluster) {
     try (HeldLock held = a.tryLock(NAME).orElseThrow()) {
       cluster.advanceTime(Duration.ofMinutes(3));
 
@@ -80,7 +80,7 @@ final class LocksEndToEndTest {
   }
 
   @Test
-  void whoWaitsGetsItWhenItsHolderHasExpired(TestCluster cluster) throws Exception {
+  void aWaiterGetsTheLockWhenItsHolderExpires(TestCluster cluster) throws Exception {
     HeldLock lost = a.tryLock(NAME).orElseThrow();
     Future<HeldLock> waiting = threads.submit(() -> awaitFree(b));
 
@@ -93,7 +93,7 @@ final class LocksEndToEndTest {
   }
 
   @Test
-  void itEndsAfterItsLongestTime(TestCluster cluster) throws InterruptedException {
+  void aLockIsReleasedAfterItsMaximumHoldTime(TestCluster cluster) throws InterruptedException {
     HeldLock held = a.tryLock(NAME, Duration.ofMinutes(2), Duration.ZERO).orElseThrow();
     cluster.advanceTime(Duration.ofMinutes(1));
     assertThat(b.tryLock(NAME)).isEmpty();
@@ -105,7 +105,7 @@ final class LocksEndToEndTest {
   }
 
   @Test
-  void itRestsForItsShortestTime(TestCluster cluster) throws InterruptedException {
+  void aLockStaysTakenForItsMinimumHoldTime(TestCluster cluster) throws InterruptedException {
     a.tryLock(NAME, Duration.ofHours(1), Duration.ofMinutes(2)).orElseThrow().close();
     cluster.advanceTime(Duration.ofMinutes(1));
     assertThat(b.tryLock(NAME)).isEmpty();
@@ -118,10 +118,10 @@ final class LocksEndToEndTest {
   @Test
   void aSemaphoreAdmitsItsPermits() throws InterruptedException {
     LockRequest two = LockRequest.of(NAME).permits(2);
-    List<Optional<HeldLock>> answers = List.of(a.acquire(two), b.acquire(two), a.acquire(two));
+    List<Optional<HeldLock>> results = List.of(a.acquire(two), b.acquire(two), a.acquire(two));
 
-    assertThat(answers).map(Optional::isPresent).containsExactly(true, true, false);
-    answers.forEach(answer -> answer.ifPresent(HeldLock::close));
+    assertThat(results).map(Optional::isPresent).containsExactly(true, true, false);
+    results.forEach(result -> result.ifPresent(HeldLock::close));
   }
 
   @Test
@@ -168,7 +168,7 @@ final class LocksEndToEndTest {
   }
 
   @Test
-  void aThousandOutliveABrokenStream(TestCluster cluster) {
+  void aThousandLocksSurviveABrokenStream(TestCluster cluster) {
     List<HeldLock> held =
         IntStream.range(0, 1_000).mapToObj(i -> a.tryLock("job-" + i).orElseThrow()).toList();
 
@@ -178,11 +178,11 @@ final class LocksEndToEndTest {
 
     assertThat(held).allMatch(HeldLock::isHeld);
     held.forEach(HeldLock::close);
-    await().atMost(PATIENCE).untilAsserted(() -> b.tryLock("job-999").orElseThrow().close());
+    await().atMost(TIMEOUT).untilAsserted(() -> b.tryLock("job-999").orElseThrow().close());
   }
 
   @Test
-  void aWriterDoesNotUnlockAsAReader() {
+  void aWriteLockCannotBeReleasedAsAReadLock() {
     assertThat(a.lock(NAME).tryLock()).isTrue();
 
     assertThatThrownBy(a.readLock(NAME)::unlock).isInstanceOf(IllegalMonitorStateException.class);

@@ -1,6 +1,6 @@
 package io.baton.testkit;
 
-import static io.baton.testkit.SlowWork.PATIENCE;
+import static io.baton.testkit.SlowWork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -75,17 +75,17 @@ final class SlowHandoverTest {
 
   private Lease beginTask(Agent agent) {
     var unused = threads.submit(() -> agent.runIfActive(work));
-    return work.awaitBegun();
+    return work.awaitStarted();
   }
 
   private static void eventually(Callable<Boolean> condition) {
-    await().pollInterval(Duration.ofMillis(5)).atMost(PATIENCE).until(condition);
+    await().pollInterval(Duration.ofMillis(5)).atMost(TIMEOUT).until(condition);
   }
 
   private void assertTheSuccessorWaitsForTheWork() {
     cluster.advanceTime(THREE_TTLS);
     assertThat(cluster.active(GROUP)).isEmpty();
-    assertThat(work.awaitBegun().remainingToStop()).isPositive();
+    assertThat(work.awaitStarted().remainingToStop()).isPositive();
     work.finish();
     cluster.awaitActive(GROUP, "b");
     assertThat(work.wasInterrupted()).isFalse();
@@ -97,7 +97,7 @@ final class SlowHandoverTest {
 
     cluster.switchover(GROUP, "b");
 
-    assertThat(work.awaitBegun().isActive()).isFalse();
+    assertThat(work.awaitStarted().isActive()).isFalse();
     assertTheSuccessorWaitsForTheWork();
   }
 
@@ -119,7 +119,7 @@ final class SlowHandoverTest {
 
     cluster.switchover(GROUP, "b");
 
-    work.awaitBegun();
+    work.awaitStarted();
     assertTheSuccessorWaitsForTheWork();
   }
 
@@ -160,12 +160,12 @@ final class SlowHandoverTest {
 
     cluster.switchover(GROUP, "b");
 
-    work.awaitBegun();
+    work.awaitStarted();
     assertTheSuccessorWaitsForTheWork();
   }
 
   @Test
-  void aLoopOnTheLeaseThatOnPassiveJoinsEnds() {
+  void onPassiveCanWaitForALoopThatPollsTheLease() {
     CompletableFuture<Future<?>> loop = new CompletableFuture<>();
     RoleListener listener =
         new RoleListener() {
@@ -196,7 +196,7 @@ final class SlowHandoverTest {
 
     cluster.agent(GROUP, "b").shards(quick).start();
 
-    work.awaitBegun();
+    work.awaitStarted();
     cluster.advanceTime(THREE_TTLS);
     assertThat(cluster.active(GROUP)).containsExactly("a");
     assertThat(a.leases()).hasSize(1);
@@ -237,7 +237,7 @@ final class SlowHandoverTest {
   void anAbortDuringOnPassiveGivesTheFormerHolderANewEpoch() {
     Agent a = start(SLOW, holder().listener(work));
     cluster.switchover(GROUP, "b");
-    Lease first = work.awaitBegun();
+    Lease first = work.awaitStarted();
 
     cluster.abortHandover(GROUP, "a");
     cluster.advanceTime(THREE_TTLS);
@@ -268,7 +268,7 @@ final class SlowHandoverTest {
   void anOperatorsForceInterruptsOnPassive() {
     start(SLOW, holder().listener(work));
     cluster.switchover(GROUP, "b");
-    work.awaitBegun();
+    work.awaitStarted();
 
     cluster.forceHandover(GROUP, "a");
 
@@ -292,7 +292,7 @@ final class SlowHandoverTest {
   void aStopThatIsCutOffIsInterruptedBeforeTheSuccessorStarts() {
     Agent a = start(SLOW, holder().listener(work));
     cluster.switchover(GROUP, "b");
-    Lease lease = work.awaitBegun();
+    Lease lease = work.awaitStarted();
     cluster.advanceTime(THREE_TTLS);
 
     cluster.partition("a");
@@ -312,7 +312,7 @@ final class SlowHandoverTest {
 
     a.resign();
 
-    eventually(() -> work.hasBegun() && cluster.active(GROUP).isEmpty());
+    eventually(() -> work.hasStarted() && cluster.active(GROUP).isEmpty());
     assertTheSuccessorWaitsForTheWork();
   }
 
@@ -348,7 +348,7 @@ final class SlowHandoverTest {
   }
 
   @Test
-  void aLockThatCloseGaveUpOnLastsUntilTheTtlEvenIfTheMemberRestarts(@TempDir Path state) {
+  void aLockHeldAtTheCloseTimeoutLastsUntilTheTtlEvenIfTheMemberRestarts(@TempDir Path state) {
     Agent a = start(SLOW, holder().stateDirectory(state).closeTimeout(Duration.ofMillis(100)));
     Agent c = cluster.agent(GROUP, "c").start();
     assertThat(a.locks().tryLock("job")).isPresent();

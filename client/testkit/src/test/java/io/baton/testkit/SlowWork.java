@@ -14,15 +14,15 @@ import java.util.concurrent.CountDownLatch;
 
 /** A task or slow stop that blocks until the test finishes it or its thread is interrupted. */
 final class SlowWork implements LeaseTask<RuntimeException>, RoleListener, ShardListener {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final CountDownLatch mayFinish = new CountDownLatch(1);
-  private final CompletableFuture<Lease> begun = new CompletableFuture<>();
+  private final CompletableFuture<Lease> started = new CompletableFuture<>();
   private volatile boolean interrupted;
 
   @Override
   public void run(Lease lease) {
-    begun.complete(lease);
+    started.complete(lease);
     try {
       mayFinish.await();
     } catch (InterruptedException e) {
@@ -31,13 +31,13 @@ final class SlowWork implements LeaseTask<RuntimeException>, RoleListener, Shard
   }
 
   /** Waits until the work has started, and returns the lease under which it runs. */
-  Lease awaitBegun() {
-    await().atMost(PATIENCE).until(begun::isDone);
-    return begun.join();
+  Lease awaitStarted() {
+    await().atMost(TIMEOUT).until(started::isDone);
+    return started.join();
   }
 
-  boolean hasBegun() {
-    return begun.isDone();
+  boolean hasStarted() {
+    return started.isDone();
   }
 
   boolean wasInterrupted() {

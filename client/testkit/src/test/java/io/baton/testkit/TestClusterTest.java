@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(BatonExtension.class)
 final class TestClusterTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration OVER_THE_TTL = Duration.ofSeconds(65);
 
   private static final ShardListener IDLE =
@@ -34,7 +34,7 @@ final class TestClusterTest {
   private Lease first;
 
   @BeforeEach
-  void oneIsActiveAndOneStandsBy(TestCluster cluster) {
+  void startActiveAndStandby(TestCluster cluster) {
     cluster.createGroup("reports");
     a = cluster.agent("reports", "a").start();
     cluster.awaitActive("reports", "a");
@@ -44,7 +44,7 @@ final class TestClusterTest {
   }
 
   @Test
-  void whoExpiresIsSucceededAndJoinsAgain(TestCluster cluster) {
+  void anExpiredMemberIsReplacedAndRejoins(TestCluster cluster) {
     cluster.expire("a");
 
     assertThat(first.isActive()).isFalse();
@@ -55,7 +55,7 @@ final class TestClusterTest {
   }
 
   @Test
-  void timeAloneChangesNoRole(TestCluster cluster) {
+  void advancingTimeDoesNotChangeRoles(TestCluster cluster) {
     cluster.advanceTime(Duration.ofMinutes(5));
     for (int i = 0; i < 20; i++) {
       cluster.advanceTime(Duration.ofSeconds(7));
@@ -66,7 +66,7 @@ final class TestClusterTest {
   }
 
   @Test
-  void aShortPartitionCostsNothing(TestCluster cluster) {
+  void theLeaseSurvivesAShortPartition(TestCluster cluster) {
     cluster.partition("a");
     cluster.advanceTime(Duration.ofSeconds(5));
     cluster.heal("a");
@@ -76,7 +76,7 @@ final class TestClusterTest {
   }
 
   @Test
-  void whoIsCutOffStopsByItsOwnClock(TestCluster cluster) {
+  void aPartitionedMemberStopsAtItsLocalDeadline(TestCluster cluster) {
     cluster.partition("a");
     cluster.advanceTime(OVER_THE_TTL);
 
@@ -85,7 +85,7 @@ final class TestClusterTest {
   }
 
   @Test
-  void whoIsFrozenBelievesInItsLeaseUntilItThaws(TestCluster cluster) {
+  void aFrozenMemberConsidersItsLeaseValidUntilItIsHealed(TestCluster cluster) {
     cluster.freeze("a");
     cluster.advanceTime(OVER_THE_TTL);
     cluster.awaitActive("reports", "b");
@@ -99,25 +99,25 @@ final class TestClusterTest {
   void aSwitchoverMovesTheLease(TestCluster cluster) throws InterruptedException {
     cluster.switchover("reports", "b");
 
-    assertThat(b.awaitActive(PATIENCE)).isPresent();
+    assertThat(b.awaitActive(TIMEOUT)).isPresent();
     assertThat(first.isActive()).isFalse();
   }
 
   @Test
-  void slotsAreSharedOut(TestCluster cluster) {
+  void slotsAreDistributedAmongMembers(TestCluster cluster) {
     cluster.createGroup("mail", TestGroup.sharded(4));
     Agent c = cluster.agent("mail", "c").shards(IDLE).start();
     Agent d = cluster.agent("mail", "d").shards(IDLE).start();
-    await().atMost(PATIENCE).until(() -> c.leases().size() == 2 && d.leases().size() == 2);
+    await().atMost(TIMEOUT).until(() -> c.leases().size() == 2 && d.leases().size() == 2);
 
     cluster.expire("c");
 
     assertThat(cluster.active("reports")).containsExactly("a");
-    await().atMost(PATIENCE).until(() -> c.leases().size() + d.leases().size() == 4);
+    await().atMost(TIMEOUT).until(() -> c.leases().size() + d.leases().size() == 4);
   }
 
   @Test
-  void mistakesAreNamed(TestCluster cluster) {
+  void anUnknownMemberCausesADescriptiveError(TestCluster cluster) {
     assertThatThrownBy(() -> cluster.switchover("reports", "nobody"))
         .hasMessageContaining("nobody");
     assertThatThrownBy(() -> cluster.expire("nobody"))

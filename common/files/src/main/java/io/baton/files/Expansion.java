@@ -46,15 +46,15 @@ public final class Expansion {
     }
   }
 
-  private String value(String name, @Nullable String otherwise) {
+  private String value(String name, @Nullable String defaultValue) {
     String set = environment.get(name);
     if (set != null && !set.isEmpty()) {
       return set;
     }
-    if (otherwise == null) {
+    if (defaultValue == null) {
       throw new IllegalArgumentException(
           "${" + name + "} is not set in the environment and has no default (${" + name + ":-…})");
     }
-    return otherwise;
+    return defaultValue;
   }
 }

@@ -9,13 +9,13 @@ import java.util.function.Function;
  * Collects errors in settings, so that the user sees all of them at once.
  */
 public final class Mistakes {
-  private final List<String> found = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
 
   /**
    * Adds an error. {@code origin} is empty if the error has no location.
    */
   public void add(String origin, String message) {
-    found.add(origin.isEmpty() ? message : origin + ": " + message);
+    errors.add(origin.isEmpty() ? message : origin + ": " + message);
   }
 
   /**
@@ -34,22 +34,22 @@ public final class Mistakes {
    * Returns the number of errors so far.
    */
   public int count() {
-    return found.size();
+    return errors.size();
   }
 
   /**
    * Returns whether no error has been recorded so far.
    */
   public boolean none() {
-    return found.isEmpty();
+    return errors.isEmpty();
   }
 
   /**
    * Throws an exception that lists all recorded errors, if there are any.
    */
   public void throwIfAny() throws InvalidSettingsException {
-    if (!found.isEmpty()) {
-      throw new InvalidSettingsException(found);
+    if (!errors.isEmpty()) {
+      throw new InvalidSettingsException(errors);
     }
   }
 }

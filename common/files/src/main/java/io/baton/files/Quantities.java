@@ -18,7 +18,7 @@ public final class Quantities {
   private static final Pattern SIZE = Pattern.compile("(" + NUMBER + ")\\s*([kmgt]?)(?:i?b|i)?");
   private static final Pattern BARE = Pattern.compile(NUMBER);
   private static final Pattern COMMA = Pattern.compile("([0-9]+),([0-9]+)(.*)");
-  private static final BigDecimal LONGEST_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
+  private static final BigDecimal MAX_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 2);
 
   private Quantities() {}
 
@@ -34,35 +34,35 @@ public final class Quantities {
       throw new IllegalArgumentException(
           "'" + text + "' has no unit: write " + words + "s or " + words + "ms");
     }
-    refuseComma(text, words);
+    rejectComma(text, words);
     if (words.startsWith("pt") || words.matches("p[0-9]+d.*")) {
-      return iso(text);
+      return parseIso(text);
     }
     BigDecimal millis = BigDecimal.ZERO;
     Matcher part = PART.matcher(words);
     int end = 0;
     while (end < words.length()) {
       if (!part.find() || part.start() != end) {
-        throw noDuration(text);
+        throw invalidDuration(text);
       }
       millis = millis.add(new BigDecimal(part.group(1)).multiply(unitMillis(text, part.group(2))));
       end = part.end();
     }
     if (end == 0) {
-      throw noDuration(text);
+      throw invalidDuration(text);
     }
     return ofMillis(text, millis);
   }
 
   private static Duration ofMillis(String text, BigDecimal millis) {
-    if (millis.compareTo(LONGEST_MILLIS) > 0) {
-      throw noDuration(text);
+    if (millis.compareTo(MAX_MILLIS) > 0) {
+      throw invalidDuration(text);
     }
-    long whole = millis.setScale(0, RoundingMode.HALF_UP).longValueExact();
-    if (whole == 0 && millis.signum() > 0) {
+    long rounded = millis.setScale(0, RoundingMode.HALF_UP).longValueExact();
+    if (rounded == 0 && millis.signum() > 0) {
       throw new IllegalArgumentException("'" + text + "' is shorter than 1ms");
     }
-    return Duration.ofMillis(whole);
+    return Duration.ofMillis(rounded);
   }
 
   /**
@@ -90,11 +90,11 @@ public final class Quantities {
           case "h", "hr", "hrs", "hour", "hours" -> 3_600_000;
           case "d", "day", "days" -> 86_400_000;
           case "w", "week", "weeks" -> 604_800_000;
-          default -> throw noDuration(text);
+          default -> throw invalidDuration(text);
         });
   }
 
-  private static Duration iso(String text) {
+  private static Duration parseIso(String text) {
     try {
       Duration duration = Duration.parse(text.strip());
       if (!duration.isNegative()) {
@@ -102,13 +102,13 @@ public final class Quantities {
         return ofMillis(
             text, seconds.add(BigDecimal.valueOf(duration.getNano(), 9)).movePointRight(3));
       }
-    } catch (DateTimeException wrong) {
+    } catch (DateTimeException ignored) {
       // Reported below.
     }
-    throw noDuration(text);
+    throw invalidDuration(text);
   }
 
-  private static IllegalArgumentException noDuration(String text) {
+  private static IllegalArgumentException invalidDuration(String text) {
     return new IllegalArgumentException(
         "'" + text + "' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h");
   }
@@ -122,21 +122,21 @@ public final class Quantities {
       throw new IllegalArgumentException(
           "'" + text + "' has no unit: write " + words + "MB or " + words + "GB");
     }
-    refuseComma(text, words);
-    Matcher form = SIZE.matcher(words);
-    if (!form.matches()) {
-      throw noSize(text);
+    rejectComma(text, words);
+    Matcher matcher = SIZE.matcher(words);
+    if (!matcher.matches()) {
+      throw invalidSize(text);
     }
-    int power = "kmgt".indexOf(form.group(2)) + (form.group(2).isEmpty() ? 0 : 1);
+    int power = "kmgt".indexOf(matcher.group(2)) + (matcher.group(2).isEmpty() ? 0 : 1);
     BigDecimal bytes =
-        new BigDecimal(form.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power)));
+        new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1L << (10 * power)));
     if (bytes.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-      throw noSize(text);
+      throw invalidSize(text);
     }
     return bytes.longValue();
   }
 
-  private static IllegalArgumentException noSize(String text) {
+  private static IllegalArgumentException invalidSize(String text) {
     return new IllegalArgumentException("'" + text + "' is not a size: write 64KB, 512MB or 2GB");
   }
 
@@ -154,7 +154,7 @@ public final class Quantities {
       if (digits.length() <= 30 && digits.matches("[-+\u2212]?[0-9.]+([eE][-+]?[0-9]{1,2})?")) {
         return new BigDecimal(digits.replace('\u2212', '-')).longValueExact();
       }
-    } catch (ArithmeticException | NumberFormatException wrong) {
+    } catch (ArithmeticException | NumberFormatException ignored) {
       // Reported below.
     }
     throw new IllegalArgumentException("'" + text + "' is not a whole number");
@@ -186,7 +186,7 @@ public final class Quantities {
   /**
    * Rejects a number with a comma, which is ambiguous: 1,500 could mean 1.5 or 1500.
    */
-  private static void refuseComma(String text, String words) {
+  private static void rejectComma(String text, String words) {
     Matcher comma = COMMA.matcher(words);
     if (comma.matches()) {
       throw new IllegalArgumentException(

@@ -10,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes text as editors, shells and web pages produce it: UTF-8 or UTF-16, with or without a byte order mark, and possibly with invisible characters or Unicode spaces. <p>Each byte that is not valid UTF-8 is mapped to a private-use character. It is harmless in a comment, and in a value it can be reported with its position (see {@link #isForeign}).
+ * Decodes text as editors, shells and web pages produce it: UTF-8 or UTF-16, with or without a byte order mark, and possibly with invisible characters or Unicode spaces. <p>Each byte that is not valid UTF-8 is mapped to a private-use character. It is harmless in a comment, and in a value it can be reported with its position (see {@link #hasInvalidBytes}).
  */
 public final class SavedText {
   /**
    * The start of the range in Unicode's private use area to which invalid bytes are mapped.
    */
-  private static final char FOREIGN = '\uf700';
+  private static final char INVALID_BYTE_BASE = '\uf700';
 
   private SavedText() {}
 
@@ -24,8 +24,8 @@ public final class SavedText {
    * Decodes the contents of a file, preserving line and column positions.
    */
   public static String decode(byte[] bytes) {
-    Charset wide = wide(bytes);
-    return clean(wide == null ? utf8(bytes) : new String(bytes, wide));
+    Charset utf16Charset = utf16Charset(bytes);
+    return clean(utf16Charset == null ? decodeUtf8(bytes) : new String(bytes, utf16Charset));
   }
 
   /**
@@ -40,14 +40,14 @@ public final class SavedText {
   /**
    * Returns whether the text contains bytes that were not valid UTF-8, and so came from an unknown encoding.
    */
-  static boolean isForeign(String text) {
-    return text.chars().anyMatch(c -> c > FOREIGN && c <= FOREIGN + 0xff);
+  static boolean hasInvalidBytes(String text) {
+    return text.chars().anyMatch(c -> c > INVALID_BYTE_BASE && c <= INVALID_BYTE_BASE + 0xff);
   }
 
   /**
    * Detects UTF-16, which PowerShell writes, and returns null for anything else. Without a byte order mark, every second byte of ASCII text in UTF-16 is 0.
    */
-  private static @Nullable Charset wide(byte[] bytes) {
+  private static @Nullable Charset utf16Charset(byte[] bytes) {
     int first = bytes.length > 0 ? bytes[0] & 0xff : 'a';
     int second = bytes.length > 1 ? bytes[1] & 0xff : 'a';
     if ((first == 0xff && second == 0xfe) || (second == 0 && first != 0)) {
@@ -58,7 +58,7 @@ public final class SavedText {
         : null;
   }
 
-  private static String utf8(byte[] bytes) {
+  private static String decodeUtf8(byte[] bytes) {
     CharsetDecoder decoder =
         StandardCharsets.UTF_8
             .newDecoder()
@@ -69,7 +69,7 @@ public final class SavedText {
     CoderResult result = decoder.decode(in, out, true);
     while (result.isError()) {
       for (int i = 0; i < result.length(); i++) {
-        out.put((char) (FOREIGN + (in.get() & 0xff)));
+        out.put((char) (INVALID_BYTE_BASE + (in.get() & 0xff)));
       }
       result = decoder.decode(in, out, true);
     }

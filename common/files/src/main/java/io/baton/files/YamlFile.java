@@ -38,12 +38,12 @@ public final class YamlFile {
   /**
    * The size limit, which is slightly above the largest file that {@code SpecFiles} reads.
    */
-  private static final int MOST_CHARACTERS = 17 << 20;
+  private static final int MAX_CHARACTERS = 17 << 20;
 
   /**
    * The alias limit. It can be high because aliased nodes are not copied.
    */
-  private static final int MOST_ALIASES = 10_000;
+  private static final int MAX_ALIASES = 10_000;
 
   /**
    * Matches characters that are neither printable nor whitespace.
@@ -93,19 +93,19 @@ public final class YamlFile {
             .setUseMarks(true)
             .setAllowNonScalarKeys(true)
             .setSchema(new CoreSchema())
-            .setCodePointLimit(MOST_CHARACTERS)
-            .setMaxAliasesForCollections(MOST_ALIASES)
+            .setCodePointLimit(MAX_CHARACTERS)
+            .setMaxAliasesForCollections(MAX_ALIASES)
             .build();
     List<Node> roots = new ArrayList<>();
     try {
-      if (hasControls(text) || isNestedTooDeeply(text, settings)) {
+      if (hasControlCharacters(text) || isNestedTooDeeply(text, settings)) {
         return List.of();
       }
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
       roots.removeIf(YamlFile::isNothing);
       return roots;
     } catch (MarkedYamlEngineException e) {
-      mistakes.add(place(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
+      mistakes.add(errorPosition(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
     } catch (NumberFormatException e) {
       mistakes.add(name, "contains an invalid escape sequence: in double quotes, write \\\\ for \\");
     } catch (YamlEngineException e) {
@@ -117,14 +117,14 @@ public final class YamlFile {
   /**
    * Returns the position to report. For an unterminated token this is its start, because the scanner searches for its end in later lines.
    */
-  private static Optional<Mark> place(MarkedYamlEngineException wrong) {
-    boolean unfinished = String.valueOf(wrong.getContext()).startsWith("while scanning");
-    return unfinished && wrong.getContextMark().isPresent()
-        ? wrong.getContextMark()
-        : wrong.getProblemMark();
+  private static Optional<Mark> errorPosition(MarkedYamlEngineException error) {
+    boolean unfinished = String.valueOf(error.getContext()).startsWith("while scanning");
+    return unfinished && error.getContextMark().isPresent()
+        ? error.getContextMark()
+        : error.getProblemMark();
   }
 
-  private boolean hasControls(String text) {
+  private boolean hasControlCharacters(String text) {
     Matcher control = CONTROL.matcher(text);
     if (!control.find()) {
       return false;
@@ -211,11 +211,11 @@ public final class YamlFile {
     Map<String, Entry> values = new LinkedHashMap<>();
     entries(path, node)
         .forEach(
-            (typed, entry) ->
-                Spelling.find(typed, known)
+            (givenKey, entry) ->
+                Spelling.find(givenKey, known)
                     .ifPresentOrElse(
                         key -> put(values, path, key, entry),
-                        () -> mistakes.add(entry.keyOrigin(), unknown(prefix, typed, known))));
+                        () -> mistakes.add(entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
     values.values().removeIf(entry -> isNothing(entry.node()) || expandsToNothing(entry.node()));
     return values;
   }
@@ -229,10 +229,10 @@ public final class YamlFile {
         && expansion.isBlank(unquoted(scalar));
   }
 
-  private static String unknown(String prefix, String typed, Collection<String> known) {
+  private static String unknownKeyMessage(String prefix, String givenKey, Collection<String> known) {
     List<String> paths = known.stream().map(key -> prefix + key).toList();
-    String meant = Spelling.suggestion(prefix + typed, paths);
-    return "unknown key '" + prefix + typed + "'" + (meant.isEmpty() ? "; valid keys: " + String.join(", ", paths) : meant);
+    String suggestion = Spelling.suggestion(prefix + givenKey, paths);
+    return "unknown key '" + prefix + givenKey + "'" + (suggestion.isEmpty() ? "; valid keys: " + String.join(", ", paths) : suggestion);
   }
 
   private void put(Map<String, Entry> values, String path, String key, Entry entry) {
@@ -290,7 +290,7 @@ public final class YamlFile {
       mistakes.add(at(node), path + ": expected a single value");
       return Optional.empty();
     }
-    if (SavedText.isForeign(scalar.getValue())) {
+    if (SavedText.hasInvalidBytes(scalar.getValue())) {
       mistakes.add(at(node), path + ": contains a character that is not valid UTF-8: save the file as UTF-8");
       return Optional.empty();
     }

@@ -37,7 +37,7 @@ class QuantitiesTest {
     "250 msec, 250",
     "0.25 h, 900000"
   })
-  void aDurationIsReadAsPeopleWriteIt(String text, long millis) {
+  void parsesCommonDurationFormats(String text, long millis) {
     assertThat(Quantities.duration(text)).isEqualTo(Duration.ofMillis(millis));
   }
 
@@ -59,14 +59,14 @@ class QuantitiesTest {
           0.4ms  | '0.4ms' is shorter than 1ms
           999999999999999w | '999999999999999w' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
           """)
-  void whatIsNoneSaysWhy(String text, String why) {
+  void explainsWhyADurationIsInvalid(String text, String message) {
     assertThatThrownBy(() -> Quantities.duration(text))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(why);
+        .hasMessage(message);
   }
 
   @Property(tries = 200)
-  void whatIsWrittenIsReadBack(@ForAll @LongRange(min = 0, max = 4_000_000_000L) long millis) {
+  void aDurationSurvivesARoundTrip(@ForAll @LongRange(min = 0, max = 4_000_000_000L) long millis) {
     Duration duration = Duration.ofMillis(millis);
 
     assertThat(Quantities.duration(Quantities.text(duration))).isEqualTo(duration);
@@ -77,19 +77,19 @@ class QuantitiesTest {
     "64KB, 65536", "512MB, 536870912", "2GB, 2147483648", "2GiB, 2147483648", "1TB, 1099511627776",
     "64 mb, 67108864", "1.5g, 1610612736", "64Mi, 67108864", "100 B, 100", "0, 0"
   })
-  void aSizeIsReadAsPeopleWriteIt(String text, long bytes) {
+  void parsesCommonSizeFormats(String text, long bytes) {
     assertThat(Quantities.bytes(text)).isEqualTo(bytes);
   }
 
   @Test
-  void aSizeThatIsNoneSaysWhy() {
+  void explainsWhyASizeIsInvalid() {
     assertThatThrownBy(() -> Quantities.bytes("64"))
         .hasMessage("'64' has no unit: write 64MB or 64GB");
     assertThatThrownBy(() -> Quantities.bytes("1,5GB"))
         .hasMessage("'1,5GB' contains a comma: write 1.5gb if that is what you mean");
-    for (String none : new String[] {"10%", "", "many", "-1MB", "999999999999999TB"}) {
-      assertThatThrownBy(() -> Quantities.bytes(none))
-          .hasMessage("'" + none + "' is not a size: write 64KB, 512MB or 2GB");
+    for (String invalid : new String[] {"10%", "", "many", "-1MB", "999999999999999TB"}) {
+      assertThatThrownBy(() -> Quantities.bytes(invalid))
+          .hasMessage("'" + invalid + "' is not a size: write 64KB, 512MB or 2GB");
     }
   }
 
@@ -103,19 +103,19 @@ class QuantitiesTest {
     "1e+06, 1000000",
     "5.0, 5"
   })
-  void aWholeNumberIsReadAsPeopleAndTemplatesWriteIt(String text, long number) {
+  void parsesWholeNumbersAsPeopleAndTemplatesWriteThem(String text, long number) {
     assertThat(Quantities.wholeNumber(text)).isEqualTo(number);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"two", "1.5", "", "1e99", "99999999999999999999", "5s", "1__0"})
-  void whatIsNoWholeNumberIsRefused(String text) {
+  void rejectsAnInvalidWholeNumber(String text) {
     assertThatThrownBy(() -> Quantities.wholeNumber(text))
         .hasMessage("'" + text + "' is not a whole number");
   }
 
   @Test
-  void whatCanBeReadInTwoWaysIsAskedAbout() {
+  void rejectsAnAmbiguousThousandsSeparator() {
     for (String thousand : new String[] {"1.000", "1,000"}) {
       assertThatThrownBy(() -> Quantities.wholeNumber(thousand))
           .hasMessage("'" + thousand + "' is ambiguous: write 1000 if that is what you mean");
@@ -123,7 +123,7 @@ class QuantitiesTest {
   }
 
   @Test
-  void wordsMayHaveAnyStyle() {
+  void choicesAndBooleansIgnoreCaseAndSeparatorStyle() {
     Map<String, Integer> words = Map.of("active-passive", 1);
 
     assertThat(Quantities.choice("Active_Passive ", words)).isEqualTo(1);

@@ -13,7 +13,7 @@ class SavedTextTest {
   private static final String TEXT = "zone: Z\u00fcrich # \u2192 \ud83d\ude00\n";
 
   @Test
-  void textIsReadWhateverUnicodeItIsSavedIn() {
+  void decodesUtf8AndUtf16WithOrWithoutAByteOrderMark() {
     assertThat(SavedText.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
     for (Charset charset :
         new Charset[] {
@@ -26,22 +26,22 @@ class SavedTextTest {
   }
 
   @Test
-  void aLetterOfAnotherEncodingKeepsItsPlaceAndIsKnown() {
+  void aCharacterInAnotherEncodingKeepsItsPositionAndIsDetected() {
     String read = SavedText.decode("a: \u00fcb".getBytes(Charset.forName("windows-1252")));
 
     assertThat(read).startsWith("a: ").endsWith("b").hasSize(5);
-    assertThat(SavedText.isForeign(read)).isTrue();
-    assertThat(SavedText.isForeign(TEXT)).isFalse();
+    assertThat(SavedText.hasInvalidBytes(read)).isTrue();
+    assertThat(SavedText.hasInvalidBytes(TEXT)).isFalse();
   }
 
   @Test
-  void blanksFromWebPagesAreBlanks() {
+  void normalizesWhitespaceCopiedFromWebPages() {
     assertThat(SavedText.clean("\ufeffttl:\u00a05s\u200b\r\n\u3000x\u001a\r\n"))
         .isEqualTo("ttl: 5s\r\n x");
   }
 
   @Property(tries = 300)
-  void anyBytesAreRead(@ForAll @Size(max = 40) byte[] bytes) {
+  void decodesArbitraryBytes(@ForAll @Size(max = 40) byte[] bytes) {
     assertThat(SavedText.decode(bytes)).hasSizeLessThanOrEqualTo(bytes.length);
   }
 }

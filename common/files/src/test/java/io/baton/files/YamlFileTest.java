@@ -20,18 +20,18 @@ class YamlFileTest {
       new YamlFile("f.yaml", mistakes, new Expansion(Map.of("TTL", "5s")));
 
   private Map<String, YamlFile.Entry> settings(String text) {
-    Node root = file.parse(text).orElseThrow(() -> new AssertionError(found()));
+    Node root = file.parse(text).orElseThrow(() -> new AssertionError(reportedErrors()));
     return file.settings("the file", root, "", KNOWN);
   }
 
-  private List<String> found() {
-    InvalidSettingsException wrong =
+  private List<String> reportedErrors() {
+    InvalidSettingsException exception =
         catchThrowableOfType(InvalidSettingsException.class, mistakes::throwIfAny);
-    return wrong == null ? List.of() : wrong.mistakes();
+    return exception == null ? List.of() : exception.mistakes();
   }
 
   @Test
-  void whatExpandsToNothingIsLeftOut() {
+  void omitsASettingThatExpandsToNothing() {
     assertThat(settings("name: ${NAME:-}\nttl: ${TTL:-}\nlock-delay: ''\n"))
         .containsOnlyKeys("ttl", "lock-delay");
     assertThat(settings("name: ${NAME}\n"))
@@ -41,40 +41,40 @@ class YamlFileTest {
 
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void aMappingThatMergesItselfIsAMistake() {
+  void rejectsAMappingThatMergesItself() {
     assertThat(file.parse("named: &a [&a again, *a]")).isPresent();
     assertThat(file.parse("members: &a\n  <<: *a\n")).isEmpty();
-    assertThat(found()).containsExactly("f.yaml:2:7: alias *a refers to a node that contains it");
+    assertThat(reportedErrors()).containsExactly("f.yaml:2:7: alias *a refers to a node that contains it");
   }
 
   @Test
-  void anEscapeThatIsNoCharacterIsAMistake() {
+  void rejectsAnInvalidEscapeSequence() {
     assertThat(file.parse("name: \"a\\U")).isEmpty();
-    assertThat(found()).singleElement().asString().contains("an invalid escape sequence");
+    assertThat(reportedErrors()).singleElement().asString().contains("an invalid escape sequence");
   }
 
   @Test
-  void anchorsAreMergedAndUsedOften() {
+  void supportsMergeKeysAndManyAliases() {
     String aliases =
         IntStream.range(0, 200).mapToObj(i -> "  c" + i + ": *c\n").collect(Collectors.joining());
 
     Node root =
         file.parse("base: &b {ttl: 5s}\nc: &c {tcp: 1}\nmany:\n" + aliases + "g:\n  <<: *b\n")
-            .orElseThrow(() -> new AssertionError(found()));
+            .orElseThrow(() -> new AssertionError(reportedErrors()));
 
     Node group = Objects.requireNonNull(file.entries("the file", root).get("g")).node();
     assertThat(file.settings("g", group, "", KNOWN)).containsOnlyKeys("ttl");
   }
 
   @Test
-  void aMistakeIsNamedWhereItIs() {
+  void reportsThePositionOfASyntaxError() {
     assertThat(file.parse("name: a\nttl:5s\nlock-delay: 1s\n")).isEmpty();
-    assertThat(found()).singleElement().asString().startsWith("f.yaml:2:1: ");
+    assertThat(reportedErrors()).singleElement().asString().startsWith("f.yaml:2:1: ");
   }
 
   @Test
-  void aControlCharacterIsNamedWhereItIs() {
+  void reportsThePositionOfAControlCharacter() {
     assertThat(file.parse("name: a # \u00c3\u0084\n")).isEmpty();
-    assertThat(found()).containsExactly("f.yaml:1:12: contains a control character (U+0084)");
+    assertThat(reportedErrors()).containsExactly("f.yaml:1:12: contains a control character (U+0084)");
   }
 }

@@ -11,36 +11,36 @@ import java.util.concurrent.Future;
 
 /**
  * A {@link ResponseStream} that writes to a Netty channel.
- * @param kept false if the stream limit was reached; the client has then received an error response, and all writes fail
+ * @param accepted false if the stream limit was reached; the client has then received an error response, and all writes fail
  */
-record ChannelResponseStream(Channel connection, HttpConnections connections, boolean kept)
+record ChannelResponseStream(Channel connection, HttpConnections connections, boolean accepted)
     implements ResponseStream {
   @Override
   public CompletionStage<Boolean> write(String text) {
-    if (!kept || !connection.isActive()) {
+    if (!accepted || !connection.isActive()) {
       return CompletableFuture.completedFuture(false);
     }
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
-    Future<?> stuck = connections.endInTime(connection);
+    Future<?> writeTimeout = connections.scheduleTimeout(connection);
     var unused =
         connection
             .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(text.getBytes(UTF_8))))
             .addListener(
                 written -> {
-                  stuck.cancel(false);
+                  writeTimeout.cancel(false);
                   sent.complete(written.isSuccess());
                 });
     return sent;
   }
 
   @Override
-  public void whenEnded(Runnable ended) {
+  public void onClose(Runnable ended) {
     var unused = connection.closeFuture().addListener(closed -> ended.run());
   }
 
   @Override
   public void end() {
-    if (kept) {
+    if (accepted) {
       HttpConnections.end(connection);
     }
   }

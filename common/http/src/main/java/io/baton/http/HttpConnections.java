@@ -13,32 +13,32 @@ import java.util.concurrent.TimeUnit;
  * Limits the number and the lifetime of a port's connections. Streams have a separate limit, so that they cannot crowd out health probes. Owned by the port's thread.
  */
 final class HttpConnections {
-  private final Duration limit;
+  private final Duration timeout;
 
   /**
    * The non-streaming connections and their timeout tasks, oldest first.
    */
-  private final Map<Channel, Future<?>> asking = new LinkedHashMap<>();
+  private final Map<Channel, Future<?>> requests = new LinkedHashMap<>();
 
   private final Set<Channel> streams = new HashSet<>();
 
-  HttpConnections(Duration limit) {
-    this.limit = limit;
+  HttpConnections(Duration timeout) {
+    this.timeout = timeout;
   }
 
   void admit(Channel connection) {
-    asking.put(connection, endInTime(connection));
+    requests.put(connection, scheduleTimeout(connection));
     var unused =
         connection
             .closeFuture()
             .addListener(
                 closed -> {
-                  leave(connection);
+                  removeRequest(connection);
                   streams.remove(connection);
                 });
-    if (asking.size() > HttpServerPort.CONNECTIONS) {
-      Channel oldest = asking.keySet().iterator().next();
-      leave(oldest);
+    if (requests.size() > HttpServerPort.MAX_CONNECTIONS) {
+      Channel oldest = requests.keySet().iterator().next();
+      removeRequest(oldest);
       end(oldest);
     }
   }
@@ -46,25 +46,25 @@ final class HttpConnections {
   /**
    * Turns a connection into a stream, which has no time limit. Returns false if the stream limit is reached or the connection is already closed.
    */
-  boolean keep(Channel connection) {
-    if (streams.size() >= HttpServerPort.STREAMS || !asking.containsKey(connection)) {
+  boolean promoteToStream(Channel connection) {
+    if (streams.size() >= HttpServerPort.MAX_STREAMS || !requests.containsKey(connection)) {
       return false;
     }
-    leave(connection);
+    removeRequest(connection);
     return streams.add(connection);
   }
 
   /**
    * Schedules the connection to be closed after the timeout, unless the returned future is cancelled. May be called from any thread.
    */
-  Future<?> endInTime(Channel connection) {
+  Future<?> scheduleTimeout(Channel connection) {
     return connection
         .eventLoop()
-        .schedule(() -> end(connection), limit.toMillis(), TimeUnit.MILLISECONDS);
+        .schedule(() -> end(connection), timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void leave(Channel connection) {
-    Future<?> end = asking.remove(connection);
+  private void removeRequest(Channel connection) {
+    Future<?> end = requests.remove(connection);
     if (end != null) {
       end.cancel(false);
     }

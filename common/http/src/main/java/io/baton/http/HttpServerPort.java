@@ -27,16 +27,16 @@ public final class HttpServerPort implements AutoCloseable {
   /**
    * The maximum number of concurrent connections, not counting streams.
    */
-  static final int CONNECTIONS = 256;
+  static final int MAX_CONNECTIONS = 256;
 
   /**
    * The maximum number of concurrent streaming responses.
    */
-  static final int STREAMS = 64;
+  static final int MAX_STREAMS = 64;
 
   private static final int BACKLOG = 128;
-  private static final int LONGEST_LINE = 4 << 10;
-  private static final int LARGEST_HEADERS = 16 << 10;
+  private static final int MAX_LINE_BYTES = 4 << 10;
+  private static final int MAX_HEADER_BYTES = 16 << 10;
 
   /**
    * Handles the requests that match no route. Called on the port's thread, so it must not block.
@@ -45,19 +45,19 @@ public final class HttpServerPort implements AutoCloseable {
     /**
      * Returns the response to a request.
      */
-    Answer answer(String method, URI uri);
+    JsonResponse handle(String method, URI uri);
   }
 
   /**
    * An HTTP status and a JSON body.
    */
-  public record Answer(int status, String body) {
-    static final Answer BAD_REQUEST = new Answer(400, "{\"status\":\"bad request\"}\n");
-    static final Answer NO_TLS =
-        new Answer(
+  public record JsonResponse(int status, String body) {
+    static final JsonResponse BAD_REQUEST = new JsonResponse(400, "{\"status\":\"bad request\"}\n");
+    static final JsonResponse NO_TLS =
+        new JsonResponse(
             400, "{\"status\":\"bad request\",\"reason\":\"this port serves plain HTTP, not HTTPS\"}\n");
 
-    RouteResponse reply() {
+    RouteResponse toRouteResponse() {
       return RouteResponse.json(status, body);
     }
   }
@@ -66,30 +66,30 @@ public final class HttpServerPort implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("baton-http", true), NioIoHandler.newFactory());
 
-  private final HttpConnections open;
+  private final HttpConnections openConnections;
   private final Pages pages;
   private final Routes routes = new Routes();
-  private final PageAuthorizer guard;
+  private final PageAuthorizer authorizer;
   private final Supplier<SslContext> tls;
   private final Channel port;
 
   /**
    * Opens the port.
-   * @param limit the maximum time from accepting a connection to sending its response
+   * @param timeout the maximum time from accepting a connection to sending its response
    * @throws IOException if the address cannot be bound
    */
-  public HttpServerPort(InetSocketAddress bind, Duration limit, PageAuthorizer guard, Pages pages)
+  public HttpServerPort(InetSocketAddress bind, Duration timeout, PageAuthorizer authorizer, Pages pages)
       throws IOException {
-    this.guard = guard;
-    this.tls = guard.credentials().following(keys -> TlsOrPlain.server(keys).build());
-    this.open = new HttpConnections(limit);
+    this.authorizer = authorizer;
+    this.tls = authorizer.credentials().following(keys -> TlsOrPlain.server(keys).build());
+    this.openConnections = new HttpConnections(timeout);
     this.pages = pages;
     ChannelFuture bound =
         new ServerBootstrap()
             .group(thread)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .childHandler(connections())
+            .childHandler(connectionInitializer())
             .bind(bind)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -99,16 +99,16 @@ public final class HttpServerPort implements AutoCloseable {
     port = bound.channel();
   }
 
-  private ChannelInitializer<Channel> connections() {
+  private ChannelInitializer<Channel> connectionInitializer() {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel connection) {
-        open.admit(connection);
+        openConnections.admit(connection);
         connection
             .pipeline()
-            .addLast(new TlsDetector(guard.credentials(), tls))
-            .addLast(new HttpServerCodec(LONGEST_LINE, LARGEST_HEADERS, LARGEST_HEADERS))
-            .addLast(new RequestHandler(pages, routes, guard, open));
+            .addLast(new TlsDetector(authorizer.credentials(), tls))
+            .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_HEADER_BYTES))
+            .addLast(new RequestHandler(pages, routes, authorizer, openConnections));
       }
     };
   }
@@ -124,7 +124,7 @@ public final class HttpServerPort implements AutoCloseable {
   /**
    * Returns the port number that the server listens on.
    */
-  public int number() {
+  public int portNumber() {
     return ((InetSocketAddress) port.localAddress()).getPort();
   }
 

@@ -37,23 +37,23 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
    */
   public Route restrict(Route route) {
     return request ->
-        refusal(request)
+        denialReason(request)
             .<CompletionStage<RouteResponse>>map(
-                why -> CompletableFuture.completedFuture(withheld(FORBIDDEN, why).reply()))
-            .orElseGet(() -> route.answer(request));
+                reason -> CompletableFuture.completedFuture(redacted(FORBIDDEN, reason).toRouteResponse()))
+            .orElseGet(() -> route.handle(request));
   }
 
   /**
    * Returns the full response if the client is authorized, and otherwise its status with the body replaced by the reason.
    */
-  HttpServerPort.Answer shown(RouteRequest request, HttpServerPort.Answer whole) {
-    return refusal(request).map(why -> withheld(whole.status(), why)).orElse(whole);
+  HttpServerPort.JsonResponse filter(RouteRequest request, HttpServerPort.JsonResponse fullResponse) {
+    return denialReason(request).map(reason -> redacted(fullResponse.status(), reason)).orElse(fullResponse);
   }
 
   /**
    * Returns the authenticated name of the connection's client, if it presented a certificate.
    */
-  Optional<String> proven(Channel connection) throws CertificateException {
+  Optional<String> authenticatedName(Channel connection) throws CertificateException {
     SslHandler tls = connection.pipeline().get(SslHandler.class);
     return tls == null ? Optional.empty() : credentials.keys().proven(tls.engine().getSession());
   }
@@ -61,13 +61,13 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
   /**
    * Audits an invalid client certificate and returns the response for it.
    */
-  HttpServerPort.Answer distrusted(String from, URI page, CertificateException why) {
-    audit.refused("", from, "read " + page.getRawPath(), String.valueOf(why.getMessage()));
-    return withheld(FORBIDDEN, "the certificate has expired or is not trusted");
+  HttpServerPort.JsonResponse rejectCertificate(String from, URI page, CertificateException reason) {
+    audit.refused("", from, "read " + page.getRawPath(), String.valueOf(reason.getMessage()));
+    return redacted(FORBIDDEN, "the certificate has expired or is not trusted");
   }
 
-  private Optional<String> refusal(RouteRequest request) {
-    Optional<String> name = request.provenName();
+  private Optional<String> denialReason(RouteRequest request) {
+    Optional<String> name = request.authenticatedName();
     if (!credentials.isSecure()) {
       return Optional.empty();
     }
@@ -77,12 +77,12 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
     if (readers.mayRead(name.get(), request.uri())) {
       return Optional.empty();
     }
-    String why = "this name has no known role that permits reading details";
-    audit.refused(name.get(), request.address(), "read " + request.uri().getRawPath(), why);
-    return Optional.of(why);
+    String reason = "this name has no known role that permits reading details";
+    audit.refused(name.get(), request.address(), "read " + request.uri().getRawPath(), reason);
+    return Optional.of(reason);
   }
 
-  private static HttpServerPort.Answer withheld(int status, String why) {
-    return new HttpServerPort.Answer(status, "{\"reason\":\"" + why + "\"}\n");
+  private static HttpServerPort.JsonResponse redacted(int status, String reason) {
+    return new HttpServerPort.JsonResponse(status, "{\"reason\":\"" + reason + "\"}\n");
   }
 }

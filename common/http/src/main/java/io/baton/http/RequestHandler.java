@@ -40,29 +40,29 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   /**
    * The maximum body size of a request to a route, in bytes. The default handler ignores bodies.
    */
-  static final int LARGEST_BODY = 16 << 10;
+  static final int MAX_BODY_BYTES = 16 << 10;
 
   private static final RouteResponse TOO_LARGE =
       RouteResponse.json(413, "{\"status\":\"too large\"}\n");
-  private static final RouteResponse CROWDED =
+  private static final RouteResponse TOO_MANY_STREAMS =
       RouteResponse.json(503, "{\"reason\":\"too many open streams\"}\n");
   private static final RouteResponse FAILED = RouteResponse.json(500, "{\"status\":\"failed\"}\n");
 
   private final HttpServerPort.Pages pages;
   private final Routes routes;
-  private final PageAuthorizer guard;
+  private final PageAuthorizer authorizer;
   private final HttpConnections connections;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
   private @Nullable HttpRequest request;
-  private boolean answered;
+  private boolean responded;
 
   RequestHandler(
       HttpServerPort.Pages pages,
       Routes routes,
-      PageAuthorizer guard,
+      PageAuthorizer authorizer,
       HttpConnections connections) {
     this.connections = connections;
-    this.guard = guard;
+    this.authorizer = authorizer;
     this.routes = routes;
     this.pages = pages;
   }
@@ -72,62 +72,62 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     if (part instanceof HttpRequest head) {
       request = head;
     }
-    if (part instanceof HttpContent more && body.size() <= LARGEST_BODY) {
-      body.writeBytes(ByteBufUtil.getBytes(more.content()));
+    if (part instanceof HttpContent content && body.size() <= MAX_BODY_BYTES) {
+      body.writeBytes(ByteBufUtil.getBytes(content.content()));
     }
-    if (part instanceof LastHttpContent && request != null && !answered) {
-      answered = true;
+    if (part instanceof LastHttpContent && request != null && !responded) {
+      responded = true;
       var unused =
-          answer(context.channel(), request)
+          handle(context.channel(), request)
               .whenCompleteAsync(
                   (reply, failure) -> reply(context, failure == null ? reply : FAILED),
                   context.executor());
     }
   }
 
-  private CompletionStage<RouteResponse> answer(Channel connection, HttpRequest asked) {
-    if (asked.decoderResult().isFailure()) {
-      return completedFuture(HttpServerPort.Answer.BAD_REQUEST.reply());
+  private CompletionStage<RouteResponse> handle(Channel connection, HttpRequest incoming) {
+    if (incoming.decoderResult().isFailure()) {
+      return completedFuture(HttpServerPort.JsonResponse.BAD_REQUEST.toRouteResponse());
     }
     try {
-      return answer(connection, asked, URI.create(asked.uri()));
-    } catch (IllegalArgumentException noUri) {
-      return completedFuture(HttpServerPort.Answer.BAD_REQUEST.reply());
+      return handle(connection, incoming, URI.create(incoming.uri()));
+    } catch (IllegalArgumentException invalidUri) {
+      return completedFuture(HttpServerPort.JsonResponse.BAD_REQUEST.toRouteResponse());
     }
   }
 
-  private CompletionStage<RouteResponse> answer(Channel connection, HttpRequest asked, URI page) {
+  private CompletionStage<RouteResponse> handle(Channel connection, HttpRequest incoming, URI page) {
     String from = Audit.host(connection.remoteAddress());
     Optional<SslHandler> tls = Optional.ofNullable(connection.pipeline().get(SslHandler.class));
     try {
-      return answer(
+      return handle(
           new RouteRequest(
-              asked.method().name(),
+              incoming.method().name(),
               page,
-              headers(asked),
+              headers(incoming),
               body.toString(StandardCharsets.UTF_8),
               from,
               tls.isPresent(),
-              guard.proven(connection),
+              authorizer.authenticatedName(connection),
               tls.map(handler -> handler.engine().getSession())));
     } catch (CertificateException e) {
-      return completedFuture(guard.distrusted(from, page, e).reply());
+      return completedFuture(authorizer.rejectCertificate(from, page, e).toRouteResponse());
     }
   }
 
-  private CompletionStage<RouteResponse> answer(RouteRequest asked) {
-    Optional<Route> route = routes.of(asked.uri());
+  private CompletionStage<RouteResponse> handle(RouteRequest incoming) {
+    Optional<Route> route = routes.find(incoming.uri());
     if (route.isEmpty()) {
-      return completedFuture(guard.shown(asked, pages.answer(asked.method(), asked.uri())).reply());
+      return completedFuture(authorizer.filter(incoming, pages.handle(incoming.method(), incoming.uri())).toRouteResponse());
     }
-    return body.size() > LARGEST_BODY
+    return body.size() > MAX_BODY_BYTES
         ? completedFuture(TOO_LARGE)
-        : completedFuture(asked).thenCompose(route.get()::answer);
+        : completedFuture(incoming).thenCompose(route.get()::handle);
   }
 
-  private static Map<String, String> headers(HttpRequest asked) {
+  private static Map<String, String> headers(HttpRequest incoming) {
     Map<String, String> headers = new HashMap<>();
-    for (Map.Entry<String, String> header : asked.headers()) {
+    for (Map.Entry<String, String> header : incoming.headers()) {
       headers.merge(
           header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (a, b) -> a + "," + b);
     }
@@ -136,20 +136,20 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
   private void reply(ChannelHandlerContext context, RouteResponse reply) {
     reply
-        .opened()
-        .ifPresentOrElse(opened -> stream(context, reply, opened), () -> send(context, reply));
+        .onOpen()
+        .ifPresentOrElse(onOpen -> stream(context, reply, onOpen), () -> send(context, reply));
   }
 
   private void stream(
-      ChannelHandlerContext context, RouteResponse reply, Consumer<ResponseStream> opened) {
-    boolean kept = connections.keep(context.channel());
-    if (kept) {
+      ChannelHandlerContext context, RouteResponse reply, Consumer<ResponseStream> onOpen) {
+    boolean accepted = connections.promoteToStream(context.channel());
+    if (accepted) {
       HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-      var unused = context.channel().writeAndFlush(headed(head, reply));
+      var unused = context.channel().writeAndFlush(withHeaders(head, reply));
     } else {
-      send(context, CROWDED);
+      send(context, TOO_MANY_STREAMS);
     }
-    opened.accept(new ChannelResponseStream(context.channel(), connections, kept));
+    onOpen.accept(new ChannelResponseStream(context.channel(), connections, accepted));
   }
 
   static void send(ChannelHandlerContext context, RouteResponse reply) {
@@ -162,11 +162,11 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     var unused =
         context
             .channel()
-            .writeAndFlush(headed(response, reply))
+            .writeAndFlush(withHeaders(response, reply))
             .addListener(ChannelFutureListener.CLOSE);
   }
 
-  private static HttpResponse headed(HttpResponse response, RouteResponse reply) {
+  private static HttpResponse withHeaders(HttpResponse response, RouteResponse reply) {
     response
         .headers()
         .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)

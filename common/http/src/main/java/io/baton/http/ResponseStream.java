@@ -15,7 +15,7 @@ public interface ResponseStream {
   /**
    * Runs the callback once the stream is closed by either side, even if it is already closed.
    */
-  void whenEnded(Runnable ended);
+  void onClose(Runnable callback);
 
   /**
    * Closes the stream.

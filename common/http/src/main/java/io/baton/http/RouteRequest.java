@@ -11,7 +11,7 @@ import javax.net.ssl.SSLSession;
  * @param headers the headers by lower-case name; multiple values of one header are joined with commas
  * @param address the client's address
  * @param tls whether the request arrived over TLS
- * @param provenName the name in the client's certificate, if it presented a trusted one
+ * @param authenticatedName the name in the client's certificate, if it presented a trusted one
  * @param session the TLS session, for routes that verify the certificate themselves
  */
 public record RouteRequest(
@@ -21,7 +21,7 @@ public record RouteRequest(
     String body,
     String address,
     boolean tls,
-    Optional<String> provenName,
+    Optional<String> authenticatedName,
     Optional<SSLSession> session) {
   /**
    * Creates a request without a TLS session, for requests that do not come from a connection.
@@ -33,8 +33,8 @@ public record RouteRequest(
       String body,
       String address,
       boolean tls,
-      Optional<String> provenName) {
-    this(method, uri, headers, body, address, tls, provenName, Optional.empty());
+      Optional<String> authenticatedName) {
+    this(method, uri, headers, body, address, tls, authenticatedName, Optional.empty());
   }
 
   /**

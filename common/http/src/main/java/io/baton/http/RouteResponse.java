@@ -44,20 +44,20 @@ public final class RouteResponse {
 
   /**
    * Creates a 200 response whose body streams until either side closes it. The client receives a 503 instead if the port has too many open streams.
-   * @param opened called once on the port's thread; after a 503 it receives a stream on which all writes fail
+   * @param onOpen called once on the port's thread; after a 503 it receives a stream on which all writes fail
    */
-  public static RouteResponse stream(String contentType, Consumer<ResponseStream> opened) {
+  public static RouteResponse stream(String contentType, Consumer<ResponseStream> onOpen) {
     return new RouteResponse(
-        200, Map.of("content-type", contentType), new byte[0], Optional.of(opened));
+        200, Map.of("content-type", contentType), new byte[0], Optional.of(onOpen));
   }
 
   /**
    * Returns a copy with the given header, replacing any header of the same name.
    */
-  public RouteResponse with(String name, String value) {
-    Map<String, String> more = new HashMap<>(headers);
-    more.put(name.toLowerCase(Locale.ROOT), value);
-    return new RouteResponse(status, Map.copyOf(more), body, stream);
+  public RouteResponse withHeader(String name, String value) {
+    Map<String, String> copy = new HashMap<>(headers);
+    copy.put(name.toLowerCase(Locale.ROOT), value);
+    return new RouteResponse(status, Map.copyOf(copy), body, stream);
   }
 
   /**
@@ -81,7 +81,7 @@ public final class RouteResponse {
     return new String(body, UTF_8);
   }
 
-  Optional<Consumer<ResponseStream>> opened() {
+  Optional<Consumer<ResponseStream>> onOpen() {
     return stream;
   }
 

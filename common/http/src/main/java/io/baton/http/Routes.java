@@ -17,7 +17,7 @@ final class Routes {
     }
   }
 
-  Optional<Route> of(URI page) {
+  Optional<Route> find(URI page) {
     String path = String.valueOf(page.getPath());
     int end = path.indexOf('/', 1);
     return Optional.ofNullable(byPath.get(end < 0 ? path : path.substring(0, end)));

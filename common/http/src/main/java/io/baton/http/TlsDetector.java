@@ -28,7 +28,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
         && bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE) {
       if (!credentials.canServe()) {
         ReferenceCountUtil.release(message);
-        RequestHandler.send(context, HttpServerPort.Answer.NO_TLS.reply());
+        RequestHandler.send(context, HttpServerPort.JsonResponse.NO_TLS.toRouteResponse());
         return;
       }
       context.pipeline().addAfter(context.name(), null, tls.get().newHandler(context.alloc()));

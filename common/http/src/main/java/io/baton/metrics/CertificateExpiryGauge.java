@@ -11,14 +11,14 @@ public final class CertificateExpiryGauge {
   /**
    * Registers the gauge, which reports on the certificate in use at the time of each scrape. Does nothing if the process has no certificate.
    */
-  public static void describe(Credentials credentials, MeterGroup meters) {
+  public static void register(Credentials credentials, MeterGroup meters) {
     if (credentials.canServe()) {
       meters.gauge(
           "baton_certificate_end_timestamp_seconds",
           "Earliest expiry time in the certificate chain of this process.",
           () ->
               credentials.keys().chain().stream()
-                  .mapToDouble(one -> one.getNotAfter().toInstant().getEpochSecond())
+                  .mapToDouble(certificate -> certificate.getNotAfter().toInstant().getEpochSecond())
                   .min()
                   .orElse(Double.NaN));
     }

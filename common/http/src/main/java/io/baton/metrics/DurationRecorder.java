@@ -9,47 +9,47 @@ import java.util.function.LongConsumer;
 public final class DurationRecorder {
   private static final LongConsumer[] NONE = {};
 
-  private final long[] newest;
+  private final long[] recentSamples;
   private long count;
   private LongConsumer[] histograms = NONE;
 
   /**
    * Creates a recorder that buffers the given number of samples for histograms that are attached later.
    */
-  public DurationRecorder(int kept) {
-    this.newest = new long[kept];
+  public DurationRecorder(int buffered) {
+    this.recentSamples = new long[buffered];
   }
 
   /**
    * Records a duration. A negative value, which clock skew can cause, counts as zero. Never throws, because metrics must not disrupt the caller and a histogram may be third-party code.
    */
   public void record(long nanos) {
-    long took = Math.max(0, nanos);
-    for (LongConsumer histogram : keep(took)) {
+    long sample = Math.max(0, nanos);
+    for (LongConsumer histogram : buffer(sample)) {
       try {
-        histogram.accept(took);
+        histogram.accept(sample);
       } catch (Throwable e) {
         // This histogram misses one sample.
       }
     }
   }
 
-  private synchronized LongConsumer[] keep(long nanos) {
-    newest[(int) (count++ % newest.length)] = nanos;
+  private synchronized LongConsumer[] buffer(long nanos) {
+    recentSamples[(int) (count++ % recentSamples.length)] = nanos;
     return histograms;
   }
 
   /**
    * Attaches a histogram, which receives the buffered samples and all future ones.
    */
-  public void feed(LongConsumer histogram) {
-    long[] kept;
+  public void attach(LongConsumer histogram) {
+    long[] buffered;
     synchronized (this) {
-      kept = Arrays.copyOf(newest, (int) Math.min(count, newest.length));
-      LongConsumer[] more = Arrays.copyOf(histograms, histograms.length + 1);
-      more[histograms.length] = histogram;
-      histograms = more;
+      buffered = Arrays.copyOf(recentSamples, (int) Math.min(count, recentSamples.length));
+      LongConsumer[] extended = Arrays.copyOf(histograms, histograms.length + 1);
+      extended[histograms.length] = histogram;
+      histograms = extended;
     }
-    Arrays.stream(kept).forEach(histogram);
+    Arrays.stream(buffered).forEach(histogram);
   }
 }

@@ -21,9 +21,9 @@ public final class MeterGroup {
   private static final List<String> UNITS = List.of("seconds", "bytes");
 
   private final MeterRegistry registry;
-  private final Tags common;
-  private final List<Meter> own = new ArrayList<>();
-  private final List<MeterGroup> parts = new ArrayList<>();
+  private final Tags commonTags;
+  private final List<Meter> registered = new ArrayList<>();
+  private final List<MeterGroup> children = new ArrayList<>();
 
   /**
    * Strong references to the value suppliers, which Micrometer references only weakly.
@@ -37,25 +37,25 @@ public final class MeterGroup {
     this(registry, Tags.empty());
   }
 
-  private MeterGroup(MeterRegistry registry, Tags common) {
+  private MeterGroup(MeterRegistry registry, Tags commonTags) {
     this.registry = registry;
-    this.common = common;
+    this.commonTags = commonTags;
   }
 
   /**
    * Returns a child group whose meters all have the given labels. It is removed together with this group.
    */
-  public synchronized MeterGroup part(String... labels) {
-    MeterGroup part = apart(labels);
-    parts.add(part);
-    return part;
+  public synchronized MeterGroup child(String... labels) {
+    MeterGroup child = detachedChild(labels);
+    children.add(child);
+    return child;
   }
 
   /**
    * Returns an independent group whose meters all have the given labels. The caller must keep a reference to it and remove it.
    */
-  public MeterGroup apart(String... labels) {
-    return new MeterGroup(registry, common.and(labels));
+  public MeterGroup detachedChild(String... labels) {
+    return new MeterGroup(registry, commonTags.and(labels));
   }
 
   /**
@@ -63,11 +63,11 @@ public final class MeterGroup {
    */
   public synchronized void gauge(String name, String help, DoubleSupplier value, String... labels) {
     sources.add(value);
-    own.add(
-        Gauge.builder(dotted(name), value, DoubleSupplier::getAsDouble)
+    registered.add(
+        Gauge.builder(micrometerName(name), value, DoubleSupplier::getAsDouble)
             .baseUnit(unit(name))
             .description(help)
-            .tags(common.and(labels))
+            .tags(commonTags.and(labels))
             .register(registry));
   }
 
@@ -84,10 +84,10 @@ public final class MeterGroup {
   public synchronized void counter(
       String name, String help, DoubleSupplier count, String... labels) {
     sources.add(count);
-    own.add(
-        FunctionCounter.builder(dotted(without(name, "total")), count, DoubleSupplier::getAsDouble)
+    registered.add(
+        FunctionCounter.builder(micrometerName(stripSuffix(name, "total")), count, DoubleSupplier::getAsDouble)
             .description(help)
-            .tags(common.and(labels))
+            .tags(commonTags.and(labels))
             .register(registry));
   }
 
@@ -98,32 +98,32 @@ public final class MeterGroup {
       String name,
       String help,
       HistogramBuckets buckets,
-      DurationRecorder times,
+      DurationRecorder recorder,
       String... labels) {
     Timer timer =
-        Timer.builder(dotted(name))
+        Timer.builder(micrometerName(name))
             .description(help)
             .serviceLevelObjectives(buckets.bounds())
-            .tags(common.and(labels))
+            .tags(commonTags.and(labels))
             .register(registry);
-    times.feed(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
+    recorder.attach(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
   }
 
   /**
    * Removes the gauges and counters from the registry.
    */
   public synchronized void remove() {
-    parts.forEach(MeterGroup::remove);
-    parts.clear();
-    own.forEach(registry::remove);
-    own.clear();
+    children.forEach(MeterGroup::remove);
+    children.clear();
+    registered.forEach(registry::remove);
+    registered.clear();
     sources.clear();
   }
 
   /**
    * Returns an enum constant as a label value, such as {@code session_expired}.
    */
-  public static String word(Enum<?> constant) {
+  public static String labelValue(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
@@ -131,15 +131,15 @@ public final class MeterGroup {
     return UNITS.stream().filter(unit -> name.endsWith("_" + unit)).findFirst().orElse(null);
   }
 
-  private static String dotted(String name) {
+  private static String micrometerName(String name) {
     String unit = unit(name);
-    return (unit == null ? name : without(name, unit)).replace('_', '.');
+    return (unit == null ? name : stripSuffix(name, unit)).replace('_', '.');
   }
 
-  private static String without(String name, String end) {
-    if (!name.endsWith("_" + end)) {
-      throw new IllegalArgumentException(name + " does not end in _" + end);
+  private static String stripSuffix(String name, String suffix) {
+    if (!name.endsWith("_" + suffix)) {
+      throw new IllegalArgumentException(name + " does not end in _" + suffix);
     }
-    return name.substring(0, name.length() - end.length() - 1);
+    return name.substring(0, name.length() - suffix.length() - 1);
   }
 }

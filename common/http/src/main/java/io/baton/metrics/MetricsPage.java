@@ -29,11 +29,11 @@ public final class MetricsPage implements Route, AutoCloseable {
       "application/openmetrics-text; version=1.0.0; charset=utf-8";
   private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
-  private static final int RESTS_A_READING = 3;
-  private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final RouteResponse CLOSED = refusal(503, "the process is shutting down");
+  private static final int PAUSE_FACTOR = 3;
+  private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final RouteResponse CLOSED = errorResponse(503, "the process is shutting down");
   private static final RouteResponse NO_MICROMETER =
-      refusal(
+      errorResponse(
           501,
           "metrics require io.micrometer:micrometer-registry-prometheus 1.13 or later on the agent's class path");
 
@@ -44,7 +44,7 @@ public final class MetricsPage implements Route, AutoCloseable {
     /**
      * Registers the meters. Called once.
      */
-    void describe(MeterGroup meters);
+    void register(MeterGroup meters);
 
     /**
      * Updates the values just before the meters are read. May block for a few seconds.
@@ -55,10 +55,10 @@ public final class MetricsPage implements Route, AutoCloseable {
   private final Source source;
   private final Consumer<Throwable> failures;
   private final ScheduledExecutorService thread =
-      new ScheduledThreadPoolExecutor(1, MetricsPage::daemon);
+      new ScheduledThreadPoolExecutor(1, MetricsPage::newDaemonThread);
   private final Map<String, CompletableFuture<RouteResponse>> waitingByType = new HashMap<>();
-  private long restedNanos = System.nanoTime();
-  private boolean asked;
+  private long pauseEndNanos = System.nanoTime();
+  private boolean started;
   private boolean closed;
 
   /**
@@ -76,14 +76,14 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<RouteResponse> answer(RouteRequest request) {
+  public CompletionStage<RouteResponse> handle(RouteRequest request) {
     if (!PATH.equals(request.uri().getPath())) {
-      return completedFuture(refusal(404, "no such page"));
+      return completedFuture(errorResponse(404, "no such page"));
     }
     if (!METHODS.contains(request.method())) {
-      return completedFuture(refusal(405, "only GET, HEAD and OPTIONS are allowed"));
+      return completedFuture(errorResponse(405, "only GET, HEAD and OPTIONS are allowed"));
     }
-    return next(typeFor(request.header("accept")));
+    return awaitNextCollection(typeFor(request.header("accept")));
   }
 
   private static String typeFor(String accepted) {
@@ -91,27 +91,27 @@ public final class MetricsPage implements Route, AutoCloseable {
     return plain && !accepted.contains("application/openmetrics-text") ? TEXT : OPEN_METRICS;
   }
 
-  private synchronized CompletionStage<RouteResponse> next(String type) {
+  private synchronized CompletionStage<RouteResponse> awaitNextCollection(String type) {
     if (closed) {
       return completedFuture(CLOSED);
     }
-    asked = true;
+    started = true;
     if (waitingByType.isEmpty()) {
-      readWhenRested();
+      scheduleCollection();
     }
     return waitingByType.computeIfAbsent(type, any -> new CompletableFuture<>());
   }
 
-  private synchronized void readWhenRested() {
-    var unused = thread.schedule(this::read, restedNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+  private synchronized void scheduleCollection() {
+    var unused = thread.schedule(this::collect, pauseEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   /**
    * Removes and returns the waiting requests. If the pause after the previous collection is not over yet, reschedules the collection and returns none.
    */
   private synchronized Map<String, CompletableFuture<RouteResponse>> takeWaiting() {
-    if (!closed && restedNanos - System.nanoTime() > 0) {
-      readWhenRested();
+    if (!closed && pauseEndNanos - System.nanoTime() > 0) {
+      scheduleCollection();
       return Map.of();
     }
     Map<String, CompletableFuture<RouteResponse>> taken = Map.copyOf(waitingByType);
@@ -119,26 +119,26 @@ public final class MetricsPage implements Route, AutoCloseable {
     return taken;
   }
 
-  private void read() {
+  private void collect() {
     Map<String, CompletableFuture<RouteResponse>> waiting = takeWaiting();
     if (waiting.isEmpty()) {
       return;
     }
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     try {
       PrometheusExposition loaded = loaded();
       source.refresh();
       waiting.forEach(
-          (type, reply) -> reply.complete(RouteResponse.of(200, type, loaded.write(type))));
+          (type, reply) -> reply.complete(RouteResponse.of(200, type, loaded.scrape(type))));
     } catch (RuntimeException | Error e) {
-      RouteResponse why = failed(e);
-      waiting.values().forEach(reply -> reply.complete(why));
+      RouteResponse error = failureResponse(e);
+      waiting.values().forEach(reply -> reply.complete(error));
     }
-    restAfter(System.nanoTime() - begun);
+    startPause(System.nanoTime() - startNanos);
   }
 
-  private synchronized void restAfter(long tookNanos) {
-    restedNanos = System.nanoTime() + Math.min(LONGEST_REST_NANOS, RESTS_A_READING * tookNanos);
+  private synchronized void startPause(long elapsedNanos) {
+    pauseEndNanos = System.nanoTime() + Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * elapsedNanos);
   }
 
   private PrometheusExposition loaded() {
@@ -146,7 +146,7 @@ public final class MetricsPage implements Route, AutoCloseable {
     if (loaded == null) {
       loaded = new PrometheusExposition();
       try {
-        source.describe(loaded.meters());
+        source.register(loaded.meters());
       } catch (RuntimeException | Error e) {
         loaded.close();
         throw e;
@@ -159,21 +159,21 @@ public final class MetricsPage implements Route, AutoCloseable {
   /**
    * Returns the error response for a failed collection. Micrometer also counts as missing after an {@code IllegalAccessError}, which occurs if its module is present but was not resolved.
    */
-  private RouteResponse failed(Throwable failure) {
+  private RouteResponse failureResponse(Throwable failure) {
     boolean missing =
         failure instanceof NoClassDefFoundError || failure instanceof IllegalAccessError;
     if (missing && String.valueOf(failure.getMessage()).contains("micrometer")) {
       return NO_MICROMETER;
     }
     failures.accept(failure);
-    return refusal(500, "failed to collect metrics: see the log");
+    return errorResponse(500, "failed to collect metrics: see the log");
   }
 
-  private static RouteResponse refusal(int status, String why) {
-    return RouteResponse.json(status, "{\"reason\":\"" + why + "\"}\n");
+  private static RouteResponse errorResponse(int status, String error) {
+    return RouteResponse.json(status, "{\"reason\":\"" + error + "\"}\n");
   }
 
-  private static Thread daemon(Runnable work) {
+  private static Thread newDaemonThread(Runnable work) {
     Thread thread = new Thread(work, "baton-metrics");
     thread.setDaemon(true);
     return thread;
@@ -190,7 +190,7 @@ public final class MetricsPage implements Route, AutoCloseable {
     closed = true;
     waitingByType.values().forEach(reply -> reply.complete(CLOSED));
     waitingByType.clear();
-    if (asked) {
+    if (started) {
       thread.execute(this::unload);
     }
     thread.shutdown();

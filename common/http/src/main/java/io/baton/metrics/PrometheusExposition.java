@@ -21,20 +21,20 @@ import java.util.Properties;
 final class PrometheusExposition implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final JvmGcMetrics collections = new JvmGcMetrics();
+  private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
   private final MeterGroup meters = new MeterGroup(registry);
 
   PrometheusExposition() {
     // Counting threads by state pauses all threads, once per state.
     registry.config().meterFilter(MeterFilter.denyNameStartsWith("jvm.threads.states"));
-    collections.bindTo(registry);
+    gcMetrics.bindTo(registry);
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
     new UptimeMetrics().bindTo(registry);
     new FileDescriptorMetrics().bindTo(registry);
     meters
-        .part("version", version(), "java", Runtime.version().toString())
+        .child("version", version(), "java", Runtime.version().toString())
         .gauge("baton_build_info", "Baton and Java versions, as labels. The value is always 1.", () -> 1);
   }
 
@@ -45,7 +45,7 @@ final class PrometheusExposition implements AutoCloseable {
   /**
    * Reads all meters and returns them in the given format.
    */
-  byte[] write(String contentType) {
+  byte[] scrape(String contentType) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {
       registry.scrape(text, contentType);
@@ -69,7 +69,7 @@ final class PrometheusExposition implements AutoCloseable {
 
   @Override
   public void close() {
-    collections.close();
+    gcMetrics.close();
     registry.close();
   }
 }

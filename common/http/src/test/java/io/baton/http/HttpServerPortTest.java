@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Timeout;
 class HttpServerPortTest {
   private static final byte[] TLS_HELLO = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01};
 
-  private static final int PATIENCE_MILLIS = 20_000;
+  private static final int TIMEOUT_MILLIS = 20_000;
 
   private final List<Socket> sockets = new ArrayList<>();
 
   @AfterEach
-  void hangUp() throws IOException {
+  void closeSockets() throws IOException {
     for (Socket socket : sockets) {
       socket.close();
     }
@@ -42,13 +42,13 @@ class HttpServerPortTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         limit,
         PageAuthorizer.NONE,
-        (method, uri) -> new HttpServerPort.Answer(200, method + " " + uri.getPath()));
+        (method, uri) -> new HttpServerPort.JsonResponse(200, method + " " + uri.getPath()));
   }
 
   private Socket send(HttpServerPort port, byte[] bytes) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.number());
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.portNumber());
     sockets.add(socket);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.getOutputStream().write(bytes);
     return socket;
   }
@@ -58,60 +58,60 @@ class HttpServerPortTest {
   }
 
   /** Reads from the socket until the server closes it. */
-  private static String answer(Socket socket) throws IOException {
+  private static String readResponse(Socket socket) throws IOException {
     return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
   }
 
   @Test
-  void halfSentRequestsKeepNobodyWaiting() throws IOException {
+  void incompleteRequestsDoNotBlockOtherClients() throws IOException {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
-      for (int i = 0; i < 2 * HttpServerPort.CONNECTIONS; i++) {
+      for (int i = 0; i < 2 * HttpServerPort.MAX_CONNECTIONS; i++) {
         send(port, i % 2 == 0 ? "GET /health HT" : "");
       }
 
-      assertThat(answer(send(port, "GET /health HTTP/1.1\r\nHost: n1\r\n\r\n")))
+      assertThat(readResponse(send(port, "GET /health HTTP/1.1\r\nHost: n1\r\n\r\n")))
           .startsWith("HTTP/1.1 200 OK\r\n")
           .endsWith("\r\n\r\nGET /health");
-      assertThat(answer(sockets.get(0))).as("the oldest connection was evicted").isEmpty();
+      assertThat(readResponse(sockets.get(0))).as("the oldest connection was evicted").isEmpty();
     }
   }
 
   @Test
-  void aHalfSentRequestEndsWithItsTime() throws IOException {
+  void anIncompleteRequestTimesOut() throws IOException {
     try (HttpServerPort port = open(Duration.ofMillis(50))) {
-      assertThat(answer(send(port, "GET /health HTTP/1.1\r\n"))).isEmpty();
+      assertThat(readResponse(send(port, "GET /health HTTP/1.1\r\n"))).isEmpty();
     }
   }
 
   @Test
-  void whoSpeaksTlsIsToldInPlainHttp() throws IOException {
+  void aTlsClientGetsAPlainHttpError() throws IOException {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
-      assertThat(answer(send(port, TLS_HELLO)))
+      assertThat(readResponse(send(port, TLS_HELLO)))
           .startsWith("HTTP/1.1 400 Bad Request\r\n")
           .contains("this port serves plain HTTP, not HTTPS");
     }
   }
 
   @Test
-  void aRouteAnswersLaterAndKeepsNobodyWaiting() throws Exception {
-    CompletableFuture<RouteRequest> asked = new CompletableFuture<>();
+  void anAsynchronousRouteDoesNotBlockOtherClients() throws Exception {
+    CompletableFuture<RouteRequest> received = new CompletableFuture<>();
     CompletableFuture<RouteResponse> later = new CompletableFuture<>();
     try (HttpServerPort port = open(Duration.ofHours(1))) {
       port.route(
           "/slow",
           request -> {
-            asked.complete(request);
+            received.complete(request);
             return later;
           });
       Socket waiting =
           send(port, "POST /slow/one HTTP/1.1\r\nAccept: a\r\nContent-Length: 2\r\n\r\nhi");
-      assertThat(asked.get().header("ACCEPT")).isEqualTo("a");
-      assertThat(asked.get().body()).isEqualTo("hi");
-      assertThat(answer(send(port, "GET /slower HTTP/1.1\r\n\r\n"))).endsWith("GET /slower");
+      assertThat(received.get().header("ACCEPT")).isEqualTo("a");
+      assertThat(received.get().body()).isEqualTo("hi");
+      assertThat(readResponse(send(port, "GET /slower HTTP/1.1\r\n\r\n"))).endsWith("GET /slower");
 
       later.complete(
-          RouteResponse.of(201, "text/plain", new byte[] {'o', 'k'}).with("X-More", "1"));
-      assertThat(answer(waiting))
+          RouteResponse.of(201, "text/plain", new byte[] {'o', 'k'}).withHeader("X-More", "1"));
+      assertThat(readResponse(waiting))
           .startsWith("HTTP/1.1 201 ")
           .contains("content-type: text/plain\r\n", "x-more: 1\r\n")
           .endsWith("\r\n\r\nok");
@@ -119,14 +119,14 @@ class HttpServerPortTest {
   }
 
   @Test
-  void aRouteThatFailsIsA500AndIsNotAskedWithALargeBody() throws IOException {
+  void aFailingRouteReturns500AndAnOversizedBodyReturns413() throws IOException {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
       port.route("/broken", request -> CompletableFuture.failedFuture(new IOException()));
-      int size = RequestHandler.LARGEST_BODY + 1;
+      int size = RequestHandler.MAX_BODY_BYTES + 1;
       String large = "POST /broken HTTP/1.1\r\nContent-Length: " + size + "\r\n\r\n";
 
-      assertThat(answer(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
-      assertThat(answer(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
+      assertThat(readResponse(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
+      assertThat(readResponse(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
     }
   }
 
@@ -139,48 +139,48 @@ class HttpServerPortTest {
     return opened;
   }
 
-  private static boolean write(ResponseStream outlet, String text) {
-    return outlet.write(text).toCompletableFuture().join();
+  private static boolean write(ResponseStream stream, String text) {
+    return stream.write(text).toCompletableFuture().join();
   }
 
   @Test
-  void streamsAreFewAndNeitherCrowdOutProbesNorAreCrowdedOut() throws Exception {
+  void streamsAreLimitedSeparatelyFromOtherConnections() throws Exception {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
       BlockingQueue<ResponseStream> opened = streaming(port);
-      List<ResponseStream> outlets = new ArrayList<>();
-      for (int i = 0; i < HttpServerPort.STREAMS; i++) {
+      List<ResponseStream> streams = new ArrayList<>();
+      for (int i = 0; i < HttpServerPort.MAX_STREAMS; i++) {
         send(port, "GET /stream HTTP/1.1\r\n\r\n");
-        outlets.add(opened.take());
+        streams.add(opened.take());
       }
-      assertThat(answer(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
+      assertThat(readResponse(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
       assertThat(write(opened.take(), "over the limit")).isFalse();
-      for (int i = 0; i <= HttpServerPort.CONNECTIONS; i++) {
+      for (int i = 0; i <= HttpServerPort.MAX_CONNECTIONS; i++) {
         send(port, "");
       }
-      assertThat(answer(send(port, "GET /health HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 200 ");
+      assertThat(readResponse(send(port, "GET /health HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 200 ");
 
-      assertThat(write(outlets.get(0), "still there")).isTrue();
-      outlets.get(0).end();
-      assertThat(answer(sockets.get(0))).startsWith("HTTP/1.1 200 ").endsWith("still there");
+      assertThat(write(streams.get(0), "still there")).isTrue();
+      streams.get(0).end();
+      assertThat(readResponse(sockets.get(0))).startsWith("HTTP/1.1 200 ").endsWith("still there");
       send(port, "GET /stream HTTP/1.1\r\n\r\n");
       assertThat(write(opened.take(), "replacement")).isTrue();
     }
   }
 
   @Test
-  void aStreamThatIsNotReadEnds() throws Exception {
+  void closesAStreamThatTheClientDoesNotRead() throws Exception {
     try (HttpServerPort port = open(Duration.ofSeconds(1))) {
       BlockingQueue<ResponseStream> opened = streaming(port);
-      ResponseStream outlet = null;
-      while (outlet
+      ResponseStream stream = null;
+      while (stream
           == null) { // on a slow machine, the time limit may pass before the server responds
         send(port, "GET /stream HTTP/1.1\r\n\r\n");
-        outlet = opened.poll(1, TimeUnit.SECONDS);
+        stream = opened.poll(1, TimeUnit.SECONDS);
       }
       CountDownLatch ended = new CountDownLatch(1);
-      outlet.whenEnded(ended::countDown);
+      stream.onClose(ended::countDown);
       int megabytes = 0;
-      while (write(outlet, "x".repeat(1 << 20))) {
+      while (write(stream, "x".repeat(1 << 20))) {
         megabytes++;
       }
 
@@ -190,10 +190,10 @@ class HttpServerPortTest {
   }
 
   @Test
-  void whatIsNoHttpIsABadRequest() throws IOException {
+  void malformedHttpIsABadRequest() throws IOException {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
-      assertThat(answer(send(port, "what is this\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
-      assertThat(answer(send(port, "GET ^ HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
+      assertThat(readResponse(send(port, "what is this\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
+      assertThat(readResponse(send(port, "GET ^ HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
     }
   }
 }

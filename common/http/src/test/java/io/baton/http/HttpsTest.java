@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class HttpsTest {
   @Test
-  void theStatusIsForAnybodyAndTheBodyForATrustedNameWithARole(@TempDir Path directory)
+  void anyClientGetsTheStatusButOnlyAnAuthorizedClientGetsTheBody(@TempDir Path directory)
       throws Exception {
     Instant end = Instant.now().plusSeconds(3_600);
     Authority.create(directory.resolve("ca"), end)
@@ -45,49 +45,49 @@ final class HttpsTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Duration.ofMinutes(1),
             new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add)),
-            (method, uri) -> new HttpServerPort.Answer(503, "members"))) {
-      assertThat(ask(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
-      assertThat(ask(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
-      assertThat(ask(port, tls(own.keys(), List.of(foreign))))
+            (method, uri) -> new HttpServerPort.JsonResponse(503, "members"))) {
+      assertThat(getRole(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
+      assertThat(getRole(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
+      assertThat(getRole(port, tls(own.keys(), List.of(foreign))))
           .contains(" 403 ")
           .doesNotContain("members");
-      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 503 ", "members");
+      assertThat(getRole(port, tls(own.keys(), List.of(own.keys())))).contains(" 503 ", "members");
       assertThat(audit)
           .singleElement()
           .asString()
           .contains("refused", "read /role", "is not a client certificate from a trusted CA");
 
       readers.clear();
-      assertThat(ask(port, tls(own.keys(), List.of(own.keys()))))
+      assertThat(getRole(port, tls(own.keys(), List.of(own.keys()))))
           .contains(" 503 ", "no known role")
           .doesNotContain("members");
       assertThat(audit.get(1)).startsWith("refused who=\"own\" from=127.0.0.1");
 
-      PageAuthorizer guard =
+      PageAuthorizer authorizer =
           new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add));
       port.route(
           "/role",
-          guard.restrict(
+          authorizer.restrict(
               request ->
                   CompletableFuture.completedFuture(
-                      RouteResponse.json(200, "for " + request.provenName().orElseThrow()))));
-      assertThat(ask(port, SocketFactory.getDefault())).contains(" 403 ");
-      assertThat(ask(port, tls(own.keys(), List.of(own.keys()))))
+                      RouteResponse.json(200, "for " + request.authenticatedName().orElseThrow()))));
+      assertThat(getRole(port, SocketFactory.getDefault())).contains(" 403 ");
+      assertThat(getRole(port, tls(own.keys(), List.of(own.keys()))))
           .contains(" 403 ", "no known role");
       readers.add("own");
-      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 200 ", "for own");
+      assertThat(getRole(port, tls(own.keys(), List.of(own.keys())))).contains(" 200 ", "for own");
     }
   }
 
-  private static SocketFactory tls(Keys server, List<Keys> shown) throws IOException {
+  private static SocketFactory tls(Keys server, List<Keys> presented) throws IOException {
     SslContextBuilder builder =
         SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(server.trust());
-    shown.forEach(keys -> builder.keyManager(keys.key().orElseThrow(), keys.chain()));
+    presented.forEach(keys -> builder.keyManager(keys.key().orElseThrow(), keys.chain()));
     return ((JdkSslContext) builder.build()).context().getSocketFactory();
   }
 
-  private static String ask(HttpServerPort port, SocketFactory sockets) throws IOException {
-    try (Socket socket = sockets.createSocket("127.0.0.1", port.number())) {
+  private static String getRole(HttpServerPort port, SocketFactory sockets) throws IOException {
+    try (Socket socket = sockets.createSocket("127.0.0.1", port.portNumber())) {
       socket.getOutputStream().write("GET /role HTTP/1.1\r\n\r\n".getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }

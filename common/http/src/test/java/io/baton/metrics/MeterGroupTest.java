@@ -15,8 +15,8 @@ class MeterGroupTest {
   private final MeterGroup meters = new MeterGroup(registry);
 
   @Test
-  void aRegistryIsToldItsOwnFormOfNames() {
-    meters.part("group", "g").gauge("baton_lease_left_seconds", "Left.", () -> 2, "slot", "0");
+  void registersMetersUnderMicrometerNames() {
+    meters.child("group", "g").gauge("baton_lease_left_seconds", "Left.", () -> 2, "slot", "0");
     meters.counter("baton_rounds_total", "Rounds.", () -> 7);
 
     var gauge = registry.get("baton.lease.left").tags("group", "g", "slot", "0").gauge();
@@ -26,8 +26,8 @@ class MeterGroupTest {
   }
 
   @Test
-  void partsGoWithTheWholeAndHistogramsStay() {
-    meters.part("group", "g").flag("baton_part", "Part.", () -> true);
+  void removingAGroupRemovesItsChildrenButKeepsHistograms() {
+    meters.child("group", "g").flag("baton_part", "Part.", () -> true);
     meters.counter("baton_own_total", "Own.", () -> 1);
     meters.histogram(
         "baton_shared_seconds", "Shared.", HistogramBuckets.QUICK, new DurationRecorder(1));
@@ -42,7 +42,7 @@ class MeterGroupTest {
   }
 
   @Test
-  void aHistogramBeginsWithTheNewestTimesAndGetsAllLaterOnes() {
+  void aHistogramStartsWithTheMostRecentDurationsAndReceivesAllLaterOnes() {
     DurationRecorder times = new DurationRecorder(2);
     List.of(1_000L, 20L, 300L).forEach(times::record);
 
@@ -55,17 +55,17 @@ class MeterGroupTest {
   }
 
   @Test
-  void aHistogramThatThrowsHarmsNobodyAndNoTimeIsBelowZero() {
+  void aFailingHistogramIsIsolatedAndNegativeDurationsBecomeZero() {
     DurationRecorder times = new DurationRecorder(1);
-    List<Long> heard = new ArrayList<>();
-    times.feed(
+    List<Long> recorded = new ArrayList<>();
+    times.attach(
         nanos -> {
           throw new NoSuchMethodError("incompatible Micrometer version");
         });
-    times.feed(heard::add);
+    times.attach(recorded::add);
 
     times.record(-5);
 
-    assertThat(heard).containsExactly(0L);
+    assertThat(recorded).containsExactly(0L);
   }
 }

@@ -26,7 +26,7 @@ class MetricsPageTest {
       new MetricsPage(
           new MetricsPage.Source() {
             @Override
-            public void describe(MeterGroup meters) {
+            public void register(MeterGroup meters) {
               descriptions.incrementAndGet();
               meters.counter("baton_readings_total", "Readings.", readings::get);
             }
@@ -44,22 +44,22 @@ class MetricsPageTest {
     page.close();
   }
 
-  private CompletableFuture<RouteResponse> ask(String method, String path, String accept) {
+  private CompletableFuture<RouteResponse> send(String method, String path, String accept) {
     RouteRequest request =
         new RouteRequest(
             method, URI.create(path), Map.of("accept", accept), "", "", false, Optional.empty());
-    return page.answer(request).toCompletableFuture();
+    return page.handle(request).toCompletableFuture();
   }
 
   private CompletableFuture<RouteResponse> get() {
-    return ask("GET", "/metrics", "*/*");
+    return send("GET", "/metrics", "*/*");
   }
 
   @Test
-  void itIsOpenMetricsUnlessOnlyPlainTextIsAccepted() {
+  void servesOpenMetricsUnlessOnlyPlainTextIsAccepted() {
     RouteResponse open =
-        ask("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
-    RouteResponse plain = ask("GET", "/metrics", "text/plain").join();
+        send("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
+    RouteResponse plain = send("GET", "/metrics", "text/plain").join();
 
     assertThat(open.headers().get("content-type")).startsWith("application/openmetrics-text");
     assertThat(open.text())
@@ -71,35 +71,35 @@ class MetricsPageTest {
   }
 
   @Test
-  void whatIsRefusedLoadsNothing() {
-    assertThat(ask("POST", "/metrics", "").join().status()).isEqualTo(405);
-    assertThat(ask("GET", "/metrics/more", "").join().status()).isEqualTo(404);
+  void aRejectedRequestDoesNotLoadTheMetrics() {
+    assertThat(send("POST", "/metrics", "").join().status()).isEqualTo(405);
+    assertThat(send("GET", "/metrics/more", "").join().status()).isEqualTo(404);
     page.close();
     assertThat(get().join().status()).isEqualTo(503);
     assertThat(descriptions).hasValue(0);
   }
 
   @Test
-  void requestsThatComeDuringAReadingShareTheNext() {
-    CompletableFuture<String> begun = new CompletableFuture<>();
-    CompletableFuture<String> goOn = new CompletableFuture<>();
+  void requestsThatArriveDuringAScrapeShareTheNextScrape() {
+    CompletableFuture<String> started = new CompletableFuture<>();
+    CompletableFuture<String> proceed = new CompletableFuture<>();
     onRefresh =
         () -> {
-          begun.complete("");
-          goOn.join();
+          started.complete("");
+          proceed.join();
         };
     CompletableFuture<RouteResponse> first = get();
-    begun.join();
+    started.join();
 
     List<CompletableFuture<RouteResponse>> flood = Stream.generate(this::get).limit(100).toList();
-    goOn.complete("");
+    proceed.complete("");
 
     assertThat(first.join().text()).contains("baton_readings_total 1.0\n");
     assertThat(flood).allMatch(reply -> reply.join().text().contains("baton_readings_total 2.0\n"));
   }
 
   @Test
-  void aFailureIsToldAndTheNextRequestIsServed() {
+  void reportsAFailureAndServesTheNextRequest() {
     onRefresh =
         () -> {
           throw new IllegalStateException("test failure");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the audit log: rejected requests, and actions that the history does not record. Lines about rejected and unauthenticated requests are rate-limited so that a client cannot fill the disk; lines over the limit are only counted. Thread-safe.
  */
 public final class Audit {
-  private static final int LONGEST = 400;
+  private static final int MAX_FIELD_LENGTH = 400;
 
   private final LineBudget budget = new LineBudget(System::nanoTime);
   private final Consumer<String> log;
@@ -39,27 +39,27 @@ public final class Audit {
    * Logs a request that was rejected.
    */
   public void refused(String who, String from, String what, String why) {
-    bounded(line("refused", who, from, what) + " why=" + quoted(why));
+    logRateLimited(line("refused", who, from, what) + " why=" + quoted(why));
   }
 
   /**
    * Logs an unauthenticated request that was served, but will be rejected once TLS is required.
    */
   public void unproven(String from, String what) {
-    bounded(line("unproven", "", from, what));
+    logRateLimited(line("unproven", "", from, what));
   }
 
-  private void bounded(String line) {
+  private void logRateLimited(String line) {
     budget.admit(line).ifPresent(log);
   }
 
-  private static String line(String verdict, String who, String from, String what) {
-    return verdict + " who=" + quoted(who) + " from=" + from + " what=" + quoted(what);
+  private static String line(String outcome, String who, String from, String what) {
+    return outcome + " who=" + quoted(who) + " from=" + from + " what=" + quoted(what);
   }
 
   private static String quoted(String text) {
     return '"'
-        + text.substring(0, Math.min(LONGEST, text.length())).replaceAll("[^ -~]|[\"\\\\]", "?")
+        + text.substring(0, Math.min(MAX_FIELD_LENGTH, text.length())).replaceAll("[^ -~]|[\"\\\\]", "?")
         + '"';
   }
 }

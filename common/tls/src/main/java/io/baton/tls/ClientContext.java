@@ -14,10 +14,10 @@ import javax.net.ssl.SSLSessionContext;
  * A client {@link SslContext} that uses the current keys for each new connection, so that no TLS session from older keys is resumed.
  */
 final class ClientContext extends SslContext {
-  private final Supplier<SslContext> present;
+  private final Supplier<SslContext> current;
 
   ClientContext(Credentials credentials) {
-    present =
+    current =
         credentials.following(
             keys -> {
               SslContextBuilder builder =
@@ -25,7 +25,7 @@ final class ClientContext extends SslContext {
               keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
               return builder.build();
             });
-    var unused = present.get(); // building the first context is slow, so do it now
+    var unused = current.get(); // building the first context is slow, so do it now
   }
 
   @Override
@@ -35,27 +35,27 @@ final class ClientContext extends SslContext {
 
   @Override
   public List<String> cipherSuites() {
-    return present.get().cipherSuites();
+    return current.get().cipherSuites();
   }
 
   @Override
   @SuppressWarnings("deprecation") // gRPC calls this method
   public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-    return present.get().applicationProtocolNegotiator();
+    return current.get().applicationProtocolNegotiator();
   }
 
   @Override
-  public SSLEngine newEngine(ByteBufAllocator memory) {
-    return present.get().newEngine(memory);
+  public SSLEngine newEngine(ByteBufAllocator allocator) {
+    return current.get().newEngine(allocator);
   }
 
   @Override
-  public SSLEngine newEngine(ByteBufAllocator memory, String host, int port) {
-    return present.get().newEngine(memory, host, port);
+  public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+    return current.get().newEngine(allocator, host, port);
   }
 
   @Override
   public SSLSessionContext sessionContext() {
-    return present.get().sessionContext();
+    return current.get().sessionContext();
   }
 }

@@ -50,11 +50,11 @@ public final class ConnectionLimiter<C> {
    * Unregisters a connection and returns whether it was registered.
    */
   public synchronized boolean leave(String address, C connection) {
-    Set<C> own = byAddress.get(address);
-    if (own == null || !own.remove(connection)) {
+    Set<C> connections = byAddress.get(address);
+    if (connections == null || !connections.remove(connection)) {
       return false;
     }
-    if (own.isEmpty()) {
+    if (connections.isEmpty()) {
       byAddress.remove(address);
     }
     size--;

@@ -81,15 +81,15 @@ public final class CoordinatorAddresses {
   private static String parseOne(String text) {
     Matcher parts = ADDRESS.matcher(text);
     if (!parts.matches()) {
-      throw wrong(text);
+      throw invalidAddress(text);
     }
     boolean bare = parts.group("bare") != null;
     String v6 = bare ? parts.group("bare") : parts.group("quoted");
     String digits = parts.group(bare ? "itsPort" : "port");
     int port = digits == null ? DEFAULT_PORT : Integer.parseInt(digits);
     String address = (v6 == null ? parts.group("name") : "[" + v6 + "]") + ":" + port;
-    if (port < 1 || port > 65_535 || !isKnownToGrpc(address)) {
-      throw wrong(text);
+    if (port < 1 || port > 65_535 || !isAcceptedByGrpc(address)) {
+      throw invalidAddress(text);
     }
     return address;
   }
@@ -97,7 +97,7 @@ public final class CoordinatorAddresses {
   /**
    * Returns whether gRPC accepts the address. gRPC requires a URI with a valid host, which excludes underscores, {@code a..b} and {@code [:::]}, for example.
    */
-  private static boolean isKnownToGrpc(String address) {
+  private static boolean isAcceptedByGrpc(String address) {
     try {
       return new URI("//" + address).getHost() != null;
     } catch (URISyntaxException e) {
@@ -105,11 +105,11 @@ public final class CoordinatorAddresses {
     }
   }
 
-  private static IllegalArgumentException wrong(String text) {
-    String why =
+  private static IllegalArgumentException invalidAddress(String text) {
+    String reason =
         text.startsWith("https://")
             ? "' must not start with https:// (TLS is enabled by the credentials): write HOST:PORT"
             : "' is not a valid address: write HOST:PORT, for example n1:7000";
-    return new IllegalArgumentException("'" + text + why);
+    return new IllegalArgumentException("'" + text + reason);
   }
 }

@@ -39,18 +39,18 @@ public final class Credentials implements AutoCloseable {
   /**
    * The credentials of a process that does not use TLS.
    */
-  public static final Credentials NONE = new Credentials(() -> Texts.NONE, any -> {});
+  public static final Credentials NONE = new Credentials(() -> FileContents.NONE, any -> {});
 
-  private static final long LOOK_SECONDS = 1;
+  private static final long RELOAD_INTERVAL_SECONDS = 1;
 
   private final Source source;
-  private final Demand demand;
+  private final Demand requirement;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile Texts texts = Texts.NONE;
+  private volatile FileContents contents = FileContents.NONE;
   private volatile @Nullable Keys keys;
 
   private interface Source {
-    Texts read() throws IOException;
+    FileContents read() throws IOException;
   }
 
   private interface Parser<T> {
@@ -60,32 +60,32 @@ public final class Credentials implements AutoCloseable {
   /**
    * A file and its content, which is empty if the file does not exist.
    */
-  private record Text(Path file, String content) {
-    static final Text NONE = new Text(Path.of(""), "");
+  private record FileContent(Path file, String content) {
+    static final FileContent NONE = new FileContent(Path.of(""), "");
 
-    static Text of(Path file) throws IOException {
+    static FileContent of(Path file) throws IOException {
       try {
-        return new Text(
+        return new FileContent(
             file, new String(Files.readAllBytes(file), UTF_8).replace("\uFEFF", "").strip());
       } catch (NoSuchFileException e) {
-        return new Text(file, "");
+        return new FileContent(file, "");
       } catch (IOException e) {
         throw new IOException("cannot read " + file + ": " + e, e);
       }
     }
 
-    boolean isThere() {
+    boolean isPresent() {
       return !content.isEmpty();
     }
 
-    Text required() throws IOException {
-      if (!isThere()) {
+    FileContent required() throws IOException {
+      if (!isPresent()) {
         throw new IOException(file + " is missing or empty");
       }
       return this;
     }
 
-    <T> T as(Parser<T> parser) throws IOException {
+    <T> T parseWith(Parser<T> parser) throws IOException {
       try {
         return parser.parse(required().content);
       } catch (GeneralSecurityException e) {
@@ -94,8 +94,8 @@ public final class Credentials implements AutoCloseable {
     }
   }
 
-  private record Texts(Text ca, Text certificate, Text key, Text token) {
-    static final Texts NONE = new Texts(Text.NONE, Text.NONE, Text.NONE, Text.NONE);
+  private record FileContents(FileContent ca, FileContent certificate, FileContent key, FileContent token) {
+    static final FileContents NONE = new FileContents(FileContent.NONE, FileContent.NONE, FileContent.NONE, FileContent.NONE);
   }
 
   /**
@@ -108,8 +108,8 @@ public final class Credentials implements AutoCloseable {
     void check(Keys keys) throws CertificateException;
   }
 
-  private Credentials(Source source, Demand demand) {
-    this.demand = demand;
+  private Credentials(Source source, Demand requirement) {
+    this.requirement = requirement;
     this.source = source;
   }
 
@@ -117,11 +117,11 @@ public final class Credentials implements AutoCloseable {
    * Loads a coordinator's credentials.
    * @throws IOException if a file is missing or invalid; the message names the file
    */
-  public static Credentials of(Path ca, Path certificate, Path key, Demand demand)
+  public static Credentials of(Path ca, Path certificate, Path key, Demand requirement)
       throws IOException {
     return read(
-        () -> new Texts(Text.of(ca), Text.of(certificate).required(), Text.of(key), Text.NONE),
-        demand);
+        () -> new FileContents(FileContent.of(ca), FileContent.of(certificate).required(), FileContent.of(key), FileContent.NONE),
+        requirement);
   }
 
   /**
@@ -130,7 +130,7 @@ public final class Credentials implements AutoCloseable {
    */
   public static Credentials in(Path directory) {
     try {
-      return read(() -> textsIn(directory), any -> {});
+      return read(() -> contentsIn(directory), any -> {});
     } catch (IOException e) {
       throw new IllegalArgumentException("credentials: " + e.getMessage(), e);
     }
@@ -150,19 +150,19 @@ public final class Credentials implements AutoCloseable {
     return directory == null || directory.isEmpty() ? NONE : in(Path.of(directory));
   }
 
-  private static Texts textsIn(Path directory) throws IOException {
-    Text ca = Text.of(directory.resolve("ca.crt"));
-    return !ca.isThere() && Files.exists(directory.resolve("insecure"))
-        ? Texts.NONE
-        : new Texts(
+  private static FileContents contentsIn(Path directory) throws IOException {
+    FileContent ca = FileContent.of(directory.resolve("ca.crt"));
+    return !ca.isPresent() && Files.exists(directory.resolve("insecure"))
+        ? FileContents.NONE
+        : new FileContents(
             ca,
-            Text.of(directory.resolve("tls.crt")),
-            Text.of(directory.resolve("tls.key")),
-            Text.of(directory.resolve("token")));
+            FileContent.of(directory.resolve("tls.crt")),
+            FileContent.of(directory.resolve("tls.key")),
+            FileContent.of(directory.resolve("token")));
   }
 
-  private static Credentials read(Source source, Demand demand) throws IOException {
-    Credentials credentials = new Credentials(source, demand);
+  private static Credentials read(Source source, Demand requirement) throws IOException {
+    Credentials credentials = new Credentials(source, requirement);
     credentials.reload();
     return credentials;
   }
@@ -171,26 +171,26 @@ public final class Credentials implements AutoCloseable {
    * Reloads the files and returns whether they have changed. Blocks on disk I/O.
    */
   public synchronized boolean reload() throws IOException {
-    Texts next = source.read();
-    if (next.equals(texts) || next.equals(Texts.NONE)) {
+    FileContents next = source.read();
+    if (next.equals(contents) || next.equals(FileContents.NONE)) {
       return false;
     }
     if (!next.token().content().matches("[!-~]*")) {
       throw new IOException(next.token().file() + ": must contain a single token and nothing else");
     }
-    List<X509Certificate> authorities = next.ca().as(Pem::certificates);
-    boolean own = next.certificate().isThere() || next.key().isThere() || canServe();
-    List<X509Certificate> chain = own ? next.certificate().as(Pem::certificates) : List.of();
+    List<X509Certificate> authorities = next.ca().parseWith(Pem::certificates);
+    boolean hasOwnCertificate = next.certificate().isPresent() || next.key().isPresent() || canServe();
+    List<X509Certificate> chain = hasOwnCertificate ? next.certificate().parseWith(Pem::certificates) : List.of();
     try {
       Keys fresh =
           new Keys(
-              authorities, chain, own ? next.key().as(text -> Pem.key(text, chain.get(0))) : null);
-      demand.check(fresh);
+              authorities, chain, hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
+      requirement.check(fresh);
       keys = fresh;
     } catch (GeneralSecurityException e) {
       throw new IOException(next.certificate().file() + ": " + e.getMessage(), e);
     }
-    texts = next;
+    contents = next;
     return true;
   }
 
@@ -202,34 +202,34 @@ public final class Credentials implements AutoCloseable {
    */
   public Credentials renewing(Consumer<String> info, Consumer<String> warning) {
     if (!equals(NONE)) {
-      Thread thread = new Thread(() -> renew(info, warning), "baton-credentials");
+      Thread thread = new Thread(() -> reloadLoop(info, warning), "baton-credentials");
       thread.setDaemon(true);
       thread.start();
     }
     return this;
   }
 
-  private void renew(Consumer<String> info, Consumer<String> warning) {
-    String said = "";
-    while (!closesSoon()) {
+  private void reloadLoop(Consumer<String> info, Consumer<String> warning) {
+    String lastWarning = "";
+    while (!awaitClose()) {
       try {
         if (reload()) {
           info.accept("credentials were renewed" + validity());
         }
-        said = "";
+        lastWarning = "";
       } catch (IOException | RuntimeException e) {
         String problem = "cannot reload the credentials, keeping the current ones: " + e.getMessage();
-        if (!problem.equals(said)) {
+        if (!problem.equals(lastWarning)) {
           warning.accept(problem);
         }
-        said = problem;
+        lastWarning = problem;
       }
     }
   }
 
-  private boolean closesSoon() {
+  private boolean awaitClose() {
     try {
-      return closed.await(LOOK_SECONDS, TimeUnit.SECONDS);
+      return closed.await(RELOAD_INTERVAL_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return true;
@@ -265,7 +265,7 @@ public final class Credentials implements AutoCloseable {
    * Returns the token, or an empty string if there is none.
    */
   String token() {
-    return texts.token().content();
+    return contents.token().content();
   }
 
   /**
@@ -281,20 +281,20 @@ public final class Credentials implements AutoCloseable {
   /**
    * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the keys change.
    */
-  public <T> Supplier<T> following(Making<T> making) {
-    Map<Keys, T> made = new HashMap<>();
+  public <T> Supplier<T> following(Making<T> factory) {
+    Map<Keys, T> cache = new HashMap<>();
     return () -> {
-      synchronized (made) {
+      synchronized (cache) {
         Keys now = keys();
-        made.keySet().retainAll(Set.of(now));
-        return made.computeIfAbsent(now, fresh -> make(making, fresh));
+        cache.keySet().retainAll(Set.of(now));
+        return cache.computeIfAbsent(now, fresh -> build(factory, fresh));
       }
     };
   }
 
-  private static <T> T make(Making<T> making, Keys keys) {
+  private static <T> T build(Making<T> factory, Keys keys) {
     try {
-      return making.of(keys);
+      return factory.of(keys);
     } catch (SSLException e) {
       throw new UncheckedIOException(e);
     }

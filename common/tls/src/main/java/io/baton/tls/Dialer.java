@@ -30,7 +30,7 @@ public final class Dialer {
   /**
    * The service that other members provide. It never receives the token, because those members could reuse it.
    */
-  private static final String OF_MEMBERS = "baton.v1.PeerService";
+  private static final String PEER_SERVICE = "baton.v1.PeerService";
 
   private final Credentials credentials;
   private @Nullable ClientContext context;
@@ -53,31 +53,31 @@ public final class Dialer {
     if (context == null) {
       context = new ClientContext(credentials);
     }
-    Proving proving = new Proving();
-    ManagedChannel channel = builder.sslContext(context).intercept(proving).build();
-    proving.reconnect = channel::enterIdle;
+    AuthInterceptor interceptor = new AuthInterceptor();
+    ManagedChannel channel = builder.sslContext(context).intercept(interceptor).build();
+    interceptor.reconnect = channel::enterIdle;
     return channel;
   }
 
   /**
    * Attaches the token to each call. A connection keeps the certificate it was opened with, so the first call after the keys change forces a new connection.
    */
-  private final class Proving implements ClientInterceptor {
+  private final class AuthInterceptor implements ClientInterceptor {
     private volatile Runnable reconnect = () -> {};
     private final AtomicReference<Keys> connectedWith = new AtomicReference<>(credentials.keys());
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
         MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-      Keys now = credentials.keys();
-      if (!connectedWith.getAndSet(now).equals(now)) {
+      Keys currentKeys = credentials.keys();
+      if (!connectedWith.getAndSet(currentKeys).equals(currentKeys)) {
         reconnect.run();
       }
       return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
         @Override
         public void start(ClientCall.Listener<A> listener, Metadata headers) {
           String token = credentials.token();
-          if (!token.isEmpty() && !OF_MEMBERS.equals(method.getServiceName())) {
+          if (!token.isEmpty() && !PEER_SERVICE.equals(method.getServiceName())) {
             headers.put(AUTHORIZATION, BEARER + token);
           }
           super.start(listener, headers);

@@ -97,19 +97,19 @@ public final class Keys {
   }
 
   private void verify(X509Certificate... shown) throws CertificateException {
-    X509Certificate own = shown[0];
-    String whose = "the certificate of '" + name(own) + "'";
+    X509Certificate leaf = shown[0];
+    String description = "the certificate of '" + name(leaf) + "'";
     try {
-      own.checkValidity();
-      trust.checkClientTrusted(shown, own.getPublicKey().getAlgorithm());
+      leaf.checkValidity();
+      trust.checkClientTrusted(shown, leaf.getPublicKey().getAlgorithm());
     } catch (CertificateExpiredException e) {
-      throw new CertificateException(whose + " expired at " + own.getNotAfter().toInstant(), e);
+      throw new CertificateException(description + " expired at " + leaf.getNotAfter().toInstant(), e);
     } catch (CertificateNotYetValidException e) {
       throw new CertificateException(
-          whose + " is not valid before " + own.getNotBefore().toInstant(), e);
+          description + " is not valid before " + leaf.getNotBefore().toInstant(), e);
     } catch (CertificateException e) {
       throw new CertificateException(
-          whose + ", issued by " + own.getIssuerX500Principal() + ", is not a client certificate from a trusted CA",
+          description + ", issued by " + leaf.getIssuerX500Principal() + ", is not a client certificate from a trusted CA",
           e);
     }
   }
@@ -124,7 +124,7 @@ public final class Keys {
           : Arrays.stream(session.getPeerCertificates())
               .map(X509Certificate.class::cast)
               .toArray(X509Certificate[]::new);
-    } catch (SSLPeerUnverifiedException none) {
+    } catch (SSLPeerUnverifiedException noCertificate) {
       return new X509Certificate[0];
     }
   }
@@ -141,8 +141,8 @@ public final class Keys {
     }
     return Stream.ofNullable(certificate.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
-        .filter(other -> other.get(0).equals(URI_NAME) || other.get(0).equals(DNS_NAME))
-        .map(other -> String.valueOf(other.get(1)))
+        .filter(alternativeName -> alternativeName.get(0).equals(URI_NAME) || alternativeName.get(0).equals(DNS_NAME))
+        .map(alternativeName -> String.valueOf(alternativeName.get(1)))
         .findFirst()
         .orElseThrow(() -> new CertificateException("the certificate has no common name and no URI or DNS alternative name"));
   }

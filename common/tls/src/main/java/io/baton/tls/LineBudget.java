@@ -8,10 +8,10 @@ import java.util.function.LongSupplier;
  * Limits the number of log lines per second, so that a client cannot fill the disk. Thread-safe.
  */
 public final class LineBudget {
-  private static final int A_SECOND = 50;
+  private static final int MAX_LINES_PER_SECOND = 50;
 
   private final LongSupplier nanos;
-  private long secondNanos;
+  private long windowStartNanos;
   private int written;
   private long omitted;
 
@@ -20,7 +20,7 @@ public final class LineBudget {
    */
   public LineBudget(LongSupplier nanos) {
     this.nanos = nanos;
-    this.secondNanos = nanos.getAsLong();
+    this.windowStartNanos = nanos.getAsLong();
   }
 
   /**
@@ -28,17 +28,17 @@ public final class LineBudget {
    */
   public synchronized Optional<String> admit(String line) {
     long now = nanos.getAsLong();
-    if (now - secondNanos >= TimeUnit.SECONDS.toNanos(1)) {
-      secondNanos = now;
+    if (now - windowStartNanos >= TimeUnit.SECONDS.toNanos(1)) {
+      windowStartNanos = now;
       written = 0;
     }
-    if (written == A_SECOND) {
+    if (written == MAX_LINES_PER_SECOND) {
       omitted++;
       return Optional.empty();
     }
     written++;
-    String whole = omitted == 0 ? line : line + " omitted-before=" + omitted;
+    String annotated = omitted == 0 ? line : line + " omitted-before=" + omitted;
     omitted = 0;
-    return Optional.of(whole);
+    return Optional.of(annotated);
   }
 }

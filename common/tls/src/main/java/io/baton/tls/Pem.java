@@ -59,7 +59,7 @@ public final class Pem {
   /**
    * Parses a private key in PKCS #8, PKCS #1 or SEC 1 format, and verifies that it matches the given certificate.
    */
-  public static PrivateKey key(String text, X509Certificate of) throws GeneralSecurityException {
+  public static PrivateKey key(String text, X509Certificate certificate) throws GeneralSecurityException {
     Matcher block = KEY.matcher(text);
     if (!block.find()) {
       throw new KeyException(
@@ -67,17 +67,17 @@ public final class Pem {
               ? "is encrypted: remove its password (openssl pkey)"
               : "contains no private key in PEM format");
     }
-    PublicKey known = of.getPublicKey();
+    PublicKey publicKey = certificate.getPublicKey();
     try {
       byte[] der = Base64.getMimeDecoder().decode(block.group(2));
       byte[] pkcs8 =
           block.group(1).isEmpty()
               ? der
-              : element(SEQUENCE, VERSION, algorithm(known), element(OCTETS, der));
+              : derElement(SEQUENCE, VERSION, algorithmIdentifier(publicKey), derElement(OCTETS, der));
       PrivateKey key =
-          KeyFactory.getInstance(known.getAlgorithm())
+          KeyFactory.getInstance(publicKey.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-      requirePair(key, known);
+      requirePair(key, publicKey);
       return key;
     } catch (IllegalArgumentException | ArithmeticException | ProviderException e) {
       throw new KeyException("contains a corrupt key", e);
@@ -95,19 +95,19 @@ public final class Pem {
   /**
    * Verifies that the key matches the certificate. The two files cannot be replaced atomically, so during a rotation one may be newer than the other.
    */
-  private static void requirePair(PrivateKey key, PublicKey known) throws GeneralSecurityException {
+  private static void requirePair(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(
-            switch (known.getAlgorithm()) {
+            switch (publicKey.getAlgorithm()) {
               case "EC" -> "SHA256withECDSA";
               case "RSA" -> "SHA256withRSA";
               default ->
                   throw new KeyException(
-                      "has the unsupported key type " + known.getAlgorithm() + "; use EC or RSA");
+                      "has the unsupported key type " + publicKey.getAlgorithm() + "; use EC or RSA");
             });
     signature.initSign(key);
     byte[] signed = signature.sign();
-    signature.initVerify(known);
+    signature.initVerify(publicKey);
     if (!signature.verify(signed)) {
       throw new KeyException("does not match the certificate");
     }
@@ -116,13 +116,13 @@ public final class Pem {
   /**
    * Returns the algorithm identifier at the start of the encoded public key. PKCS #8 requires it, but the older private key formats omit it.
    */
-  private static byte[] algorithm(PublicKey key) {
+  private static byte[] algorithmIdentifier(PublicKey key) {
     byte[] der = key.getEncoded();
     int start = 2 + (der[1] < 0 ? der[1] & 0x7f : 0);
     return Arrays.copyOfRange(der, start, start + 2 + der[start + 1]);
   }
 
-  private static byte[] element(int tag, byte[]... parts) {
+  private static byte[] derElement(int tag, byte[]... parts) {
     int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.write(tag);

@@ -42,17 +42,17 @@ public final class PrivateFile {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
-    Path draft = Files.createTempFile(directory, ".baton-", ".tmp");
+    Path temporary = Files.createTempFile(directory, ".baton-", ".tmp");
     try {
-      try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
         content.writeTo(Channels.newOutputStream(channel));
         channel.force(true);
       }
-      inherit(draft, file);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      copyPermissions(temporary, file);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       Directories.sync(directory);
     } finally {
-      Files.deleteIfExists(draft);
+      Files.deleteIfExists(temporary);
     }
   }
 
@@ -63,8 +63,8 @@ public final class PrivateFile {
     write(file, out -> out.write(text.getBytes(UTF_8)));
   }
 
-  private static void inherit(Path draft, Path file) throws IOException {
-    PosixFileAttributeView view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
+  private static void copyPermissions(Path temporary, Path file) throws IOException {
+    PosixFileAttributeView view = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
     if (view != null && Files.exists(file)) {
       PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
       view.setPermissions(before.permissions());

@@ -54,11 +54,11 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
    */
   public static NettyServerBuilder at(
       SocketAddress address, Credentials credentials, Consumer<Channel> accepted) {
-    TlsOrPlain either = new TlsOrPlain(credentials, accepted);
+    TlsOrPlain negotiator = new TlsOrPlain(credentials, accepted);
     if (credentials.canServe()) {
-      var unused = either.tls.get(); // the first build is slow; keep it off the event loop
+      var unused = negotiator.tls.get(); // the first build is slow; keep it off the event loop
     }
-    return NettyServerBuilder.forAddress(address).protocolNegotiator(either);
+    return NettyServerBuilder.forAddress(address).protocolNegotiator(negotiator);
   }
 
   /**

@@ -31,7 +31,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void halfARenewalChangesNothing() throws Exception {
+  void keepsTheOldCredentialsDuringAPartialRotation() throws Exception {
     issue("old");
     Credentials credentials = Credentials.in(own);
     String old = Files.readString(own.resolve("tls.crt"));
@@ -48,12 +48,12 @@ final class CredentialsTest {
   }
 
   @Test
-  void anEmptyDirectoryIsNoLeaveToSpeakPlaintext() {
+  void anEmptyDirectoryDoesNotEnablePlaintext() {
     assertThatThrownBy(() -> Credentials.in(own)).hasMessageContaining("ca.crt is missing");
   }
 
   @Test
-  void plaintextEndsForGoodWhenTheAuthorityComes() throws Exception {
+  void neverReturnsToPlaintextOnceACaCertificateWasLoaded() throws Exception {
     Files.createFile(own.resolve("insecure"));
     Credentials credentials = Credentials.in(own);
     assertThat(credentials.isSecure()).isFalse();
@@ -67,13 +67,13 @@ final class CredentialsTest {
   }
 
   @Test
-  void aNameCannotSmuggleAnother() throws Exception {
+  void aNameCannotInjectASecondCommonName() throws Exception {
     issue("x,CN=admin");
     assertThat(Credentials.in(own).keys().ownName()).startsWith("x\\,");
   }
 
   @Test
-  void keysAreReadInTheOlderFormAndAsWindowsSavesThem() throws Exception {
+  void readsASec1KeyWithAByteOrderMarkAndWindowsLineEndings() throws Exception {
     issue("web");
     byte[] pkcs8 = Credentials.in(own).keys().key().orElseThrow().getEncoded();
     String sec1 =
@@ -84,7 +84,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void aKeyIsPrivateAndARenewalKeepsWhatWasAllowed() throws Exception {
+  void aNewKeyIsOwnerOnlyAndARenewalKeepsItsPermissions() throws Exception {
     Path key = own.resolve("tls.key");
     issue("web");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
@@ -97,7 +97,7 @@ final class CredentialsTest {
   }
 
   @Test
-  void anAuthorityIsNeverOverwritten() {
+  void anExistingCaIsNeverOverwritten() {
     assertThatThrownBy(() -> Authority.create(own.resolveSibling("ca"), tomorrow))
         .isInstanceOf(FileAlreadyExistsException.class);
   }

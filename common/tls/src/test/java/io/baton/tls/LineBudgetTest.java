@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class LineBudgetTest {
   @Test
-  void aFloodIsCountedAndTheNextLineSaysSo() {
+  void theNextLineReportsHowManyLinesWereOmitted() {
     AtomicLong nanos = new AtomicLong();
     LineBudget budget = new LineBudget(nanos::get);
     assertThat(Stream.generate(() -> budget.admit("flood")).limit(80).flatMap(Optional::stream))

@@ -30,13 +30,13 @@ import java.util.zip.GZIPOutputStream;
  * Reads and writes backup files. A file consists of a line that names the format, a gzip stream, and the SHA-256 of both. The stream contains the cluster name, a timestamp, the entities and then the events. Entities and events use their storage encoding with a length prefix, and a length of 0 terminates each list.
  */
 public final class BackupFile {
-  private static final byte[] HEAD = "baton backup 1\n".getBytes(UTF_8);
+  private static final byte[] HEADER = "baton backup 1\n".getBytes(UTF_8);
   private static final int CHECKSUM_BYTES = 32;
 
   /**
    * A paged source of retained events.
    */
-  interface Pages {
+  interface EventPages {
     /**
      * Returns the next page, starting at the given revision, or an empty list if there are no more events.
      */
@@ -60,28 +60,28 @@ public final class BackupFile {
    * Writes a backup to the stream, and leaves the stream open.
    */
   static void write(
-      OutputStream file, String clusterName, long atMillis, List<Entity> entities, Pages history)
+      OutputStream file, String clusterName, long atMillis, List<Entity> entities, EventPages history)
       throws IOException {
     MessageDigest digest = Tokens.sha256();
-    OutputStream summed =
+    OutputStream digesting =
         new DigestOutputStream(file, digest) {
           @Override
           public void close() {}
         };
-    summed.write(HEAD);
+    digesting.write(HEADER);
     try (DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(new GZIPOutputStream(summed, 1 << 14)))) {
+        new DataOutputStream(new BufferedOutputStream(new GZIPOutputStream(digesting, 1 << 14)))) {
       out.writeUTF(clusterName);
       out.writeLong(atMillis);
       for (Entity entity : entities) {
-        item(out, EntityCodec.encode(entity));
+        writeItem(out, EntityCodec.encode(entity));
       }
       out.writeInt(0);
       for (List<HistoryEvent> page = history.from(0);
           !page.isEmpty();
           page = history.from(page.get(page.size() - 1).revision() + 1)) {
         for (HistoryEvent event : page) {
-          item(out, HistoryCodec.encode(event));
+          writeItem(out, HistoryCodec.encode(event));
         }
       }
       out.writeInt(0);
@@ -89,7 +89,7 @@ public final class BackupFile {
     file.write(digest.digest());
   }
 
-  private static void item(DataOutputStream out, byte[] bytes) throws IOException {
+  private static void writeItem(DataOutputStream out, byte[] bytes) throws IOException {
     out.writeInt(bytes.length);
     out.write(bytes);
   }
@@ -100,7 +100,7 @@ public final class BackupFile {
    */
   public static Backup read(byte[] file) throws IOException {
     int end = file.length - CHECKSUM_BYTES;
-    if (end < HEAD.length || !Arrays.equals(file, 0, HEAD.length, HEAD, 0, HEAD.length)) {
+    if (end < HEADER.length || !Arrays.equals(file, 0, HEADER.length, HEADER, 0, HEADER.length)) {
       throw new CorruptDataException("not a Baton backup, or written by a newer version");
     }
     MessageDigest digest = Tokens.sha256();
@@ -112,7 +112,7 @@ public final class BackupFile {
         new DataInputStream(
             new BufferedInputStream(
                 new GZIPInputStream(
-                    new ByteArrayInputStream(file, HEAD.length, end - HEAD.length))))) {
+                    new ByteArrayInputStream(file, HEADER.length, end - HEADER.length))))) {
       return new Backup(
           in.readUTF(),
           in.readLong(),

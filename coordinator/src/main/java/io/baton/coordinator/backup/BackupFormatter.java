@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Describes the contents of a backup, and the effects of restoring it, in human-readable lines. Does no I/O.
  */
 public final class BackupFormatter {
-  private static final int NAMED = 10;
+  private static final int MAX_LISTED_NAMES = 10;
   private static final int LAST_EVENTS = 3;
 
   private BackupFormatter() {}
@@ -32,10 +32,10 @@ public final class BackupFormatter {
     lines.add(
         "Revision:  " + state.revision() + ", as of " + Instant.ofEpochMilli(backup.atMillis()));
     lines.add("Checksum:  " + backup.checksum());
-    lines.add("Groups:    " + some(state.groups().keySet()));
+    lines.add("Groups:    " + summarize(state.groups().keySet()));
     lines.add(
         "Accounts:  "
-            + some(state.access().accounts().keySet())
+            + summarize(state.access().accounts().keySet())
             + "; access control is "
             + (state.access().enforced() ? "on" : "off"));
     lines.add("History:   " + backup.history().size() + " events");
@@ -71,7 +71,7 @@ public final class BackupFormatter {
         "Dropped:   " + state.sessions().size() + " sessions and " + leases + " leases; running agents will rejoin");
     lines.add(
         "Epochs:    continue above " + StateRestorer.firstRevision(state.revision(), unixSeconds));
-    if (StateRestorer.isBehind(unixSeconds, state.revision())) {
+    if (StateRestorer.isClockBehind(unixSeconds, state.revision())) {
       lines.add(
           "Clock:     is behind the time of an earlier restore; correct it, or epochs may repeat");
     }
@@ -97,19 +97,19 @@ public final class BackupFormatter {
     return lines;
   }
 
-  private static Optional<String> groups(ClusterState state, Predicate<Group> which) {
+  private static Optional<String> groups(ClusterState state, Predicate<Group> filter) {
     List<String> names =
-        state.groups().values().stream().filter(which).map(group -> group.info().name()).toList();
-    return names.isEmpty() ? Optional.empty() : Optional.of(some(names));
+        state.groups().values().stream().filter(filter).map(group -> group.info().name()).toList();
+    return names.isEmpty() ? Optional.empty() : Optional.of(summarize(names));
   }
 
-  private static String some(Collection<String> names) {
+  private static String summarize(Collection<String> names) {
     return names.isEmpty()
         ? "0"
         : names.stream()
-            .limit(NAMED)
+            .limit(MAX_LISTED_NAMES)
             .collect(
                 Collectors.joining(
-                    ", ", names.size() + " (", names.size() > NAMED ? ", ...)" : ")"));
+                    ", ", names.size() + " (", names.size() > MAX_LISTED_NAMES ? ", ...)" : ")"));
   }
 }

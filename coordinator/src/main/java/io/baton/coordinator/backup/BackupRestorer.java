@@ -32,14 +32,14 @@ public final class BackupRestorer {
    */
   public static void restore(Backup backup, Path path, String coordinator) throws IOException {
     ClusterState seed = StateRestorer.seed(backup.state());
-    Map<Entity.Key, Optional<Entity>> chronicles = new HashMap<>();
-    seed.chronicles().values().forEach(each -> chronicles.put(each.key(), Optional.of(each)));
+    Map<Entity.Key, Optional<Entity>> retentions = new HashMap<>();
+    seed.historyRetentions().values().forEach(each -> retentions.put(each.key(), Optional.of(each)));
     try (DataDirectory directory = DataDirectory.open(path, backup.clusterName(), coordinator);
         DiskSpaceGuard disk = DiskSpaceGuard.of(path, DiskSpaceGuard.Bounds.DEFAULT)) {
-      directory.restoring(backup.checksum(), backup.state().cluster().id());
+      directory.markRestored(backup.checksum(), backup.state().cluster().id());
       try (RocksStore store = new RocksStore(path.resolve("store"), disk, THROWING)) {
         var unused = store.reload();
-        store.write(1, 1, chronicles, List.of(), backup.history(), seed.revision());
+        store.write(1, 1, retentions, List.of(), backup.history(), seed.revision());
         if (store.draft(seed.entities()).flatMap(SnapshotStore.Draft::publish).isEmpty()) {
           throw new IOException("not enough disk space in " + path + " for the restored state");
         }

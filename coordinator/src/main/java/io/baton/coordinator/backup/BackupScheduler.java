@@ -28,7 +28,7 @@ public final class BackupScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-  private static final long LONGEST_LOOK_MILLIS = 60_000;
+  private static final long MAX_CHECK_INTERVAL_MILLIS = 60_000;
 
   private final BackupConfig config;
   private final String prefix;
@@ -48,17 +48,17 @@ public final class BackupScheduler implements AutoCloseable {
 
   /**
    * Starts the schedule.
-   * @param backedUp receives the latest time at which the state is known to be backed up
+   * @param onBackedUp receives the latest time at which the state is known to be backed up
    */
-  public void start(Consumer<Instant> backedUp) {
-    long millis = Math.min(LONGEST_LOOK_MILLIS, config.interval().toMillis());
+  public void start(Consumer<Instant> onBackedUp) {
+    long millis = Math.min(MAX_CHECK_INTERVAL_MILLIS, config.interval().toMillis());
     var unused =
-        thread.scheduleWithFixedDelay(() -> look(backedUp), millis, millis, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(() -> checkSchedule(onBackedUp), millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  private void look(Consumer<Instant> backedUp) {
+  private void checkSchedule(Consumer<Instant> onBackedUp) {
     try {
-      saveIfDue(Instant.now()).ifPresent(backedUp);
+      saveIfDue(Instant.now()).ifPresent(onBackedUp);
     } catch (IOException | RuntimeException e) {
       LOG.warn("failed to write a backup to {}: {}", config.directory(), e.toString());
     }
@@ -73,7 +73,7 @@ public final class BackupScheduler implements AutoCloseable {
     // Include the cluster id, so that a new cluster that replaces a lost one does not delete the
     // old cluster's backups.
     String stem = prefix + cluster.replaceFirst("-.*", "") + "-";
-    List<Path> older = own(stem);
+    List<Path> older = listBackups(stem);
     Path file = file(stem, now);
     Path due = file(stem, now.minus(config.interval()));
     Optional<Path> recent =
@@ -103,7 +103,7 @@ public final class BackupScheduler implements AutoCloseable {
   /**
    * Returns the backup files with the given name prefix, newest first.
    */
-  private List<Path> own(String stem) throws IOException {
+  private List<Path> listBackups(String stem) throws IOException {
     if (!Files.exists(config.directory())) {
       return List.of();
     }

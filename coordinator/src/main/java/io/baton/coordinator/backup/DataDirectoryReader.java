@@ -22,20 +22,20 @@ import java.util.stream.Stream;
  * Salvages the state from the data directory of a stopped coordinator. It loads the newest intact snapshot, and replays the log up to its end or the first corrupt entry. The directory is not modified.
  */
 public final class DataDirectoryReader {
-  private static final int PAGE = 1_000;
+  private static final int PAGE_SIZE = 1_000;
 
   private final RaftConfig config;
-  private final Consumer<String> damage;
+  private final Consumer<String> onDamage;
   private long atMillis;
   private long term;
 
   /**
    * Creates a reader.
-   * @param damage receives a description of each part that cannot be read
+   * @param onDamage receives a description of each part that cannot be read
    */
-  public DataDirectoryReader(RaftConfig config, Consumer<String> damage) {
+  public DataDirectoryReader(RaftConfig config, Consumer<String> onDamage) {
     this.config = config;
-    this.damage = damage;
+    this.onDamage = onDamage;
   }
 
   /**
@@ -49,7 +49,7 @@ public final class DataDirectoryReader {
             new RocksStore(copy(snapshot, scratch), disk, BackupRestorer.THROWING)) {
           return replay(store);
         } catch (IOException | IllegalStateException e) {
-          damage.accept(snapshot + ": " + e.getMessage());
+          onDamage.accept(snapshot + ": " + e.getMessage());
         }
       }
       try (RocksStore store =
@@ -111,8 +111,8 @@ public final class DataDirectoryReader {
     OfflineLogReader.replay(
             config,
             first,
-            (round, ofTerm) -> {
-              term = ofTerm;
+            (round, entryTerm) -> {
+              term = entryTerm;
               RoundResult result = state.apply(round);
               store.write(
                   0,
@@ -123,7 +123,7 @@ public final class DataDirectoryReader {
                   state.cluster().compactedRevision());
               atMillis = round.atMillis();
             })
-        .ifPresent(damage);
+        .ifPresent(onDamage);
     if (state.cluster().id().isEmpty()) {
       throw new IOException(
           "no readable cluster state in " + config.directory() + "; restore a backup instead");
@@ -134,7 +134,7 @@ public final class DataDirectoryReader {
         config.clusterName(),
         atMillis,
         BackupFile.entities(state),
-        from -> store.lastingFrom("", from, PAGE));
+        from -> store.retainedFrom("", from, PAGE_SIZE));
     return file.toByteArray();
   }
 }

@@ -18,8 +18,8 @@ import java.util.function.Function;
  * Takes backups of a running coordinator. The history is read in pages, so that the core thread is never blocked for long.
  */
 public final class OnlineBackupSource implements BackupSource {
-  private static final int PAGE = 500;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final int PAGE_SIZE = 500;
+  private static final long READ_TIMEOUT_SECONDS = 60;
 
   private final String clusterName;
   private final CoordinatorApi api;
@@ -54,7 +54,7 @@ public final class OnlineBackupSource implements BackupSource {
             atMillis,
             entities,
             from ->
-                read(later -> later.store().lastingFrom("", from, PAGE)).stream()
+                read(later -> later.store().retainedFrom("", from, PAGE_SIZE)).stream()
                     .filter(event -> event.revision() <= revision)
                     .toList());
       }
@@ -76,10 +76,10 @@ public final class OnlineBackupSource implements BackupSource {
   }
 
   private <T> T read(Function<StateView, T> query) throws IOException {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    core.execute(() -> api.read(false, query, ResponseHandler.into(answer)));
+    CompletableFuture<T> result = new CompletableFuture<>();
+    core.execute(() -> api.read(false, query, ResponseHandler.into(result)));
     try {
-      return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+      return result.orTimeout(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     } catch (CompletionException e) {
       throw new IOException("cannot read the cluster state at the moment", e);
     }

@@ -84,7 +84,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
           new ClusterCommand.RetireCoordinator(request.getRetireCoordinator().getId());
       case RAISE_LEVEL -> {
         var c = request.getRaiseLevel();
-        FeatureLevelCheck.requireKnown(c.getLevel(), c.getVersion());
+        FeatureLevelCheck.requireSupported(c.getLevel(), c.getVersion());
         yield new ClusterCommand.RaiseLevel(c.getLevel(), c.getVersion());
       }
       case RESTORE -> {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Dispatches each command to the codec for its family, such as agent or operator commands.
  */
 final class CommandCodec {
-  private static final List<Family> FAMILIES =
+  private static final List<FamilyDecoder> DECODERS =
       List.of(
           ClusterCommandCodec::decode,
           GroupCommandCodec::decode,
@@ -24,7 +24,7 @@ final class CommandCodec {
   /**
    * Decodes the commands of one family, and returns null for all others.
    */
-  private interface Family {
+  private interface FamilyDecoder {
     @Nullable Command decode(LogRequest request) throws CorruptDataException;
   }
 
@@ -47,8 +47,8 @@ final class CommandCodec {
    * Returns the command in a log request.
    */
   static Command decode(LogRequest request) throws CorruptDataException {
-    for (Family family : FAMILIES) {
-      Command command = family.decode(request);
+    for (FamilyDecoder decoder : DECODERS) {
+      Command command = decoder.decode(request);
       if (command != null) {
         return command;
       }

@@ -121,7 +121,7 @@ public final class EntityCodec {
             .setFirstRevision(cluster.firstRevision());
     PauseRecord pause = cluster.pause();
     if (pause != null) {
-      image.setPause(noted(pause.revision(), pause.actor()));
+      image.setPause(encodeNoted(pause.revision(), pause.actor()));
     }
     if (cluster.featureLevel() == FeatureLevel.FIRST) {
       entity.setCluster(image);
@@ -130,7 +130,7 @@ public final class EntityCodec {
     }
   }
 
-  static Noted noted(long revision, Actor actor) {
+  static Noted encodeNoted(long revision, Actor actor) {
     return Noted.newBuilder().setRevision(revision).setActor(SharedTypeCodec.encode(actor)).build();
   }
 
@@ -144,9 +144,9 @@ public final class EntityCodec {
     return new DrainRecord(drain.getRevision(), SharedTypeCodec.decode(drain.getActor()));
   }
 
-  private static ChronicleImage encode(HistoryRetention chronicle) {
-    ChronicleImage.Builder image = ChronicleImage.newBuilder().setGroup(chronicle.group());
-    for (HistoryRetention.Page page : chronicle.pages()) {
+  private static ChronicleImage encode(HistoryRetention retention) {
+    ChronicleImage.Builder image = ChronicleImage.newBuilder().setGroup(retention.group());
+    for (HistoryRetention.Page page : retention.pages()) {
       image.addPages(
           ChronicleImage.Page.newBuilder()
               .setRevision(page.revision())
@@ -186,12 +186,12 @@ public final class EntityCodec {
   private static HostDrainImage encode(HostDrain drain) {
     return HostDrainImage.newBuilder()
         .setHost(drain.host())
-        .setDrain(noted(drain.drain().revision(), drain.drain().actor()))
+        .setDrain(encodeNoted(drain.drain().revision(), drain.drain().actor()))
         .build();
   }
 
   private static ClusterInfo decode(ClusterImage image) throws CorruptDataException {
-    FeatureLevelCheck.requireKnown(image.getFeatureLevel(), image.getLevelVersion());
+    FeatureLevelCheck.requireSupported(image.getFeatureLevel(), image.getLevelVersion());
     return new ClusterInfo(
         image.getId(),
         image.getRevision(),
@@ -227,7 +227,7 @@ public final class EntityCodec {
   private static void encode(OperatingState operating, GroupImage.Builder image) {
     PauseRecord pause = operating.pause();
     if (pause != null) {
-      image.setPause(noted(pause.revision(), pause.actor()));
+      image.setPause(encodeNoted(pause.revision(), pause.actor()));
     }
     image
         .setFlappingSince(operating.flappingSince())
@@ -247,7 +247,7 @@ public final class EntityCodec {
                 image.addDrained(
                     GroupImage.Drained.newBuilder()
                         .setMember(member)
-                        .setDrain(noted(drain.revision(), drain.actor()))));
+                        .setDrain(encodeNoted(drain.revision(), drain.actor()))));
     operating
         .failures()
         .forEach(

@@ -10,10 +10,10 @@ final class EnumCodec<J extends Enum<J>, P extends Enum<P>> {
   private final Map<J, P> toProto;
   private final Map<P, J> fromProto;
 
-  EnumCodec(Class<J> ours, Class<P> proto, String prefix) {
-    toProto = new EnumMap<>(ours);
+  EnumCodec(Class<J> domain, Class<P> proto, String prefix) {
+    toProto = new EnumMap<>(domain);
     fromProto = new EnumMap<>(proto);
-    for (J constant : ours.getEnumConstants()) {
+    for (J constant : domain.getEnumConstants()) {
       P counterpart = Enum.valueOf(proto, prefix + constant.name());
       toProto.put(constant, counterpart);
       fromProto.put(counterpart, constant);

@@ -45,7 +45,7 @@ public final class LogCodec {
             .setSequence(round.id().sequence())
             .setAtMillis(round.atMillis());
     for (Renewal renewal : round.renewals()) {
-      int place = builder.getRenewalSessionsCount();
+      int renewalIndex = builder.getRenewalSessionsCount();
       builder.addRenewalSessions(renewal.session()).addRenewalKeepalives(renewal.keepalive());
       renewal
           .progress()
@@ -53,7 +53,7 @@ public final class LogCodec {
               (group, progress) ->
                   builder.addProgress(
                       RenewalProgress.newBuilder()
-                          .setRenewal(place)
+                          .setRenewal(renewalIndex)
                           .setProgress(SharedTypeCodec.encode(group, progress))));
     }
     round.requests().forEach(request -> builder.addRequests(encode(request, round.level())));
@@ -70,9 +70,9 @@ public final class LogCodec {
     if (level < FeatureLevel.FIRST) {
       throw new CorruptDataException("log entry has no feature level");
     }
-    FeatureLevelCheck.requireKnown(level, "");
+    FeatureLevelCheck.requireSupported(level, "");
     if (entry.getSerializedSize() != bytes.length) {
-      UnknownFieldCheck.refuse(parse(LogEntry.parser(), bytes));
+      UnknownFieldCheck.requireKnownFields(parse(LogEntry.parser(), bytes));
     }
     return decode(entry.getRound(), level);
   }
@@ -109,17 +109,17 @@ public final class LogCodec {
   }
 
   private static void progress(LogRound round, List<Renewal> renewals) throws CorruptDataException {
-    Map<Integer, Map<String, ReplicationProgress>> byPlace = new TreeMap<>();
-    for (RenewalProgress said : round.getProgressList()) {
-      int place = said.getRenewal();
-      if (place < 0 || place >= renewals.size()) {
+    Map<Integer, Map<String, ReplicationProgress>> byRenewalIndex = new TreeMap<>();
+    for (RenewalProgress reported : round.getProgressList()) {
+      int renewalIndex = reported.getRenewal();
+      if (renewalIndex < 0 || renewalIndex >= renewals.size()) {
         throw new CorruptDataException("log entry has progress for a renewal that does not exist");
       }
-      byPlace
-          .computeIfAbsent(place, p -> new TreeMap<>())
-          .put(said.getProgress().getGroup(), SharedTypeCodec.decode(said.getProgress()));
+      byRenewalIndex
+          .computeIfAbsent(renewalIndex, p -> new TreeMap<>())
+          .put(reported.getProgress().getGroup(), SharedTypeCodec.decode(reported.getProgress()));
     }
-    byPlace.forEach((place, said) -> renewals.set(place, renewals.get(place).with(said)));
+    byRenewalIndex.forEach((renewalIndex, reported) -> renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
   }
 
   private static LogRequest.Builder encode(CommandRequest request, int level) {

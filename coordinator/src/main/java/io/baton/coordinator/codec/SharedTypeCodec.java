@@ -93,8 +93,8 @@ final class SharedTypeCodec {
   /**
    * Decodes a member's location. Data written before this field existed yields an unknown location.
    */
-  static MemberLocation decode(boolean said, io.baton.disk.v1.Site site) {
-    return said
+  static MemberLocation decode(boolean present, io.baton.disk.v1.Site site) {
+    return present
         ? new MemberLocation(
             site.getHost(), site.getZone(), site.getWeight(), site.getPeerAddress())
         : MemberLocation.UNKNOWN;

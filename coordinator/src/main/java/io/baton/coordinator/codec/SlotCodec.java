@@ -29,7 +29,7 @@ final class SlotCodec {
           SlotImage.Planned.newBuilder()
               .setTo(planned.to())
               .setForce(planned.force())
-              .setOrder(EntityCodec.noted(planned.revision(), planned.actor())));
+              .setOrder(EntityCodec.encodeNoted(planned.revision(), planned.actor())));
     }
     return image.setWithheldRevision(slot.withheldRevision()).build();
   }

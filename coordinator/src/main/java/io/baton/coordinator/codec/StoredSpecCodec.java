@@ -59,28 +59,28 @@ final class StoredSpecCodec {
   }
 
   static GroupSpec decode(io.baton.disk.v1.GroupSpec spec) throws CorruptDataException {
-    String newer = spec.getNewerFields().toString(StandardCharsets.ISO_8859_1);
-    GroupSpec none = GroupSpec.DEFAULT;
+    String newerFields = spec.getNewerFields().toString(StandardCharsets.ISO_8859_1);
+    GroupSpec defaults = GroupSpec.DEFAULT;
     Policy policy = spec.getPolicy();
-    boolean old = !spec.hasPolicy();
+    boolean noPolicy = !spec.hasPolicy();
     List<GroupCheck> checks = new ArrayList<>();
     for (io.baton.disk.v1.GroupCheck check : policy.getChecksList()) {
       checks.add(decode(check));
     }
     return new GroupSpec(
         SharedTypeCodec.MODE.decode(spec.getMode()),
-        old ? none.slots() : policy.getSlots(),
-        old ? none.minActive() : policy.getMinActive(),
+        noPolicy ? defaults.slots() : policy.getSlots(),
+        noPolicy ? defaults.minActive() : policy.getMinActive(),
         spec.getTtlMillis(),
         policy.getKeepaliveMillis(),
         spec.getPromoteMillis(),
         spec.getDemoteMillis(),
-        old ? none.maxMoves() : policy.getMaxMoves(),
-        old ? none.failover() : decode(policy.getFailover()),
-        old ? none.preference() : decode(policy.getPreference()),
+        noPolicy ? defaults.maxMoves() : policy.getMaxMoves(),
+        noPolicy ? defaults.failover() : decode(policy.getFailover()),
+        noPolicy ? defaults.preference() : decode(policy.getPreference()),
         checks,
         settings(spec.getSettingsList()),
-        newer);
+        newerFields);
   }
 
   private static List<io.baton.disk.v1.Setting> settings(GroupSpec spec) {
@@ -95,10 +95,10 @@ final class StoredSpecCodec {
         .toList();
   }
 
-  private static Map<GroupSetting, Long> settings(List<io.baton.disk.v1.Setting> said)
+  private static Map<GroupSetting, Long> settings(List<io.baton.disk.v1.Setting> stored)
       throws CorruptDataException {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
-    for (io.baton.disk.v1.Setting each : said) {
+    for (io.baton.disk.v1.Setting each : stored) {
       settings.put(setting(each.getName()), each.getValue());
     }
     return settings;
@@ -173,20 +173,20 @@ final class StoredSpecCodec {
     preference
         .members()
         .forEach(
-            (member, of) ->
+            (member, entry) ->
                 builder.addMembers(
                     MemberPreference.newBuilder()
                         .setMember(member)
-                        .setPriority(of.priority())
-                        .setWeight(of.weight())));
+                        .setPriority(entry.priority())
+                        .setWeight(entry.weight())));
     return builder.build();
   }
 
   private static Preference decode(io.baton.disk.v1.Preference preference) {
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
-    for (MemberPreference of : preference.getMembersList()) {
+    for (MemberPreference entry : preference.getMembersList()) {
       members.put(
-          of.getMember(), new Preference.MemberPreference(of.getPriority(), of.getWeight()));
+          entry.getMember(), new Preference.MemberPreference(entry.getPriority(), entry.getWeight()));
     }
     return new Preference(preference.getZonesList(), preference.getMaxLag(), members);
   }

@@ -11,24 +11,24 @@ import java.util.Map;
 final class UnknownFieldCheck {
   private UnknownFieldCheck() {}
 
-  static void refuse(Message message) throws CorruptDataException {
+  static void requireKnownFields(Message message) throws CorruptDataException {
     if (!message.getUnknownFields().asMap().isEmpty()) {
       throw new CorruptDataException(
           "%s has unknown field %d; it was written by a newer version".formatted(message.getDescriptorForType().getName(), message.getUnknownFields().asMap().keySet().iterator().next()));
     }
     for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
       if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-        refuseWithin(field.getValue());
+        checkNested(field.getValue());
       }
     }
   }
 
-  private static void refuseWithin(Object value) throws CorruptDataException {
-    if (value instanceof Message one) {
-      refuse(one);
+  private static void checkNested(Object value) throws CorruptDataException {
+    if (value instanceof Message nested) {
+      requireKnownFields(nested);
     } else {
       for (Object each : (List<?>) value) {
-        refuse((Message) each);
+        requireKnownFields((Message) each);
       }
     }
   }

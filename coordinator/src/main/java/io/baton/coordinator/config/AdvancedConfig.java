@@ -10,7 +10,7 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   static final String WATERMARK = "advanced.disk-watermark";
   static final String FLOOR = "advanced.disk-floor";
   static final String SEGMENT = "advanced.segment-size";
-  private static final long LARGEST_SEGMENT = 1L << 30;
+  private static final long MAX_SEGMENT_BYTES = 1L << 30;
 
   /**
    * Controls when a snapshot is taken and how much of the log is kept afterwards. A snapshot is taken at whichever threshold is reached first.
@@ -22,7 +22,7 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   public record SnapshotRules(
       int entries, Duration interval, long logBytes, int keptEntries, long segmentBytes) {
     public SnapshotRules {
-      if (segmentBytes > LARGEST_SEGMENT) {
+      if (segmentBytes > MAX_SEGMENT_BYTES) {
         throw new ConflictingSettingsException(SEGMENT + " must be at most 1GB", SEGMENT);
       }
     }

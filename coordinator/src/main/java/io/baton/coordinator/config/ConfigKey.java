@@ -59,32 +59,32 @@ enum ConfigKey {
   private static final String PREFIX = "BATON_";
 
   private final String path;
-  private final @Nullable String otherwise;
+  private final @Nullable String defaultValue;
 
-  ConfigKey(String path, @Nullable String otherwise) {
+  ConfigKey(String path, @Nullable String defaultValue) {
     this.path = path;
-    this.otherwise = otherwise;
+    this.defaultValue = defaultValue;
   }
 
   String path() {
     return path;
   }
 
-  Optional<String> otherwise() {
-    return Optional.ofNullable(otherwise);
+  Optional<String> defaultValue() {
+    return Optional.ofNullable(defaultValue);
   }
 
   /**
    * Returns the value for logging, masked if it may contain a secret.
    */
-  String shown(String value) {
+  String redact(String value) {
     return (this == HOOK_URL || this == HOOK_AUTHORIZATION) && !value.isEmpty() ? "***" : value;
   }
 
   /**
    * Returns the key's environment variable, such as {@code BATON_NODE_DATA_DIR} for {@code node.data-dir}.
    */
-  String environment() {
+  String environmentVariable() {
     return PREFIX + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
@@ -95,18 +95,18 @@ enum ConfigKey {
   /**
    * Returns the key that an unknown environment variable was probably meant to set, as with {@code BATON_DATA_DIR} or {@code BATON_LEASE_MAXTTL}.
    */
-  static Optional<ConfigKey> meantBy(String variable) {
+  static Optional<ConfigKey> suggestFor(String variable) {
     if (!variable.startsWith(PREFIX)
-        || Arrays.stream(values()).anyMatch(key -> key.environment().equals(variable))) {
+        || Arrays.stream(values()).anyMatch(key -> key.environmentVariable().equals(variable))) {
       return Optional.empty();
     }
-    String words = variable.substring(PREFIX.length() - 1);
-    List<String> all = Arrays.stream(values()).map(ConfigKey::environment).toList();
+    String suffix = variable.substring(PREFIX.length() - 1);
+    List<String> all = Arrays.stream(values()).map(ConfigKey::environmentVariable).toList();
     return Spelling.find(variable, all)
-        .or(() -> all.stream().filter(known -> known.endsWith(words)).findFirst())
+        .or(() -> all.stream().filter(known -> known.endsWith(suffix)).findFirst())
         .flatMap(
             known ->
-                Arrays.stream(values()).filter(k -> k.environment().equals(known)).findFirst());
+                Arrays.stream(values()).filter(k -> k.environmentVariable().equals(known)).findFirst());
   }
 
   static Optional<ConfigKey> of(String path) {

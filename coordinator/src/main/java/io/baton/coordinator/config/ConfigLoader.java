@@ -34,7 +34,7 @@ public final class ConfigLoader {
   private static final Pattern RANGE =
       Pattern.compile("(.+?)\\s*(?:\\.\\.+|\\bto\\b|[-\u2013\u2026])\\s*(.+)");
 
-  private static final int MOST = 999_999_999;
+  private static final int MAX_VALUE = 999_999_999;
 
   private final ConfigSources sources;
   private final Mistakes mistakes;
@@ -101,7 +101,7 @@ public final class ConfigLoader {
     if (!mistakes.none()) {
       return Optional.empty();
     }
-    return related(
+    return buildValidated(
         () ->
             new ServerConfig(
                 cluster.orElseThrow(),
@@ -120,8 +120,8 @@ public final class ConfigLoader {
 
   private Optional<TimingConfig> timing(String range) {
     Located value = values.located(ConfigKey.ELECTION_TIMEOUT);
-    Matcher form = RANGE.matcher(range);
-    if (!form.matches()) {
+    Matcher matcher = RANGE.matcher(range);
+    if (!matcher.matches()) {
       mistakes.add(
           value.origin(),
           ConfigKey.ELECTION_TIMEOUT.path()
@@ -132,19 +132,19 @@ public final class ConfigLoader {
     }
     String name = ConfigKey.ELECTION_TIMEOUT.path();
     Optional<Duration> min =
-        mistakes.parse(name, new Located(form.group(1), value.origin()), Quantities::duration);
+        mistakes.parse(name, new Located(matcher.group(1), value.origin()), Quantities::duration);
     Optional<Duration> max =
-        mistakes.parse(name, new Located(form.group(2), value.origin()), Quantities::duration);
+        mistakes.parse(name, new Located(matcher.group(2), value.origin()), Quantities::duration);
     return min.isPresent() && max.isPresent()
-        ? related(() -> new TimingConfig(min.get(), max.get()))
+        ? buildValidated(() -> new TimingConfig(min.get(), max.get()))
         : Optional.empty();
   }
 
   private Optional<LeaseConfig> lease() {
     Optional<Duration> max = values.value(ConfigKey.MAX_TTL, Quantities::duration);
-    Optional<Duration> otherwise = values.value(ConfigKey.DEFAULT_TTL, Quantities::duration);
-    return max.isPresent() && otherwise.isPresent()
-        ? related(() -> new LeaseConfig(max.get(), otherwise.get()))
+    Optional<Duration> defaultTtl = values.value(ConfigKey.DEFAULT_TTL, Quantities::duration);
+    return max.isPresent() && defaultTtl.isPresent()
+        ? buildValidated(() -> new LeaseConfig(max.get(), defaultTtl.get()))
         : Optional.empty();
   }
 
@@ -170,7 +170,7 @@ public final class ConfigLoader {
             && kept.isPresent()
             && segment.isPresent();
     return all
-        ? related(
+        ? buildValidated(
             () ->
                 new AdvancedConfig.SnapshotRules(
                     entries.get(), interval.get(), logSize.get(), kept.get(), segment.get()))
@@ -181,7 +181,7 @@ public final class ConfigLoader {
     Optional<Long> watermark = values.value(ConfigKey.DISK_WATERMARK, Quantities::bytes);
     Optional<Long> floor = values.value(ConfigKey.DISK_FLOOR, Quantities::bytes);
     return watermark.isPresent() && floor.isPresent()
-        ? related(() -> new AdvancedConfig.Disk(watermark.get(), floor.get()))
+        ? buildValidated(() -> new AdvancedConfig.Disk(watermark.get(), floor.get()))
         : Optional.empty();
   }
 
@@ -190,12 +190,12 @@ public final class ConfigLoader {
    */
   private Optional<TlsConfig> tls() {
     List<ConfigKey> files = List.of(ConfigKey.TLS_CA, ConfigKey.TLS_CERT, ConfigKey.TLS_KEY);
-    Optional<ConfigKey> said =
+    Optional<ConfigKey> firstSetKey =
         Stream.concat(
                 files.stream(), Stream.of(ConfigKey.TLS_MODE, ConfigKey.TLS_COORDINATOR_NAMES))
-            .filter(values::isSaid)
+            .filter(values::isSet)
             .findFirst();
-    if (said.isEmpty()) {
+    if (firstSetKey.isEmpty()) {
       return Optional.empty();
     }
     List<Path> paths = new ArrayList<>();
@@ -205,7 +205,7 @@ public final class ConfigLoader {
               paths::add,
               () ->
                   mistakes.add(
-                      values.located(said.get()).origin(),
+                      values.located(firstSetKey.get()).origin(),
                       file.path() + ": is not set, but is required for TLS"));
     }
     List<String> names =
@@ -231,7 +231,7 @@ public final class ConfigLoader {
     return path(ConfigKey.BACKUP_DIR)
         .flatMap(
             directory ->
-                interval.flatMap(every -> related(() -> new BackupConfig(directory, every, keep))));
+                interval.flatMap(every -> buildValidated(() -> new BackupConfig(directory, every, keep))));
   }
 
   private Optional<LogConfig> log() {
@@ -239,37 +239,37 @@ public final class ConfigLoader {
     Map<String, Boolean> formats = new TreeMap<>(Map.of("text", false, "json", true));
     return values
         .value(ConfigKey.LOG_FORMAT, text -> Quantities.choice(text, formats))
-        .flatMap(json -> levels.map(some -> new LogConfig(some, json)));
+        .flatMap(json -> levels.map(parsedLevels -> new LogConfig(parsedLevels, json)));
   }
 
   private Optional<HookConfig> hooks() {
     int before = mistakes.count();
-    Optional<String> command = ifSaid(ConfigKey.HOOK_COMMAND, String::strip);
-    Optional<URI> url = ifSaid(ConfigKey.HOOK_URL, HookConfig::url);
-    String authorization = ifSaid(ConfigKey.HOOK_AUTHORIZATION, String::strip).orElse("");
+    Optional<String> command = parseIfSet(ConfigKey.HOOK_COMMAND, String::strip);
+    Optional<URI> url = parseIfSet(ConfigKey.HOOK_URL, HookConfig::url);
+    String authorization = parseIfSet(ConfigKey.HOOK_AUTHORIZATION, String::strip).orElse("");
     Optional<Duration> timeout = values.value(ConfigKey.HOOK_TIMEOUT, Quantities::duration);
     Optional<Boolean> planned = values.value(ConfigKey.HOOK_PLANNED, Quantities::bool);
     return mistakes.count() > before
         ? Optional.empty()
-        : related(
+        : buildValidated(
             () ->
                 new HookConfig(
                     command, url, authorization, timeout.orElseThrow(), planned.orElseThrow()));
   }
 
-  private <T> Optional<T> ifSaid(ConfigKey key, Function<String, T> parser) {
+  private <T> Optional<T> parseIfSet(ConfigKey key, Function<String, T> parser) {
     return values.located(key).value().isBlank() ? Optional.empty() : values.value(key, parser);
   }
 
   private Optional<Path> path(ConfigKey key) {
-    return ifSaid(key, text -> DataPath.of(text, values.isOfFile(key), sources.places()).path());
+    return parseIfSet(key, text -> DataPath.of(text, values.isFromFile(key), sources.baseDirectories()).path());
   }
 
   /**
    * Reads a positive integer. If it is invalid, records an error, which fails the load, and returns a placeholder.
    */
   private int limit(ConfigKey key) {
-    return values.value(key, ConfigLoader::positive).orElse(MOST);
+    return values.value(key, ConfigLoader::positive).orElse(MAX_VALUE);
   }
 
   private static String name(String text) {
@@ -284,7 +284,7 @@ public final class ConfigLoader {
       throw new IllegalArgumentException("is empty");
     }
     DataPath directory =
-        DataPath.of(text, values.isOfFile(ConfigKey.NODE_DATA_DIR), sources.places());
+        DataPath.of(text, values.isFromFile(ConfigKey.NODE_DATA_DIR), sources.baseDirectories());
     if (!directory.warning().isEmpty()) {
       values.warnings().add(directory.warning());
     }
@@ -293,8 +293,8 @@ public final class ConfigLoader {
 
   private static int positive(String text) {
     long number = Quantities.wholeNumber(text);
-    if (number < 1 || number > MOST) {
-      throw new IllegalArgumentException("'" + text + "' is not between 1 and " + MOST);
+    if (number < 1 || number > MAX_VALUE) {
+      throw new IllegalArgumentException("'" + text + "' is not between 1 and " + MAX_VALUE);
     }
     return (int) number;
   }
@@ -302,7 +302,7 @@ public final class ConfigLoader {
   /**
    * Constructs a record whose constructor checks that its values are consistent. If they are not, records an error and returns empty.
    */
-  private <T> Optional<T> related(Supplier<T> record) {
+  private <T> Optional<T> buildValidated(Supplier<T> record) {
     try {
       return Optional.of(record.get());
     } catch (ConflictingSettingsException e) {

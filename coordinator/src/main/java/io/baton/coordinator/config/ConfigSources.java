@@ -9,7 +9,7 @@ import java.util.Map;
  * @param environment the environment variables by name
  * @param flags the command-line flags by key, without the leading dashes
  * @param hostname the host name, which is the default node id if a coordinator has that id
- * @param places the directories against which paths are resolved
+ * @param baseDirectories the directories against which paths are resolved
  */
 public record ConfigSources(
     String fileName,
@@ -17,4 +17,4 @@ public record ConfigSources(
     Map<String, String> environment,
     Map<String, String> flags,
     String hostname,
-    DataPath.Places places) {}
+    DataPath.BaseDirectories baseDirectories) {}

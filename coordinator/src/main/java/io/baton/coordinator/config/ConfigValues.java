@@ -69,7 +69,7 @@ final class ConfigValues {
 
   private void readDefaults() {
     for (ConfigKey key : ConfigKey.values()) {
-      key.otherwise().ifPresent(value -> values.put(key, new Located(value, "default")));
+      key.defaultValue().ifPresent(value -> values.put(key, new Located(value, "default")));
     }
   }
 
@@ -84,12 +84,12 @@ final class ConfigValues {
   }
 
   private void walk(YamlFile file, String prefix, Node node) {
-    String what = prefix.isEmpty() ? "the file" : prefix.substring(0, prefix.length() - 1);
-    file.entries(what, node).forEach((name, entry) -> take(file, prefix + name, entry));
+    String sectionName = prefix.isEmpty() ? "the file" : prefix.substring(0, prefix.length() - 1);
+    file.entries(sectionName, node).forEach((name, entry) -> readEntry(file, prefix + name, entry));
   }
 
-  private void take(YamlFile file, String typed, YamlFile.Entry entry) {
-    String path = Spelling.find(typed, known()).orElse(typed);
+  private void readEntry(YamlFile file, String givenKey, YamlFile.Entry entry) {
+    String path = Spelling.find(givenKey, known()).orElse(givenKey);
     Optional<ConfigKey> key = ConfigKey.of(path);
     if (key.isPresent()) {
       value(file, key.get(), entry);
@@ -99,7 +99,7 @@ final class ConfigValues {
     } else if (ConfigKey.sections().contains(path)) {
       walk(file, path + ".", entry.node());
     } else {
-      mistakes.add(entry.keyOrigin(), "unknown key '" + typed + "'" + suggestion(typed));
+      mistakes.add(entry.keyOrigin(), "unknown key '" + givenKey + "'" + suggestion(givenKey));
     }
   }
 
@@ -117,19 +117,19 @@ final class ConfigValues {
 
   private void readEnvironment() {
     for (ConfigKey key : ConfigKey.values()) {
-      String value = sources.environment().get(key.environment());
+      String value = sources.environment().get(key.environmentVariable());
       if (value != null && !value.isEmpty()) {
-        values.put(key, new Located(value, "environment " + key.environment()));
+        values.put(key, new Located(value, "environment " + key.environmentVariable()));
       }
     }
     sources.environment().keySet().stream()
         .sorted()
         .forEach(
-            name -> ConfigKey.meantBy(name).ifPresent(key -> warnings.add(ignored(name, key))));
+            name -> ConfigKey.suggestFor(name).ifPresent(key -> warnings.add(ignoredVariableWarning(name, key))));
   }
 
-  private static String ignored(String name, ConfigKey key) {
-    return "environment " + name + ": unknown setting, ignored (did you mean '" + key.environment() + "'?)";
+  private static String ignoredVariableWarning(String name, ConfigKey key) {
+    return "environment " + name + ": unknown setting, ignored (did you mean '" + key.environmentVariable() + "'?)";
   }
 
   private void readFlags() {
@@ -179,7 +179,7 @@ final class ConfigValues {
     if (value == null) {
       mistakes.add(
           sources.fileName(),
-          key.path() + ": is not set (set it in the file, or with " + key.environment() + " or " + key.flag() + ")");
+          key.path() + ": is not set (set it in the file, or with " + key.environmentVariable() + " or " + key.flag() + ")");
       return Optional.empty();
     }
     return mistakes.parse(key.path(), value, parser);
@@ -199,14 +199,14 @@ final class ConfigValues {
   /**
    * Returns whether the key was set explicitly.
    */
-  boolean isSaid(ConfigKey key) {
+  boolean isSet(ConfigKey key) {
     return inFile.contains(key) || !located(key).origin().equals("default");
   }
 
   /**
    * Returns whether the key's effective value comes from the file.
    */
-  boolean isOfFile(ConfigKey key) {
+  boolean isFromFile(ConfigKey key) {
     return located(key).origin().startsWith(sources.fileName() + ":");
   }
 
@@ -226,7 +226,7 @@ final class ConfigValues {
     List<String> lines = new ArrayList<>();
     values.forEach(
         (key, value) ->
-            lines.add(key.path() + "=" + key.shown(value.value()) + " (" + value.origin() + ")"));
+            lines.add(key.path() + "=" + key.redact(value.value()) + " (" + value.origin() + ")"));
     lines.add(
         ConfigKey.COORDINATORS
             + "="

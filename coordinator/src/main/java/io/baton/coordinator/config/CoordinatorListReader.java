@@ -87,12 +87,12 @@ final class CoordinatorListReader {
     return id;
   }
 
-  private boolean claim(String what, String message, String origin) {
-    String before = claimed.putIfAbsent(what, origin);
-    if (before != null) {
-      mistakes.add(origin, message + " is already in use (" + before + ")");
+  private boolean claim(String uniqueValue, String message, String origin) {
+    String firstOrigin = claimed.putIfAbsent(uniqueValue, origin);
+    if (firstOrigin != null) {
+      mistakes.add(origin, message + " is already in use (" + firstOrigin + ")");
     }
-    return before == null;
+    return firstOrigin == null;
   }
 
   private Optional<ListenerAddress> endpoint(
@@ -108,7 +108,7 @@ final class CoordinatorListReader {
         YamlFile.isScalar(value.node())
             ? address(path, value.node()).map(a -> new ListenerAddress(a, a))
             : longForm(path, value.node());
-    return endpoint.filter(e -> reachable(path, e, file.at(value.node())));
+    return endpoint.filter(e -> checkAdvertised(path, e, file.at(value.node())));
   }
 
   private Optional<ListenerAddress> longForm(String path, Node node) {
@@ -119,14 +119,14 @@ final class CoordinatorListReader {
       return Optional.empty();
     }
     YamlFile.Entry advertise = values.getOrDefault("advertise", bind);
-    Optional<HostPort> from = address(path + ".bind", bind.node());
-    Optional<HostPort> to = address(path + ".advertise", advertise.node());
-    return from.isPresent() && to.isPresent()
-        ? Optional.of(new ListenerAddress(from.get(), to.get()))
+    Optional<HostPort> bindAddress = address(path + ".bind", bind.node());
+    Optional<HostPort> advertisedAddress = address(path + ".advertise", advertise.node());
+    return bindAddress.isPresent() && advertisedAddress.isPresent()
+        ? Optional.of(new ListenerAddress(bindAddress.get(), advertisedAddress.get()))
         : Optional.empty();
   }
 
-  private boolean reachable(String path, ListenerAddress endpoint, String origin) {
+  private boolean checkAdvertised(String path, ListenerAddress endpoint, String origin) {
     if (WILDCARDS.contains(endpoint.advertise().host())) {
       mistakes.add(
           origin,

@@ -21,14 +21,14 @@ public record DataPath(Path path, String warning) {
    * @param working the working directory
    * @param hasData tests whether a directory contains a coordinator's data
    */
-  public record Places(Path home, Path file, Path working, Predicate<Path> hasData) {
+  public record BaseDirectories(Path home, Path file, Path working, Predicate<Path> hasData) {
     /**
      * Returns the directories of this process, for the given configuration file.
      */
-    public static Places ofThisProcess(Path file) {
+    public static BaseDirectories ofThisProcess(Path file) {
       Path working = Path.of("").toAbsolutePath();
       Path parent = working.resolve(file).normalize().getParent();
-      return new Places(
+      return new BaseDirectories(
           Path.of(System.getProperty("user.home")),
           parent == null ? working : parent,
           working,
@@ -36,21 +36,21 @@ public record DataPath(Path path, String warning) {
     }
   }
 
-  static DataPath of(String text, boolean inFile, Places places) {
-    Path before = places.working().resolve(text).normalize();
-    Path now = text.matches("~(/.*)?") ? fromHome(text, places) : before;
-    if (inFile && now.equals(before)) {
-      now = places.file().resolve(text).normalize();
+  static DataPath of(String text, boolean inFile, BaseDirectories baseDirectories) {
+    Path legacyPath = baseDirectories.working().resolve(text).normalize();
+    Path resolved = text.matches("~(/.*)?") ? fromHome(text, baseDirectories) : legacyPath;
+    if (inFile && resolved.equals(legacyPath)) {
+      resolved = baseDirectories.file().resolve(text).normalize();
     }
-    if (now.equals(before) || places.hasData().test(now) || !places.hasData().test(before)) {
-      return new DataPath(now, "");
+    if (resolved.equals(legacyPath) || baseDirectories.hasData().test(resolved) || !baseDirectories.hasData().test(legacyPath)) {
+      return new DataPath(resolved, "");
     }
     return new DataPath(
-        before,
-        "node.data-dir: '" + text + "' resolves to " + now + ", but the existing data is in " + before + ", which is used instead: configure that absolute path");
+        legacyPath,
+        "node.data-dir: '" + text + "' resolves to " + resolved + ", but the existing data is in " + legacyPath + ", which is used instead: configure that absolute path");
   }
 
-  private static Path fromHome(String text, Places places) {
-    return places.home().resolve(text.replaceFirst("~/*", "")).normalize();
+  private static Path fromHome(String text, BaseDirectories baseDirectories) {
+    return baseDirectories.home().resolve(text.replaceFirst("~/*", "")).normalize();
   }
 }

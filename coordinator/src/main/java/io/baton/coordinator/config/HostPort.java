@@ -18,14 +18,14 @@ public record HostPort(String host, int port) {
    * Parses {@code host:port} or {@code [v6]:port}.
    */
   static HostPort parse(String text) {
-    Matcher form = FORM.matcher(text);
-    if (!form.matches() || Integer.parseInt(form.group(2)) > 65_535) {
+    Matcher matcher = FORM.matcher(text);
+    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_535) {
       throw new IllegalArgumentException("'" + text + "' is not host:port");
     }
-    String host = form.group(1);
+    String host = matcher.group(1);
     boolean bracketed = host.startsWith("[");
     return new HostPort(
-        bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(form.group(2)));
+        bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(matcher.group(2)));
   }
 
   /**

@@ -10,16 +10,16 @@ import java.time.Duration;
 public record LeaseConfig(Duration maxTtl, Duration defaultTtl) {
   static final String MAX = "lease.max-ttl";
   static final String DEFAULT = "lease.default-ttl";
-  private static final Duration SMALLEST = Duration.ofSeconds(1);
+  private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
   public LeaseConfig {
-    if (defaultTtl.compareTo(SMALLEST) < 0) {
+    if (defaultTtl.compareTo(MIN_TTL) < 0) {
       throw new ConflictingSettingsException(
           DEFAULT
               + " ("
               + Quantities.text(defaultTtl)
               + ") must be at least "
-              + Quantities.text(SMALLEST),
+              + Quantities.text(MIN_TTL),
           DEFAULT);
     }
     if (defaultTtl.compareTo(maxTtl) > 0) {

@@ -28,18 +28,18 @@ public record ServerConfig(
     HookConfig hooks) {
   public ServerConfig {
     coordinators = List.copyOf(coordinators);
-    CoordinatorEntry own = entry(coordinators, node.id());
+    CoordinatorEntry localEntry = entry(coordinators, node.id());
     if (!insecure && !requiresTls(tls)) {
-      requireLoopback(own, "api", own.api().bind());
-      requireLoopback(own, "http", own.http().bind());
-      requireLoopback(own, "raft", own.raft().bind());
+      requireLoopback(localEntry, "api", localEntry.api().bind());
+      requireLoopback(localEntry, "http", localEntry.http().bind());
+      requireLoopback(localEntry, "raft", localEntry.raft().bind());
     }
   }
 
   /**
    * Returns this node's entry in the list of coordinators.
    */
-  public CoordinatorEntry own() {
+  public CoordinatorEntry localEntry() {
     return entry(coordinators, node.id());
   }
 
@@ -57,14 +57,14 @@ public record ServerConfig(
   /**
    * Returns whether clients on other machines can be served without authentication.
    */
-  public boolean exposed() {
+  public boolean isExposed() {
     if (requiresTls(tls)) {
       return false;
     }
-    CoordinatorEntry own = own();
-    return !own.api().bind().isLoopback()
-        || !own.http().bind().isLoopback()
-        || !own.raft().bind().isLoopback();
+    CoordinatorEntry localEntry = localEntry();
+    return !localEntry.api().bind().isLoopback()
+        || !localEntry.http().bind().isLoopback()
+        || !localEntry.raft().bind().isLoopback();
   }
 
   private static CoordinatorEntry entry(List<CoordinatorEntry> coordinators, String id) {
@@ -81,11 +81,11 @@ public record ServerConfig(
   /**
    * Rejects a non-loopback address, because a port without TLS must not be exposed by accident.
    */
-  private static void requireLoopback(CoordinatorEntry own, String port, HostPort bind) {
+  private static void requireLoopback(CoordinatorEntry localEntry, String port, HostPort bind) {
     if (!bind.isLoopback()) {
       throw new ConflictingSettingsException(
           "coordinators." + port + ": " + bind + " is not a loopback address and TLS is not required, so anyone who can reach the port controls the cluster; require TLS, or set 'insecure: true' to accept the risk",
-          CoordinatorListReader.originKey(own.id(), port));
+          CoordinatorListReader.originKey(localEntry.id(), port));
     }
   }
 }

@@ -8,13 +8,13 @@ import java.time.Duration;
  */
 public record TimingConfig(Duration electionMin, Duration electionMax) {
   static final String ELECTION = "timing.election-timeout";
-  private static final Duration SMALLEST = Duration.ofMillis(100);
-  private static final Duration LARGEST = Duration.ofSeconds(30);
+  private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
   public TimingConfig {
-    if (electionMin.compareTo(SMALLEST) < 0 || electionMax.compareTo(LARGEST) > 0) {
+    if (electionMin.compareTo(MIN_TIMEOUT) < 0 || electionMax.compareTo(MAX_TIMEOUT) > 0) {
       throw new ConflictingSettingsException(
-          ELECTION + " must be between " + Quantities.text(SMALLEST) + " and " + Quantities.text(LARGEST),
+          ELECTION + " must be between " + Quantities.text(MIN_TIMEOUT) + " and " + Quantities.text(MAX_TIMEOUT),
           ELECTION);
     }
     if (electionMin.multipliedBy(3).dividedBy(2).compareTo(electionMax) > 0) {

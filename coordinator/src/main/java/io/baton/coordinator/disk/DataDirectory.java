@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 public final class DataDirectory implements Closeable {
   private static final String MARKER = "baton.marker";
   private static final String ORIGIN = "baton.restored";
-  private static final String ASIDE = "before-restore-";
+  private static final String SET_ASIDE_PREFIX = "before-restore-";
   private static final String LOCK = "baton.lock";
-  private static final Set<String> HARMLESS = Set.of(LOCK, MARKER + ".tmp", "lost+found");
+  private static final Set<String> IGNORED_FILES = Set.of(LOCK, MARKER + ".tmp", "lost+found");
 
   private final Path path;
   private final FileChannel lock;
@@ -60,7 +60,7 @@ public final class DataDirectory implements Closeable {
    * Returns whether the directory contains files that a restore would have to move aside.
    */
   public static boolean holdsData(Path path) throws IOException {
-    return Files.isDirectory(path) && !data(path).isEmpty();
+    return Files.isDirectory(path) && !listData(path).isEmpty();
   }
 
   /**
@@ -76,11 +76,11 @@ public final class DataDirectory implements Closeable {
   public static Path setAside(Path path) throws IOException {
     FileChannel lock = lock(path);
     try (lock) {
-      Path aside = Files.createDirectory(path.resolve(ASIDE + System.currentTimeMillis()));
+      Path aside = Files.createDirectory(path.resolve(SET_ASIDE_PREFIX + System.currentTimeMillis()));
       if (Files.exists(path.resolve(MARKER))) {
         DurableFiles.move(path.resolve(MARKER), aside.resolve(MARKER));
       }
-      for (Path file : data(path)) {
+      for (Path file : listData(path)) {
         DurableFiles.move(file, aside.resolve(path.relativize(file)));
       }
       DurableFiles.sync(path);
@@ -88,20 +88,20 @@ public final class DataDirectory implements Closeable {
     }
   }
 
-  private static List<Path> data(Path path) throws IOException {
+  private static List<Path> listData(Path path) throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       return files.filter(file -> isData(String.valueOf(file.getFileName()))).toList();
     }
   }
 
   private static boolean isData(String name) {
-    return !HARMLESS.contains(name) && !name.startsWith(ASIDE);
+    return !IGNORED_FILES.contains(name) && !name.startsWith(SET_ASIDE_PREFIX);
   }
 
   private static List<String> readOrigin(Path file) throws IOException {
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
     if (lines.size() != 2) {
-      throw new UnusableDirectoryException(file + " is corrupt. " + rejoin());
+      throw new UnusableDirectoryException(file + " is corrupt. " + rejoinAdvice());
     }
     return lines;
   }
@@ -133,7 +133,7 @@ public final class DataDirectory implements Closeable {
       marker = DirectoryMarker.decode(Files.readAllBytes(file));
     } catch (IOException e) {
       throw new UnusableDirectoryException(
-          "cannot read " + file + " (" + e.getMessage() + "). " + rejoin());
+          "cannot read " + file + " (" + e.getMessage() + "). " + rejoinAdvice());
     }
     if (!marker.cluster().equals(cluster) || !marker.coordinator().equals(coordinator)) {
       throw new UnusableDirectoryException(
@@ -149,7 +149,7 @@ public final class DataDirectory implements Closeable {
           files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
       if (!foreign.isEmpty()) {
         throw new UnusableDirectoryException(
-            path + " contains " + foreign + " but no " + MARKER + "; it is not a Baton data directory, or its marker was lost. " + rejoin());
+            path + " contains " + foreign + " but no " + MARKER + "; it is not a Baton data directory, or its marker was lost. " + rejoinAdvice());
       }
     }
     DirectoryMarker marker =
@@ -167,7 +167,7 @@ public final class DataDirectory implements Closeable {
   /**
    * Returns instructions for replacing a coordinator whose directory can no longer be trusted.
    */
-  public static String rejoin() {
+  public static String rejoinAdvice() {
     return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start the server with a new id, and add it with 'baton coordinator add'.";
   }
 
@@ -189,15 +189,15 @@ public final class DataDirectory implements Closeable {
    * Durably assigns an empty directory to a Raft group.
    * @param founders the directory id of each founder by coordinator id, or an empty map if this coordinator joins an existing cluster
    */
-  public synchronized void decide(UUID group, SortedMap<String, String> founders)
+  public synchronized void assignToGroup(UUID group, SortedMap<String, String> founders)
       throws IOException {
-    become(marker.decided(group, founders));
+    writeMarker(marker.withGroup(group, founders));
   }
 
   /**
    * Durably records the backup and the cluster that this directory is restored from.
    */
-  public synchronized void restoring(String checksum, String clusterId) throws IOException {
+  public synchronized void markRestored(String checksum, String clusterId) throws IOException {
     DurableFiles.write(path.resolve(ORIGIN), (checksum + "\n" + clusterId + "\n").getBytes(UTF_8));
     origin = List.of(checksum, clusterId);
   }
@@ -212,18 +212,18 @@ public final class DataDirectory implements Closeable {
   /**
    * Returns the cluster id of the restored backup, or an empty string if the directory was not restored.
    */
-  public String restoredCluster() {
+  public String restoredClusterId() {
     return origin.get(1);
   }
 
   /**
    * Durably records that the Raft log and vote file have been created, and must exist from now on.
    */
-  public synchronized void formatted() throws IOException {
-    become(marker.formatted());
+  public synchronized void markFormatted() throws IOException {
+    writeMarker(marker.asFormatted());
   }
 
-  private void become(DirectoryMarker next) throws IOException {
+  private void writeMarker(DirectoryMarker next) throws IOException {
     DurableFiles.write(path.resolve(MARKER), next.encode());
     marker = next;
   }

@@ -23,7 +23,7 @@ public record DirectoryMarker(
     String group,
     SortedMap<String, String> founders) {
   private static final String FORMAT = "1";
-  private static final String FOUNDER = "founder.";
+  private static final String FOUNDER_PREFIX = "founder.";
 
   public DirectoryMarker {
     founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
@@ -47,18 +47,18 @@ public record DirectoryMarker(
     MEMBER
   }
 
-  DirectoryMarker decided(UUID ofGroup, SortedMap<String, String> by) {
-    require(Phase.EMPTY);
+  DirectoryMarker withGroup(UUID groupId, SortedMap<String, String> founderDirectories) {
+    requirePhase(Phase.EMPTY);
     return new DirectoryMarker(
-        cluster, coordinator, directory, Phase.DECIDED, ofGroup.toString(), by);
+        cluster, coordinator, directory, Phase.DECIDED, groupId.toString(), founderDirectories);
   }
 
-  DirectoryMarker formatted() {
-    require(Phase.DECIDED);
+  DirectoryMarker asFormatted() {
+    requirePhase(Phase.DECIDED);
     return new DirectoryMarker(cluster, coordinator, directory, Phase.MEMBER, group, founders);
   }
 
-  private void require(Phase expected) {
+  private void requirePhase(Phase expected) {
     if (phase != expected) {
       throw new IllegalStateException("data directory is in phase " + phase + ", expected " + expected);
     }
@@ -66,17 +66,17 @@ public record DirectoryMarker(
 
   byte[] encode() {
     StringBuilder text = new StringBuilder();
-    line(text, "format", FORMAT);
-    line(text, "cluster", cluster);
-    line(text, "coordinator", coordinator);
-    line(text, "directory", directory);
-    line(text, "phase", phase.name());
-    line(text, "group", group);
-    founders.forEach((id, founder) -> line(text, FOUNDER + id, founder));
+    appendLine(text, "format", FORMAT);
+    appendLine(text, "cluster", cluster);
+    appendLine(text, "coordinator", coordinator);
+    appendLine(text, "directory", directory);
+    appendLine(text, "phase", phase.name());
+    appendLine(text, "group", group);
+    founders.forEach((id, founder) -> appendLine(text, FOUNDER_PREFIX + id, founder));
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private static void line(StringBuilder text, String key, String value) {
+  private static void appendLine(StringBuilder text, String key, String value) {
     text.append(key).append('=').append(value).append('\n');
   }
 
@@ -93,8 +93,8 @@ public record DirectoryMarker(
     }
     SortedMap<String, String> founders = new TreeMap<>();
     for (String key : properties.stringPropertyNames()) {
-      if (key.startsWith(FOUNDER)) {
-        founders.put(key.substring(FOUNDER.length()), value(properties, key));
+      if (key.startsWith(FOUNDER_PREFIX)) {
+        founders.put(key.substring(FOUNDER_PREFIX.length()), value(properties, key));
       }
     }
     return new DirectoryMarker(

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * Monitors free disk space so that Ratis never hits a full disk, which would leave its vote file empty (Ratis pitfall 7). Below the watermark, the coordinator rejects new commands. Below the floor, it exits or refuses to start.
  */
 public final class DiskSpaceGuard implements AutoCloseable {
-  private static final long CHECK_MILLIS = 250;
+  private static final long CHECK_INTERVAL_MILLIS = 250;
 
   /**
    * The free space relative to the thresholds.
@@ -78,7 +78,7 @@ public final class DiskSpaceGuard implements AutoCloseable {
   private volatile long free = Long.MAX_VALUE;
 
   /**
-   * Creates a guard. Monitoring does not start until {@link #watch} is called.
+   * Creates a guard. Monitoring does not start until {@link #startMonitoring} is called.
    */
   public DiskSpaceGuard(Gauge gauge, Bounds bounds) {
     this.gauge = gauge;
@@ -96,7 +96,7 @@ public final class DiskSpaceGuard implements AutoCloseable {
    * Checks the free space once. Call this before writing to the directory.
    * @throws UnusableDirectoryException if the free space is below the floor
    */
-  public void requireRoom(Path directory) throws IOException {
+  public void requireFreeSpace(Path directory) throws IOException {
     free = gauge.freeBytes();
     if (level() == Level.FLOOR) {
       throw new UnusableDirectoryException(
@@ -107,12 +107,12 @@ public final class DiskSpaceGuard implements AutoCloseable {
   /**
    * Starts checking the free space four times per second on a background thread.
    */
-  public void watch(FaultHandler faults) {
+  public void startMonitoring(FaultHandler faults) {
     var unused =
-        thread.scheduleWithFixedDelay(() -> look(faults), 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(() -> check(faults), 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look(FaultHandler faults) {
+  private void check(FaultHandler faults) {
     try {
       free = gauge.freeBytes();
       if (level() == Level.FLOOR) {

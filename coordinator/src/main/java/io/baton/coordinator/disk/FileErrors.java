@@ -16,12 +16,12 @@ public final class FileErrors {
   /**
    * Returns a one-line message that names the path, or the affected file below it, and the reason.
    */
-  public static String at(Path place, IOException failure) {
-    String why = why(failure);
-    return why.contains(place.toString()) ? why : place + ": " + why;
+  public static String format(Path path, IOException failure) {
+    String detail = detail(failure);
+    return detail.contains(path.toString()) ? detail : path + ": " + detail;
   }
 
-  private static String why(IOException failure) {
+  private static String detail(IOException failure) {
     if (failure instanceof FileSystemException file && file.getReason() == null) {
       return file.getFile() + ": " + reason(file);
     }

@@ -20,44 +20,44 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FsyncProbe {
   private static final int WRITES = 5;
-  private static final int BYTES = 4 << 10;
+  private static final int WRITE_BYTES = 4 << 10;
 
   /**
    * No more writes start after this time. A slow disk is evident by then, and the probe should not compete with the Raft log for longer.
    */
-  private static final long ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIME_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private FsyncProbe() {}
 
   /**
    * Runs the probe in a directory. Blocks without a timeout if the disk stalls.
    */
-  public static Diagnostics.Disk in(Path directory) {
+  public static Diagnostics.Disk measure(Path directory) {
     try (FileChannel file =
         FileChannel.open(directory.resolve("baton.trial"), CREATE, WRITE, DELETE_ON_CLOSE)) {
       List<Long> micros = new ArrayList<>();
-      long begun = System.nanoTime();
-      while (micros.size() < WRITES && (micros.isEmpty() || since(begun) < ENOUGH_NANOS)) {
+      long startNanos = System.nanoTime();
+      while (micros.size() < WRITES && (micros.isEmpty() || nanosSince(startNanos) < TIME_LIMIT_NANOS)) {
         micros.add(TimeUnit.NANOSECONDS.toMicros(write(file)));
       }
       return new Diagnostics.Disk(
           micros, "", OptionalLong.of(Files.getFileStore(directory).getUsableSpace()));
     } catch (IOException e) {
-      return new Diagnostics.Disk(List.of(), FileErrors.at(directory, e), OptionalLong.empty());
+      return new Diagnostics.Disk(List.of(), FileErrors.format(directory, e), OptionalLong.empty());
     }
   }
 
   private static long write(FileChannel file) throws IOException {
-    ByteBuffer block = ByteBuffer.allocate(BYTES);
-    long begun = System.nanoTime();
+    ByteBuffer block = ByteBuffer.allocate(WRITE_BYTES);
+    long startNanos = System.nanoTime();
     while (block.hasRemaining()) {
       file.write(block);
     }
     file.force(false);
-    return since(begun);
+    return nanosSince(startNanos);
   }
 
-  private static long since(long nanos) {
+  private static long nanosSince(long nanos) {
     return System.nanoTime() - nanos;
   }
 }

@@ -13,19 +13,19 @@ import java.util.concurrent.TimeUnit;
  * A hook that runs a shell command, passing the notification in environment variables and on standard input.
  */
 record CommandHook(String line, Duration timeout) implements HookTarget {
-  private static final int LAST_CHARS = 300;
-  private static final long LOOK_MILLIS = 10;
+  private static final int OUTPUT_TAIL_CHARS = 300;
+  private static final long POLL_INTERVAL_MILLIS = 10;
 
   @Override
-  public void tell(FailoverNotification notice) throws IOException, InterruptedException {
+  public void deliver(FailoverNotification notification) throws IOException, InterruptedException {
     ProcessBuilder command = new ProcessBuilder("/bin/sh", "-c", line).redirectErrorStream(true);
-    command.environment().putAll(notice.variables());
+    command.environment().putAll(notification.variables());
     Process process = command.start();
     try {
-      feed(process, notice.json());
-      String said = await(process);
+      writeInput(process, notification.json());
+      String output = await(process);
       if (process.exitValue() != 0) {
-        throw new IOException("exit code " + process.exitValue() + said);
+        throw new IOException("exit code " + process.exitValue() + output);
       }
     } finally {
       List<ProcessHandle> children = process.descendants().toList();
@@ -37,10 +37,10 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
   /**
    * Writes the notification to standard input. It fits in the pipe buffer, so this does not block if the command never reads it.
    */
-  private static void feed(Process process, String json) {
+  private static void writeInput(Process process, String json) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(json.getBytes(StandardCharsets.UTF_8));
-    } catch (IOException doesNotRead) {
+    } catch (IOException ignored) {
       // The command need not read its input. Its exit code decides whether it succeeded.
     }
   }
@@ -51,18 +51,18 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
   private String await(Process process) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     InputStream out = process.getInputStream();
-    StringBuilder said = new StringBuilder();
-    boolean ended = false;
-    while (!ended && System.nanoTime() - deadline < 0) {
-      ended = process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-      said.append(new String(out.readNBytes(out.available()), StandardCharsets.UTF_8));
-      said.delete(0, Math.max(0, said.length() - LAST_CHARS));
+    StringBuilder output = new StringBuilder();
+    boolean exited = false;
+    while (!exited && System.nanoTime() - deadline < 0) {
+      exited = process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      output.append(new String(out.readNBytes(out.available()), StandardCharsets.UTF_8));
+      output.delete(0, Math.max(0, output.length() - OUTPUT_TAIL_CHARS));
     }
-    String words = said.toString().replaceAll("\\p{Cntrl}+", " ").strip();
-    String last = words.isEmpty() ? "" : ": " + words;
-    if (!ended) {
-      throw new IOException("killed after " + Quantities.text(timeout) + last);
+    String tail = output.toString().replaceAll("\\p{Cntrl}+", " ").strip();
+    String suffix = tail.isEmpty() ? "" : ": " + tail;
+    if (!exited) {
+      throw new IOException("killed after " + Quantities.text(timeout) + suffix);
     }
-    return last;
+    return suffix;
   }
 }

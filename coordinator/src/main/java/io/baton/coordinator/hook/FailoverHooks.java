@@ -14,46 +14,46 @@ import java.util.function.Function;
 public final class FailoverHooks implements AutoCloseable {
   private final String cluster;
   private final boolean planned;
-  private final Function<HistoryEvent, String> sentence;
-  private final List<HookDispatcher> couriers = new ArrayList<>();
+  private final Function<HistoryEvent, String> formatter;
+  private final List<HookDispatcher> dispatchers = new ArrayList<>();
 
   /**
    * Creates the configured hooks.
-   * @param leads returns whether this coordinator is the leader, which alone calls the hooks; may be called from any thread
-   * @param sentence formats an event as a human-readable sentence
+   * @param isLeader returns whether this coordinator is the leader, which alone calls the hooks; may be called from any thread
+   * @param formatter formats an event as a human-readable sentence
    */
   public FailoverHooks(
       String cluster,
       HookConfig config,
-      BooleanSupplier leads,
-      Function<HistoryEvent, String> sentence) {
+      BooleanSupplier isLeader,
+      Function<HistoryEvent, String> formatter) {
     this.cluster = cluster;
     this.planned = config.planned();
-    this.sentence = sentence;
+    this.formatter = formatter;
     config
         .command()
         .map(line -> new CommandHook(line, config.timeout()))
-        .ifPresent(command -> couriers.add(new HookDispatcher(HookConfig.COMMAND, command, leads)));
+        .ifPresent(command -> dispatchers.add(new HookDispatcher(HookConfig.COMMAND, command, isLeader)));
     config
         .url()
         .map(url -> new Webhook(url, config.authorization(), config.timeout()))
-        .ifPresent(http -> couriers.add(new HookDispatcher(HookConfig.URL, http, leads)));
+        .ifPresent(http -> dispatchers.add(new HookDispatcher(HookConfig.URL, http, isLeader)));
   }
 
   /**
    * Handles a new event. Never blocks.
    */
-  public void changed(HistoryEvent event) {
+  public void onEvent(HistoryEvent event) {
     HandoverRecord handover = event.handover();
-    if (handover != null && !couriers.isEmpty() && (planned || handover.isFailover())) {
-      FailoverNotification notice =
-          new FailoverNotification(cluster, event, handover, sentence.apply(event));
-      couriers.forEach(courier -> courier.take(notice));
+    if (handover != null && !dispatchers.isEmpty() && (planned || handover.isFailover())) {
+      FailoverNotification notification =
+          new FailoverNotification(cluster, event, handover, formatter.apply(event));
+      dispatchers.forEach(dispatcher -> dispatcher.submit(notification));
     }
   }
 
   @Override
   public void close() {
-    couriers.forEach(HookDispatcher::close);
+    dispatchers.forEach(HookDispatcher::close);
   }
 }

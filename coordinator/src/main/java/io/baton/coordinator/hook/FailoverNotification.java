@@ -29,7 +29,7 @@ record FailoverNotification(
   /**
    * Returns a short identifier for log lines.
    */
-  String name() {
+  String logLabel() {
     return "group=" + group() + " epoch=" + started.epoch();
   }
 

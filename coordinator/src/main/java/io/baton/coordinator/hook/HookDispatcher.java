@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HookDispatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hook");
-  private static final long LOOK_MILLIS = 100;
+  private static final long POLL_INTERVAL_MILLIS = 100;
   private static final ThreadFactory THREADS =
       work -> {
         Thread thread = new Thread(work, "baton-hook");
@@ -25,68 +25,68 @@ final class HookDispatcher implements AutoCloseable {
       };
 
   private final String key;
-  private final HookTarget receiver;
-  private final BooleanSupplier leads;
+  private final HookTarget target;
+  private final BooleanSupplier isLeader;
   private final HookBacklog backlog;
-  private final ScheduledExecutorService owner =
+  private final ScheduledExecutorService backlogExecutor =
       Executors.newSingleThreadScheduledExecutor(THREADS);
-  private final ExecutorService callers = Executors.newCachedThreadPool(THREADS);
-  private boolean willLook;
+  private final ExecutorService callExecutor = Executors.newCachedThreadPool(THREADS);
+  private boolean pollScheduled;
 
   /**
    * Creates a dispatcher whose log lines start with {@code key}.
    */
-  HookDispatcher(String key, HookTarget receiver, BooleanSupplier leads) {
+  HookDispatcher(String key, HookTarget target, BooleanSupplier isLeader) {
     this.key = key;
-    this.receiver = receiver;
-    this.leads = leads;
+    this.target = target;
+    this.isLeader = isLeader;
     this.backlog = new HookBacklog(warning -> LOG.warn("{} {}", key, warning));
   }
 
   /**
    * Queues a notification. May be called from any thread, and never blocks.
    */
-  void take(FailoverNotification notice) {
-    change(() -> backlog.add(notice, System.nanoTime()));
+  void submit(FailoverNotification notification) {
+    updateBacklog(() -> backlog.add(notification, System.nanoTime()));
   }
 
-  private void change(Runnable ofBacklog) {
+  private void updateBacklog(Runnable update) {
     try {
-      owner.execute(
+      backlogExecutor.execute(
           () -> {
-            ofBacklog.run();
-            look();
+            update.run();
+            poll();
           });
     } catch (RejectedExecutionException closed) {
       // This coordinator is shutting down. The next leader makes the call.
     }
   }
 
-  private void look() {
-    for (FailoverNotification notice : backlog.begin(leads.getAsBoolean(), System.nanoTime())) {
-      callers.execute(() -> call(notice));
+  private void poll() {
+    for (FailoverNotification notification : backlog.startDueCalls(isLeader.getAsBoolean(), System.nanoTime())) {
+      callExecutor.execute(() -> call(notification));
     }
-    if (!backlog.isEmpty() && !willLook) {
-      willLook = true;
-      var unused = owner.schedule(this::lookAgain, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    if (!backlog.isEmpty() && !pollScheduled) {
+      pollScheduled = true;
+      var unused = backlogExecutor.schedule(this::onPollTimer, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void lookAgain() {
-    willLook = false;
-    look();
+  private void onPollTimer() {
+    pollScheduled = false;
+    poll();
   }
 
   /**
    * Calls the hook. Failures are caught here, because an uncaught exception would stop the coordinator.
    */
-  private void call(FailoverNotification notice) {
+  private void call(FailoverNotification notification) {
     try {
-      receiver.tell(notice);
-      LOG.info("{} was called for {}", key, notice.name());
-      change(() -> backlog.succeeded(notice));
+      target.deliver(notification);
+      LOG.info("{} was called for {}", key, notification.logLabel());
+      updateBacklog(() -> backlog.onSuccess(notification));
     } catch (IOException | RuntimeException e) {
-      change(() -> backlog.failed(notice, String.valueOf(e.getMessage()), System.nanoTime()));
+      updateBacklog(() -> backlog.onFailure(notification, String.valueOf(e.getMessage()), System.nanoTime()));
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
@@ -97,10 +97,10 @@ final class HookDispatcher implements AutoCloseable {
    */
   @Override
   public void close() {
-    owner.shutdownNow();
-    callers.shutdownNow();
+    backlogExecutor.shutdownNow();
+    callExecutor.shutdownNow();
     try {
-      var unused = callers.awaitTermination(1, TimeUnit.SECONDS);
+      var unused = callExecutor.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -10,5 +10,5 @@ interface HookTarget {
    * Delivers a notification, blocking for at most the hook's timeout.
    * @throws IOException if the delivery failed; the message gives the reason and contains no secrets
    */
-  void tell(FailoverNotification notice) throws IOException, InterruptedException;
+  void deliver(FailoverNotification notification) throws IOException, InterruptedException;
 }

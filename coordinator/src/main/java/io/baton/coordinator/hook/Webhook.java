@@ -32,19 +32,19 @@ final class Webhook implements HookTarget {
   }
 
   @Override
-  public void tell(FailoverNotification notice) throws IOException, InterruptedException {
+  public void deliver(FailoverNotification notification) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
             .timeout(timeout)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(notice.json()));
+            .POST(HttpRequest.BodyPublishers.ofString(notification.json()));
     if (!authorization.isEmpty()) {
       request.header("Authorization", authorization);
     }
-    Future<HttpResponse<Void>> answer =
+    Future<HttpResponse<Void>> response =
         client().sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
     try {
-      int status = answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+      int status = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode();
       if (status / 100 != 2) {
         throw new IOException(url.getHost() + " responded with status " + status);
       }
@@ -53,7 +53,7 @@ final class Webhook implements HookTarget {
     } catch (TimeoutException e) {
       throw new IOException(url.getHost() + " did not respond within " + Quantities.text(timeout), e);
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
     }
   }
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Forwards gRPC's {@code java.util.logging} output to the coordinator's log. Any client that can reach a port can trigger unlimited output, so lines are rate-limited and stack traces are omitted.
  */
 public final class GrpcLogBridge extends Handler {
-  private final Formatter words = new SimpleFormatter();
+  private final Formatter formatter = new SimpleFormatter();
   private final ILoggerFactory loggers;
   private final LineBudget budget;
 
@@ -42,7 +42,7 @@ public final class GrpcLogBridge extends Handler {
     if (logger.isEnabledForLevel(level)) {
       String cause = record.getThrown() == null ? "" : ": " + record.getThrown();
       budget
-          .admit((words.formatMessage(record) + cause).replaceAll("\\p{Cntrl}+", " "))
+          .admit((formatter.formatMessage(record) + cause).replaceAll("\\p{Cntrl}+", " "))
           .ifPresent(line -> logger.atLevel(level).log(line));
     }
   }

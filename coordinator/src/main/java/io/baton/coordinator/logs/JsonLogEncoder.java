@@ -17,7 +17,7 @@ final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
   @Override
   public byte[] encode(ILoggingEvent record) {
     JsonObject line = new JsonObject();
-    line.addProperty("time", LogTimestamps.of(record.getTimeStamp()));
+    line.addProperty("time", LogTimestamps.format(record.getTimeStamp()));
     line.addProperty("level", record.getLevel().toString());
     line.addProperty("logger", record.getLoggerName());
     line.addProperty("message", record.getFormattedMessage());

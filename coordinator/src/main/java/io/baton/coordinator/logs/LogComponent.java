@@ -23,7 +23,7 @@ public enum LogComponent {
   /**
    * Returns the component's name as it is written in the configuration.
    */
-  String word() {
+  String configName() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

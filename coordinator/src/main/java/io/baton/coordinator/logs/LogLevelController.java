@@ -16,16 +16,16 @@ import java.util.function.LongSupplier;
 public final class LogLevelController {
   private final LoggerContext logback;
   private final LongSupplier nanos;
-  private final BiConsumer<Duration, Runnable> later;
-  private final LogLevels atStart;
+  private final BiConsumer<Duration, Runnable> scheduler;
+  private final LogLevels startupLevels;
   private long changes;
-  private boolean ends;
-  private long endNanos;
+  private boolean expires;
+  private long expiryNanos;
 
   /**
    * The effective levels and the time until they expire, which is zero if they do not expire.
    */
-  public record InForce(LogLevels levels, Duration left) {}
+  public record EffectiveLevels(LogLevels levels, Duration remaining) {}
 
   /**
    * Creates a controller and applies the configured levels.
@@ -44,35 +44,35 @@ public final class LogLevelController {
       LoggerContext logback,
       LogLevels configured,
       LongSupplier nanos,
-      BiConsumer<Duration, Runnable> later) {
+      BiConsumer<Duration, Runnable> scheduler) {
     this.logback = logback;
     this.nanos = nanos;
-    this.later = later;
-    atStart = configured.over(read());
-    write(configured);
+    this.scheduler = scheduler;
+    startupLevels = configured.withDefaults(readLevels());
+    applyLevels(configured);
   }
 
   /**
    * Returns the effective levels.
    */
-  public synchronized InForce inForce() {
-    long leftMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - nanos.getAsLong());
-    return new InForce(read(), Duration.ofMillis(ends ? Math.max(1, leftMillis) : 0));
+  public synchronized EffectiveLevels effectiveLevels() {
+    long remainingMillis = TimeUnit.NANOSECONDS.toMillis(expiryNanos - nanos.getAsLong());
+    return new EffectiveLevels(readLevels(), Duration.ofMillis(expires ? Math.max(1, remainingMillis) : 0));
   }
 
   /**
    * Sets the given levels, and resets all other components to their startup levels.
-   * @param lasting how long the change lasts, or zero to keep it until the next change
+   * @param duration how long the change lasts, or zero to keep it until the next change
    */
-  public synchronized InForce set(LogLevels levels, Duration lasting) {
+  public synchronized EffectiveLevels set(LogLevels levels, Duration duration) {
     long change = ++changes;
-    write(levels.over(atStart));
-    ends = !lasting.isZero();
-    endNanos = nanos.getAsLong() + lasting.toNanos();
-    if (ends) {
-      later.accept(lasting, () -> undo(change));
+    applyLevels(levels.withDefaults(startupLevels));
+    expires = !duration.isZero();
+    expiryNanos = nanos.getAsLong() + duration.toNanos();
+    if (expires) {
+      scheduler.accept(duration, () -> undo(change));
     }
-    return inForce();
+    return effectiveLevels();
   }
 
   private synchronized void undo(long change) {
@@ -81,15 +81,15 @@ public final class LogLevelController {
     }
   }
 
-  private LogLevels read() {
+  private LogLevels readLevels() {
     Map<LogComponent, Level> levels = new EnumMap<>(LogComponent.class);
-    for (LogComponent part : LogComponent.values()) {
-      levels.put(part, logback.getLogger(part.logger()).getEffectiveLevel());
+    for (LogComponent component : LogComponent.values()) {
+      levels.put(component, logback.getLogger(component.logger()).getEffectiveLevel());
     }
     return new LogLevels(levels);
   }
 
-  private void write(LogLevels levels) {
-    levels.byPart().forEach((part, level) -> logback.getLogger(part.logger()).setLevel(level));
+  private void applyLevels(LogLevels levels) {
+    levels.byComponent().forEach((component, level) -> logback.getLogger(component.logger()).setLevel(level));
   }
 }

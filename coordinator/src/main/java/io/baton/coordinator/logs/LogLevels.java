@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The log levels of some components, written like {@code debug} or {@code warn,raft=info}. Immutable.
  */
-public record LogLevels(Map<LogComponent, Level> byPart) {
+public record LogLevels(Map<LogComponent, Level> byComponent) {
   /**
    * Sets no level for any component.
    */
@@ -21,8 +21,8 @@ public record LogLevels(Map<LogComponent, Level> byPart) {
 
   public LogLevels {
     Map<LogComponent, Level> sorted = new EnumMap<>(LogComponent.class);
-    sorted.putAll(byPart);
-    byPart = Collections.unmodifiableMap(sorted);
+    sorted.putAll(byComponent);
+    byComponent = Collections.unmodifiableMap(sorted);
   }
 
   /**
@@ -30,58 +30,58 @@ public record LogLevels(Map<LogComponent, Level> byPart) {
    * @throws IllegalArgumentException if a component or level is unknown; the message names it
    */
   public static LogLevels parse(String text) {
-    Map<LogComponent, Level> byPart = new EnumMap<>(LogComponent.class);
+    Map<LogComponent, Level> byComponent = new EnumMap<>(LogComponent.class);
     for (String item : text.strip().replaceAll("\\s*[=:]\\s*", "=").split("[,;\\s]+", -1)) {
       if (!item.isEmpty()) {
-        int sign = item.indexOf('=');
-        byPart.put(
-            sign < 0 ? LogComponent.BATON : part(item.substring(0, sign)),
-            level(item.substring(sign + 1)));
+        int separator = item.indexOf('=');
+        byComponent.put(
+            separator < 0 ? LogComponent.BATON : component(item.substring(0, separator)),
+            level(item.substring(separator + 1)));
       }
     }
-    return new LogLevels(byPart);
+    return new LogLevels(byComponent);
   }
 
-  private static LogComponent part(String word) {
-    Map<String, LogComponent> parts = new LinkedHashMap<>();
-    Stream.of(LogComponent.values()).forEach(part -> parts.put(part.word(), part));
-    return word.equalsIgnoreCase("ratis") ? LogComponent.RAFT : Quantities.choice(word, parts);
+  private static LogComponent component(String name) {
+    Map<String, LogComponent> components = new LinkedHashMap<>();
+    Stream.of(LogComponent.values()).forEach(component -> components.put(component.configName(), component));
+    return name.equalsIgnoreCase("ratis") ? LogComponent.RAFT : Quantities.choice(name, components);
   }
 
-  private static Level level(String word) {
+  private static Level level(String name) {
     Map<String, Level> levels = new LinkedHashMap<>();
     Stream.of(Level.OFF, Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE)
-        .forEach(level -> levels.put(word(level), level));
-    return word.equalsIgnoreCase("warning") ? Level.WARN : Quantities.choice(word, levels);
+        .forEach(level -> levels.put(name(level), level));
+    return name.equalsIgnoreCase("warning") ? Level.WARN : Quantities.choice(name, levels);
   }
 
-  private static String word(Level level) {
+  private static String name(Level level) {
     return level.toString().toLowerCase(Locale.ROOT);
   }
 
   /**
    * Returns the name of a component's level, or an empty string if it is not set.
    */
-  public String of(LogComponent part) {
-    Level level = byPart.get(part);
-    return level == null ? "" : word(level);
+  public String levelName(LogComponent component) {
+    Level level = byComponent.get(component);
+    return level == null ? "" : name(level);
   }
 
   /**
    * Returns these levels, using the given defaults for the components that are not set here.
    */
-  LogLevels over(LogLevels others) {
-    Map<LogComponent, Level> both = new LinkedHashMap<>(others.byPart);
-    both.putAll(byPart);
-    return new LogLevels(both);
+  LogLevels withDefaults(LogLevels defaults) {
+    Map<LogComponent, Level> merged = new LinkedHashMap<>(defaults.byComponent);
+    merged.putAll(byComponent);
+    return new LogLevels(merged);
   }
 
   /**
    * Formats the levels so that {@link #parse} can read them.
    */
   public String text() {
-    return byPart.keySet().stream()
-        .map(part -> part.word() + "=" + of(part))
+    return byComponent.keySet().stream()
+        .map(component -> component.configName() + "=" + levelName(component))
         .collect(Collectors.joining(","));
   }
 }

@@ -17,7 +17,7 @@ public final class LogSetup {
   /**
    * The loggers that, below INFO, log every network frame, including clients' tokens.
    */
-  private static final List<String> WIRES =
+  private static final List<String> FRAME_LOGGERS =
       List.of("io.grpc.netty", "org.apache.ratis.thirdparty.io.grpc.netty");
 
   private LogSetup() {}
@@ -27,13 +27,13 @@ public final class LogSetup {
    */
   public static LogLevelController apply(LoggerContext logback, LogConfig config) {
     pin(logback, "audit", Level.INFO);
-    WIRES.forEach(name -> pin(logback, name, Level.WARN));
+    FRAME_LOGGERS.forEach(name -> pin(logback, name, Level.WARN));
     LevelChangePropagator toJdk = new LevelChangePropagator();
     toJdk.setContext(logback);
     toJdk.start();
     logback.addListener(toJdk);
     if (config.json()) {
-      logback.getLoggerList().forEach(LogSetup::writeJson);
+      logback.getLoggerList().forEach(LogSetup::useJsonEncoder);
     }
     return new LogLevelController(logback, config.levels());
   }
@@ -49,13 +49,13 @@ public final class LogSetup {
   }
 
   @SuppressWarnings("unchecked") // a wrapping appender passes on the event type that it receives
-  private static void writeJson(AppenderAttachable<ILoggingEvent> appenders) {
+  private static void useJsonEncoder(AppenderAttachable<ILoggingEvent> appenders) {
     for (var each = appenders.iteratorForAppenders(); each.hasNext(); ) {
       Appender<ILoggingEvent> appender = each.next();
       if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
         stream.setEncoder(new JsonLogEncoder());
-      } else if (appender instanceof AppenderAttachable<?> further) {
-        writeJson((AppenderAttachable<ILoggingEvent>) further);
+      } else if (appender instanceof AppenderAttachable<?> nested) {
+        useJsonEncoder((AppenderAttachable<ILoggingEvent>) nested);
       }
     }
   }

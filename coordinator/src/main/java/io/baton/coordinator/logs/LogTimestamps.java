@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
  * Formats timestamps for the log: in UTC, and always with milliseconds.
  */
 public final class LogTimestamps {
-  private static final DateTimeFormatter FORM =
+  private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   private LogTimestamps() {}
@@ -16,7 +16,7 @@ public final class LogTimestamps {
   /**
    * Formats a time given in milliseconds since the Unix epoch.
    */
-  public static String of(long millis) {
-    return FORM.format(Instant.ofEpochMilli(millis));
+  public static String format(long millis) {
+    return FORMAT.format(Instant.ofEpochMilli(millis));
   }
 }

@@ -46,10 +46,10 @@ public final class InMemoryCoordinator implements AutoCloseable {
    * Bootstraps the cluster and starts serving.
    * @param core a single-threaded executor that acts as the core thread
    * @param level the cluster's feature level
-   * @param front wraps the core's API before it is passed to the gRPC server
+   * @param apiDecorator wraps the core's API before it is passed to the gRPC server
    */
   public InMemoryCoordinator(
-      Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> front)
+      Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> apiDecorator)
       throws IOException {
     this.core = core;
     this.level = level;
@@ -64,7 +64,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
                 System::currentTimeMillis,
                 log,
                 new InMemoryStore(),
-                this::founding,
+                this::bootstrapCommands,
                 () -> false,
                 EventJournal.SILENT),
             ClusterState.empty());
@@ -73,24 +73,24 @@ public final class InMemoryCoordinator implements AutoCloseable {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new CoordinatorIdentity(CLUSTER, ID, "test", settings.safeTtlMillis()),
             AuthInterceptor.open(),
-            front.apply(node),
-            new Unbounded(core),
+            apiDecorator.apply(node),
+            new UnboundedQueue(core),
             new SingleNodeVoters(),
             new OnlineBackupSource(CLUSTER, node, core),
             System::currentTimeMillis,
             state -> StateHash.of(state.entities()),
             List.of());
-    CompletableFuture.runAsync(() -> lead(log), core).join();
-    api.serving();
+    CompletableFuture.runAsync(() -> becomeLeader(log), core).join();
+    api.startServing();
   }
 
-  private void lead(InMemoryLog log) {
-    log.follow(node);
+  private void becomeLeader(InMemoryLog log) {
+    log.setListener(node);
     node.leaderChanged(TERM, ID);
     node.ready(TERM);
   }
 
-  private List<Command> founding() {
+  private List<Command> bootstrapCommands() {
     CoordinatorInfo self =
         new CoordinatorInfo(ID, "directory", endpoint(), "n1:7002", "n1:7001", false);
     Command found =
@@ -110,7 +110,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
   /**
    * Runs a function with the coordinator core, on the core thread.
    */
-  public <T> CompletableFuture<T> onNode(Function<CoordinatorCore, T> work) {
+  public <T> CompletableFuture<T> callOnCore(Function<CoordinatorCore, T> work) {
     return CompletableFuture.supplyAsync(() -> work.apply(node), core);
   }
 
@@ -119,7 +119,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
     api.close();
   }
 
-  private record Unbounded(Executor core) implements CoreQueue {
+  private record UnboundedQueue(Executor core) implements CoreQueue {
     @Override
     public boolean offer(Runnable work) {
       core.execute(work);

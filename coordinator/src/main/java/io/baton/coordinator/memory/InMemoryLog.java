@@ -27,7 +27,7 @@ final class InMemoryLog implements ReplicatedLog {
   /**
    * Sets the listener that receives committed rounds.
    */
-  void follow(LogListener node) {
+  void setListener(LogListener node) {
     listener = node;
   }
 

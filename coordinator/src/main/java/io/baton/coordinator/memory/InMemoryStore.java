@@ -29,7 +29,7 @@ public final class InMemoryStore implements EventStore {
    */
   private int compacted;
 
-  private final TreeMap<Long, HistoryEvent> lasting = new TreeMap<>();
+  private final TreeMap<Long, HistoryEvent> retained = new TreeMap<>();
 
   /**
    * Creates an empty store.
@@ -39,8 +39,8 @@ public final class InMemoryStore implements EventStore {
   /**
    * Creates a store with the given entities and history.
    */
-  public InMemoryStore(List<Entity> image, List<HistoryEvent> history) {
-    image.forEach(e -> entities.put(e.key(), e));
+  public InMemoryStore(List<Entity> snapshotEntities, List<HistoryEvent> history) {
+    snapshotEntities.forEach(e -> entities.put(e.key(), e));
     events.addAll(history);
   }
 
@@ -49,27 +49,27 @@ public final class InMemoryStore implements EventStore {
    */
   public InMemoryStore copy() {
     InMemoryStore copy = new InMemoryStore();
-    copy.replaceBy(this);
+    copy.replaceWith(this);
     return copy;
   }
 
   /**
    * Replaces this store's contents with those of another store.
    */
-  public void replaceBy(InMemoryStore other) {
+  public void replaceWith(InMemoryStore other) {
     entities.clear();
     entities.putAll(other.entities);
     events.clear();
     events.addAll(other.events.subList(other.compacted, other.events.size()));
     compacted = 0;
-    lasting.clear();
-    lasting.putAll(other.lasting);
+    retained.clear();
+    retained.putAll(other.retained);
   }
 
   /**
    * Updates the given session entities, and returns all stored entities.
    */
-  public List<Entity> image(Stream<Entity> sessions) {
+  public List<Entity> snapshotEntities(Stream<Entity> sessions) {
     sessions.forEach(e -> entities.put(e.key(), e));
     return List.copyOf(entities.values());
   }
@@ -80,7 +80,7 @@ public final class InMemoryStore implements EventStore {
       long index,
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> newEvents,
-      List<HistoryEvent> newLasting,
+      List<HistoryEvent> newRetained,
       long compactedRevision) {
     for (Map.Entry<Entity.Key, Optional<Entity>> each : touched.entrySet()) {
       Optional<Entity> value = each.getValue();
@@ -90,10 +90,10 @@ public final class InMemoryStore implements EventStore {
         entities.remove(each.getKey());
       }
       if (each.getKey().kind() == Entity.Kind.CHRONICLE) {
-        forget(each.getKey().name(), value);
+        pruneRetained(each.getKey().name(), value);
       }
     }
-    newLasting.forEach(event -> lasting.put(event.revision(), event));
+    newRetained.forEach(event -> retained.put(event.revision(), event));
     if (!newEvents.isEmpty()) {
       events.addAll(newEvents);
       while (compacted < events.size() && events.get(compacted).revision() <= compactedRevision) {
@@ -102,14 +102,14 @@ public final class InMemoryStore implements EventStore {
     }
   }
 
-  private void forget(String group, Optional<Entity> chronicle) {
+  private void pruneRetained(String group, Optional<Entity> retention) {
     long oldest =
-        chronicle.map(c -> ((HistoryRetention) c).oldest().revision()).orElse(Long.MAX_VALUE);
-    lasting.headMap(oldest).values().removeIf(event -> event.group().equals(group));
+        retention.map(c -> ((HistoryRetention) c).oldest().revision()).orElse(Long.MAX_VALUE);
+    retained.headMap(oldest).values().removeIf(event -> event.group().equals(group));
   }
 
   @Override
-  public void mark(long term, long index) {}
+  public void markApplied(long term, long index) {}
 
   @Override
   public List<HistoryEvent> eventsFrom(long from, int limit) {
@@ -122,10 +122,10 @@ public final class InMemoryStore implements EventStore {
   public List<HistoryEvent> eventsBackFrom(long from, int limit) {
     int end = Math.min(events.size(), indexOf(from) + 1);
     int start = (int) Math.max(compacted, (long) end - limit);
-    List<HistoryEvent> some =
+    List<HistoryEvent> page =
         new ArrayList<>(start >= end ? List.of() : events.subList(start, end));
-    Collections.reverse(some);
-    return some;
+    Collections.reverse(page);
+    return page;
   }
 
   private int indexOf(long revision) {
@@ -133,16 +133,16 @@ public final class InMemoryStore implements EventStore {
   }
 
   @Override
-  public List<HistoryEvent> lastingFrom(String group, long from, int limit) {
-    return ofGroup(group, lasting.tailMap(from, true).values(), limit);
+  public List<HistoryEvent> retainedFrom(String group, long from, int limit) {
+    return filterByGroup(group, retained.tailMap(from, true).values(), limit);
   }
 
   @Override
-  public List<HistoryEvent> lastingBackFrom(String group, long from, int limit) {
-    return ofGroup(group, lasting.headMap(from, true).descendingMap().values(), limit);
+  public List<HistoryEvent> retainedBackFrom(String group, long from, int limit) {
+    return filterByGroup(group, retained.headMap(from, true).descendingMap().values(), limit);
   }
 
-  private static List<HistoryEvent> ofGroup(
+  private static List<HistoryEvent> filterByGroup(
       String group, Collection<HistoryEvent> events, int limit) {
     return events.stream()
         .filter(event -> group.isEmpty() || event.group().equals(group))

@@ -20,10 +20,10 @@ final class SingleNodeVoters implements VoterChanges {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
-    SortedMap<String, Integer> known = new TreeMap<>();
-    coordinators.forEach(each -> known.put(each.id(), FeatureLevel.LATEST));
-    return CompletableFuture.completedFuture(known);
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
+    SortedMap<String, Integer> levels = new TreeMap<>();
+    coordinators.forEach(each -> levels.put(each.id(), FeatureLevel.LATEST));
+    return CompletableFuture.completedFuture(levels);
   }
 
   @Override
@@ -32,7 +32,7 @@ final class SingleNodeVoters implements VoterChanges {
   }
 
   @Override
-  public CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(List.of());
   }
 }

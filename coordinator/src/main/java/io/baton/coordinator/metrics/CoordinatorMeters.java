@@ -17,7 +17,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
    * The sources of the metrics.
    * @param status the Raft status; may be called on any thread
    * @param store the storage statistics; called on the core thread
-   * @param surroundings registers the metrics for the disk, the backups and the certificate
+   * @param environmentMeters registers the metrics for the disk, the backups and the certificate
    */
   public record Sources(
       RaftLogCounters log,
@@ -26,7 +26,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
       Supplier<LogStatus> status,
       Supplier<StoreStats> store,
       LongSupplier wallMillis,
-      Consumer<MeterGroup> surroundings) {}
+      Consumer<MeterGroup> environmentMeters) {}
 
   private final Sources sources;
   private Runnable refresh = () -> {};
@@ -39,13 +39,13 @@ public final class CoordinatorMeters implements MetricsPage.Source {
   }
 
   @Override
-  public void describe(MeterGroup meters) {
-    sources.log().describe(meters);
-    sources.handovers().describe(meters);
-    sources.surroundings().accept(meters);
+  public void register(MeterGroup meters) {
+    sources.log().register(meters);
+    sources.handovers().register(meters);
+    sources.environmentMeters().accept(meters);
     ReplicaMeters node = new ReplicaMeters(meters);
     GroupMeters groups = new GroupMeters(meters);
-    refresh = () -> show(node, groups);
+    refresh = () -> update(node, groups);
   }
 
   @Override
@@ -53,27 +53,27 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     refresh.run();
   }
 
-  private void show(ReplicaMeters node, GroupMeters groups) {
-    Optional<CoordinatorStats> figures =
+  private void update(ReplicaMeters node, GroupMeters groups) {
+    Optional<CoordinatorStats> stats =
         sources
             .core()
             .read(
                 view -> CoordinatorStats.of(view, sources.log().leading(), sources.store().get()));
-    boolean leads = figures.filter(CoordinatorStats::leading).isPresent();
-    Optional<GroupStatsCollector> census = leads ? census() : Optional.empty();
-    node.show(sources.status().get(), leads && census.isEmpty() ? Optional.empty() : figures);
-    groups.show(census, sources.wallMillis().getAsLong());
+    boolean isLeader = stats.filter(CoordinatorStats::leading).isPresent();
+    Optional<GroupStatsCollector> groupStats = isLeader ? groupStats() : Optional.empty();
+    node.update(sources.status().get(), isLeader && groupStats.isEmpty() ? Optional.empty() : stats);
+    groups.update(groupStats, sources.wallMillis().getAsLong());
   }
 
   /**
    * Collects the statistics of all groups. Returns empty if any page could not be read, because partial totals would be wrong.
    */
-  private Optional<GroupStatsCollector> census() {
-    GroupStatsCollector census = new GroupStatsCollector(sources.handovers());
-    Optional<Boolean> last;
+  private Optional<GroupStatsCollector> groupStats() {
+    GroupStatsCollector groupStats = new GroupStatsCollector(sources.handovers());
+    Optional<Boolean> lastPage;
     do {
-      last = sources.core().read(view -> census.readPage(view.state()));
-    } while (last.isPresent() && !last.get());
-    return last.map(whole -> census);
+      lastPage = sources.core().read(view -> groupStats.readPage(view.state()));
+    } while (lastPage.isPresent() && !lastPage.get());
+    return lastPage.map(unused -> groupStats);
   }
 }

@@ -18,29 +18,29 @@ import java.util.function.Predicate;
 public final class CoreThreadReader {
   private final CoordinatorApi node;
   private final Predicate<Runnable> core;
-  private final Duration patience;
+  private final Duration timeout;
 
   /**
    * Creates a reader.
    * @param core queues a task for the core thread, and returns false if the queue is full
-   * @param patience the timeout of one read
+   * @param timeout the timeout of one read
    */
-  public CoreThreadReader(CoordinatorApi node, Predicate<Runnable> core, Duration patience) {
+  public CoreThreadReader(CoordinatorApi node, Predicate<Runnable> core, Duration timeout) {
     this.node = node;
     this.core = core;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
    * Runs a query and returns its result, or empty if the core thread is overloaded or stalled. The query may still run later.
    */
   <T> Optional<T> read(Function<StateView, T> query) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    if (!core.test(() -> node.read(false, query, ResponseHandler.into(answer)))) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    if (!core.test(() -> node.read(false, query, ResponseHandler.into(result)))) {
       return Optional.empty();
     }
     try {
-      return Optional.of(answer.get(patience.toNanos(), TimeUnit.NANOSECONDS));
+      return Optional.of(result.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
     } catch (ExecutionException | TimeoutException e) {
       return Optional.empty();
     } catch (InterruptedException e) {

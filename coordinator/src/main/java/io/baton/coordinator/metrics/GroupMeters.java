@@ -10,30 +10,30 @@ import java.util.stream.Collectors;
  * The group metrics that the leader reports. The totals cover all groups. A cluster may have ten thousand groups, and each time series costs memory here and in Prometheus, so only a limited number of groups get their own series, the most urgent first. Owned by the metrics thread.
  */
 final class GroupMeters {
-  static final int MOST = 500;
+  static final int MAX_GROUPS = 500;
 
-  private static final String WAITING =
+  private static final String WAITING_HELP =
       "Handovers that are waiting for a holder to finish its work.";
 
-  private final KeyedMeters<GroupStatsCollector> sums;
+  private final KeyedMeters<GroupStatsCollector> totals;
   private final KeyedMeters<GroupStats> groups;
 
   GroupMeters(MeterGroup meters) {
-    this.sums = KeyedMeters.ofOne(meters, GroupMeters::describeSums);
-    this.groups = KeyedMeters.by("group", meters, GroupMeters::describeGroup);
+    this.totals = KeyedMeters.single(meters, GroupMeters::registerTotals);
+    this.groups = KeyedMeters.byLabel("group", meters, GroupMeters::registerGroup);
   }
 
   /**
    * Updates the metrics. An empty value removes them, as on a coordinator that is not the leader.
    */
-  void show(Optional<GroupStatsCollector> census, long nowMillis) {
-    sums.show(census);
-    groups.show(
-        census.map(all -> all.mostUrgent(MOST, nowMillis)).orElse(List.of()).stream()
+  void update(Optional<GroupStatsCollector> groupStats, long nowMillis) {
+    totals.update(groupStats);
+    groups.update(
+        groupStats.map(all -> all.mostUrgent(MAX_GROUPS, nowMillis)).orElse(List.of()).stream()
             .collect(Collectors.toMap(GroupStats::name, group -> group)));
   }
 
-  private static void describeSums(MeterGroup meters, Supplier<GroupStatsCollector> all) {
+  private static void registerTotals(MeterGroup meters, Supplier<GroupStatsCollector> all) {
     meters.gauge("baton_groups", "Groups in the cluster.", () -> all.get().size());
     meters.gauge(
         "baton_groups_without_active",
@@ -54,29 +54,29 @@ final class GroupMeters {
     meters.gauge(
         "baton_groups_omitted",
         "Groups that have no per-group series because there are too many groups.",
-        () -> Math.max(0, all.get().size() - MOST));
+        () -> Math.max(0, all.get().size() - MAX_GROUPS));
     meters.gauge(
         "baton_members", "Members that are present.", () -> all.get().sum(GroupStats::members));
     meters.gauge(
         "baton_active_slots",
         "Slots that have an active member.",
         () -> all.get().sum(GroupStats::active));
-    meters.gauge("baton_handovers_waiting", WAITING, () -> all.get().sum(GroupStats::waiting));
+    meters.gauge("baton_handovers_waiting", WAITING_HELP, () -> all.get().sum(GroupStats::waiting));
   }
 
-  private static void describeGroup(MeterGroup meters, Supplier<GroupStats> group) {
+  private static void registerGroup(MeterGroup meters, Supplier<GroupStats> group) {
     meters.gauge(
         "baton_group_slots", "Slots that should have an active member.", () -> group.get().slots());
     meters.gauge(
         "baton_group_active_slots", "Slots that have an active member.", () -> group.get().active());
-    meters.gauge("baton_group_handovers_waiting", WAITING, () -> group.get().waiting());
+    meters.gauge("baton_group_handovers_waiting", WAITING_HELP, () -> group.get().waiting());
     meters.gauge(
         "baton_group_epoch", "Highest epoch of the group's current leases, or 0 if there is no lease.", () -> group.get().epoch());
     String members = "baton_group_members";
-    String present = "Members that are present, by readiness.";
-    meters.gauge(members, present, () -> group.get().ready(), "readiness", "ready");
-    meters.gauge(members, present, () -> group.get().syncing(), "readiness", "syncing");
-    meters.gauge(members, present, () -> group.get().unhealthy(), "readiness", "unhealthy");
+    String membersHelp = "Members that are present, by readiness.";
+    meters.gauge(members, membersHelp, () -> group.get().ready(), "readiness", "ready");
+    meters.gauge(members, membersHelp, () -> group.get().syncing(), "readiness", "syncing");
+    meters.gauge(members, membersHelp, () -> group.get().unhealthy(), "readiness", "unhealthy");
     meters.gauge(
         "baton_group_standbys", "Members that could take over.", () -> group.get().standbys());
     meters.flag(

@@ -57,16 +57,16 @@ record GroupStats(
     }
     Map<Readiness, Integer> byReadiness = new EnumMap<>(Readiness.class);
     int candidates = 0;
-    Function<Member, Optional<FailoverRule>> excluding =
-        PlacementExplanation.excluding(state, group);
+    Function<Member, Optional<FailoverRule>> exclusionRule =
+        PlacementExplanation.exclusionRules(state, group);
     for (Member member : group.members().values()) {
       byReadiness.merge(member.readiness(), 1, Integer::sum);
-      candidates += excluding.apply(member).isEmpty() ? 1 : 0;
+      candidates += exclusionRule.apply(member).isEmpty() ? 1 : 0;
     }
     GroupInfo info = group.info();
     return new GroupStats(
         info.name(),
-        Math.max(1, info.spec().mode().growsWithMembers() ? held : info.spec().slots()),
+        Math.max(1, info.spec().mode().hasSlotPerMember() ? held : info.spec().slots()),
         active,
         waiting,
         epoch,
@@ -75,7 +75,7 @@ record GroupStats(
         byReadiness.getOrDefault(Readiness.UNHEALTHY, 0),
         standbys(info, held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
-        info.operating().flapping(),
+        info.operating().isFlapping(),
         failovers);
   }
 

@@ -16,7 +16,7 @@ final class GroupStatsCollector {
   /**
    * The number of groups, members and slots per page, which is about one millisecond of work.
    */
-  static final int PAGE = 2_000;
+  static final int PAGE_SIZE = 2_000;
 
   /**
    * How long a failover raises a group's priority for having its own series. The failover alert covers a shorter period.
@@ -25,7 +25,7 @@ final class GroupStatsCollector {
 
   private final HandoverCounters handovers;
   private final List<GroupStats> groups = new ArrayList<>();
-  private String after = "";
+  private String lastGroupName = "";
 
   GroupStatsCollector(HandoverCounters handovers) {
     this.handovers = handovers;
@@ -35,15 +35,15 @@ final class GroupStatsCollector {
    * Reads the next page, which contains at least one group, and returns whether it was the last. Must be called on the core thread.
    */
   boolean readPage(ClusterState state) {
-    int looked = 0;
-    for (Group group : state.groups().tailMap(after + '\0').values()) {
-      if (looked >= PAGE) {
+    int visited = 0;
+    for (Group group : state.groups().tailMap(lastGroupName + '\0').values()) {
+      if (visited >= PAGE_SIZE) {
         return false;
       }
-      after = group.info().name();
-      looked += 1 + group.members().size() + group.slots().size();
+      lastGroupName = group.info().name();
+      visited += 1 + group.members().size() + group.slots().size();
       if (!group.info().deleting()) {
-        groups.add(GroupStats.of(state, group, handovers.of(after)));
+        groups.add(GroupStats.of(state, group, handovers.failoversOf(lastGroupName)));
       }
     }
     return true;
@@ -53,21 +53,21 @@ final class GroupStatsCollector {
     return groups.size();
   }
 
-  long count(Predicate<GroupStats> which) {
-    return groups.stream().filter(which).count();
+  long count(Predicate<GroupStats> filter) {
+    return groups.stream().filter(filter).count();
   }
 
-  long sum(ToIntFunction<GroupStats> figure) {
-    return groups.stream().mapToLong(figure::applyAsInt).sum();
+  long sum(ToIntFunction<GroupStats> metric) {
+    return groups.stream().mapToLong(metric::applyAsInt).sum();
   }
 
   /**
    * Returns at most {@code limit} groups, starting with those that most need an operator's attention. Ties are ordered by name.
    */
-  List<GroupStats> mostUrgent(int most, long nowMillis) {
+  List<GroupStats> mostUrgent(int limit, long nowMillis) {
     return groups.stream()
         .sorted(Comparator.comparing(group -> urgency(group, nowMillis)))
-        .limit(most)
+        .limit(limit)
         .toList();
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Counts completed handovers from the journal's new events. Only the coordinator that is the leader at the time counts a handover, so the sum over all coordinators includes each one once. Every coordinator records the time of each group's last failover, so that a new leader can report it. Updated by the core thread.
  */
 public final class HandoverCounters {
-  private static final int KEPT = 256;
+  private static final int BUFFERED_SAMPLES = 256;
 
   /**
    * The causes of planned handovers. Their series all exist from startup, because Prometheus sees no increase in a series that first appears with the value 1.
@@ -62,7 +62,7 @@ public final class HandoverCounters {
   private static Map<HandoverPhase, DurationRecorder> phases() {
     Map<HandoverPhase, DurationRecorder> phases = new EnumMap<>(HandoverPhase.class);
     for (HandoverPhase phase : HandoverPhase.values()) {
-      phases.put(phase, new DurationRecorder(KEPT));
+      phases.put(phase, new DurationRecorder(BUFFERED_SAMPLES));
     }
     return phases;
   }
@@ -83,7 +83,7 @@ public final class HandoverCounters {
     }
     boolean failover = record.isFailover();
     if (failover) {
-      long counted = of(event.group()).counted() + (log.leading() ? 1 : 0);
+      long counted = failoversOf(event.group()).counted() + (log.leading() ? 1 : 0);
       byGroup.put(event.group(), new GroupFailovers(counted, event.atMillis()));
     }
     if (log.leading()) {
@@ -94,9 +94,9 @@ public final class HandoverCounters {
 
   private static void time(HandoverRecord record, Map<HandoverPhase, DurationRecorder> phases) {
     phases.forEach(
-        (phase, times) -> {
-          if (phase.isIn(record)) {
-            times.record(TimeUnit.MILLISECONDS.toNanos(phase.millisOf(record)));
+        (phase, recorder) -> {
+          if (phase.occursIn(record)) {
+            recorder.record(TimeUnit.MILLISECONDS.toNanos(phase.millisOf(record)));
           }
         });
   }
@@ -104,12 +104,12 @@ public final class HandoverCounters {
   /**
    * Returns the failover statistics of a group. Must be called on the core thread.
    */
-  GroupFailovers of(String group) {
+  GroupFailovers failoversOf(String group) {
     return byGroup.getOrDefault(group, GroupFailovers.NONE);
   }
 
-  void describe(MeterGroup meters) {
-    stops.describe(meters);
+  void register(MeterGroup meters) {
+    stops.register(meters);
     for (Cause cause : Cause.values()) {
       if (cause.isFailure() || cause == Cause.FAILOVER) {
         count(meters, "baton_failovers_total", "Completed failovers, counted per slot.", cause);
@@ -123,14 +123,14 @@ public final class HandoverCounters {
 
   private void count(MeterGroup meters, String name, String help, Cause cause) {
     meters.counter(
-        name, help, () -> byCause.getOrDefault(cause, 0L), "cause", MeterGroup.word(cause));
+        name, help, () -> byCause.getOrDefault(cause, 0L), "cause", MeterGroup.labelValue(cause));
   }
 
   private static void time(
       MeterGroup meters, String name, String help, Map<HandoverPhase, DurationRecorder> phases) {
     phases.forEach(
-        (phase, times) ->
+        (phase, recorder) ->
             meters.histogram(
-                name, help, HistogramBuckets.SLOW, times, "phase", MeterGroup.word(phase)));
+                name, help, HistogramBuckets.SLOW, recorder, "phase", MeterGroup.labelValue(phase)));
   }
 }

@@ -19,7 +19,7 @@ enum HandoverPhase {
   /**
    * Returns whether the handover had this phase. Not every handover starts with a silent holder.
    */
-  boolean isIn(HandoverRecord record) {
+  boolean occursIn(HandoverRecord record) {
     return this != SILENT || record.silentMillis() > 0;
   }
 

@@ -15,68 +15,68 @@ final class KeyedMeters<T> {
   /**
    * Registers the meters of one item.
    */
-  interface Describer<T> {
-    void describe(MeterGroup meters, Supplier<T> newest);
+  interface Registrar<T> {
+    void register(MeterGroup meters, Supplier<T> latest);
   }
 
   private static final class Row<T> {
     final MeterGroup meters;
-    T figures;
+    T stats;
 
-    Row(MeterGroup meters, T figures) {
+    Row(MeterGroup meters, T stats) {
       this.meters = meters;
-      this.figures = figures;
+      this.stats = stats;
     }
   }
 
-  private final Function<String, MeterGroup> named;
-  private final Describer<T> describer;
+  private final Function<String, MeterGroup> groupFactory;
+  private final Registrar<T> registrar;
   private final Map<String, Row<T>> rows = new HashMap<>();
 
-  private KeyedMeters(Function<String, MeterGroup> named, Describer<T> describer) {
-    this.named = named;
-    this.describer = describer;
+  private KeyedMeters(Function<String, MeterGroup> groupFactory, Registrar<T> registrar) {
+    this.groupFactory = groupFactory;
+    this.registrar = registrar;
   }
 
   /**
    * Creates meters for items that are distinguished by the given label, whose value is the item's name.
    */
-  static <T> KeyedMeters<T> by(String label, MeterGroup meters, Describer<T> describer) {
-    return new KeyedMeters<>(name -> meters.apart(label, name), describer);
+  static <T> KeyedMeters<T> byLabel(String label, MeterGroup meters, Registrar<T> registrar) {
+    return new KeyedMeters<>(name -> meters.detachedChild(label, name), registrar);
   }
 
   /**
    * Creates meters for a single item that may be absent.
    */
-  static <T> KeyedMeters<T> ofOne(MeterGroup meters, Describer<T> describer) {
-    return new KeyedMeters<>(name -> meters.apart(), describer);
+  static <T> KeyedMeters<T> single(MeterGroup meters, Registrar<T> registrar) {
+    return new KeyedMeters<>(name -> meters.detachedChild(), registrar);
   }
 
   /**
    * Replaces the reported items with the given ones, which are keyed by name.
    */
-  void show(Map<String, T> things) {
-    for (Iterator<Map.Entry<String, Row<T>>> all = rows.entrySet().iterator(); all.hasNext(); ) {
-      Map.Entry<String, Row<T>> row = all.next();
-      if (!things.containsKey(row.getKey())) {
+  void update(Map<String, T> items) {
+    for (Iterator<Map.Entry<String, Row<T>>> iterator = rows.entrySet().iterator(); iterator.hasNext(); ) {
+      Map.Entry<String, Row<T>> row = iterator.next();
+      if (!items.containsKey(row.getKey())) {
         row.getValue().meters.remove();
-        all.remove();
+        iterator.remove();
       }
     }
-    things.forEach(
-        (name, figures) -> rows.computeIfAbsent(name, any -> add(name, figures)).figures = figures);
+    items.forEach(
+        (name, stats) -> rows.computeIfAbsent(name, any -> add(name, stats)).stats = stats);
   }
 
   /**
    * Reports the given single item, or nothing if it is empty.
    */
-  void show(Optional<T> thing) {
-    show(thing.map(figures -> Map.of("", figures)).orElse(Map.of()));
+  void update(Optional<T> item) {
+    update(item.map(stats -> Map.of("", stats)).orElse(Map.of()));
   }
 
-  private Row<T> add(String name, T figures) {
-    Row<T> row = new Row<>(named.apply(name), figures);
-    describer.describe(row.meters, () -> row.figures);
+  private Row<T> add(String name, T stats) {
+    Row<T> row = new Row<>(groupFactory.apply(name), stats);
+    registrar.register(row.meters, () -> row.stats);
     return row;
   }
 }

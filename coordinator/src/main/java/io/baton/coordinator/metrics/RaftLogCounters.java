@@ -19,19 +19,19 @@ import java.util.concurrent.atomic.AtomicLong;
  * Counts and times the traffic between the coordinator core and its Raft log. Only rounds that this process proposed are counted, which excludes those replayed at startup. Updated by the core thread; any thread may read.
  */
 public final class RaftLogCounters {
-  private static final int KEPT = 1_024;
+  private static final int BUFFERED_SAMPLES = 1_024;
 
   private final Ticker ticker;
   private final Map<RoundId, Long> proposedNanos = new HashMap<>();
-  private final DurationRecorder rounds = new DurationRecorder(KEPT);
-  private final DurationRecorder applications = new DurationRecorder(KEPT);
-  private final DurationRecorder syncs = new DurationRecorder(KEPT);
+  private final DurationRecorder commitTimes = new DurationRecorder(BUFFERED_SAMPLES);
+  private final DurationRecorder applyTimes = new DurationRecorder(BUFFERED_SAMPLES);
+  private final DurationRecorder fsyncTimes = new DurationRecorder(BUFFERED_SAMPLES);
   private final AtomicLong applied = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong renewals = new AtomicLong();
   private final AtomicLong commands = new AtomicLong();
   private final AtomicLong elections = new AtomicLong();
-  private long ledTerm;
+  private long lastLeaderTerm;
   private boolean leading;
 
   /**
@@ -44,22 +44,22 @@ public final class RaftLogCounters {
   /**
    * Wraps the log to which the core proposes rounds.
    */
-  public ReplicatedLog counting(ReplicatedLog log) {
-    return new Proposals(log);
+  public ReplicatedLog instrument(ReplicatedLog log) {
+    return new InstrumentedLog(log);
   }
 
   /**
    * Wraps the listener that the log notifies.
    */
-  public LogListener counting(LogListener node) {
-    return new Outcomes(node);
+  public LogListener instrument(LogListener node) {
+    return new InstrumentedListener(node);
   }
 
   /**
    * Records the duration of an fsync of the log. May be called from any thread.
    */
-  public void synced(long nanos) {
-    syncs.record(nanos);
+  public void recordFsync(long nanos) {
+    fsyncTimes.record(nanos);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class RaftLogCounters {
     return leading;
   }
 
-  void describe(MeterGroup meters) {
+  void register(MeterGroup meters) {
     meters.counter(
         "baton_raft_elections_total",
         "Leader elections that this coordinator has observed, not counting the first leader it saw.",
@@ -78,28 +78,28 @@ public final class RaftLogCounters {
         "baton_raft_fsync_seconds",
         "Latency of Raft log fsync calls.",
         HistogramBuckets.QUICK,
-        syncs);
-    String ofRounds = "Rounds proposed by this coordinator, by result.";
-    meters.counter("baton_rounds_total", ofRounds, applied::get, "result", "applied");
-    meters.counter("baton_rounds_total", ofRounds, failed::get, "result", "failed");
+        fsyncTimes);
+    String roundsHelp = "Rounds proposed by this coordinator, by result.";
+    meters.counter("baton_rounds_total", roundsHelp, applied::get, "result", "applied");
+    meters.counter("baton_rounds_total", roundsHelp, failed::get, "result", "failed");
     meters.histogram(
         "baton_round_commit_seconds",
         "Time from proposing a round until it is committed and about to be applied.",
         HistogramBuckets.QUICK,
-        rounds);
+        commitTimes);
     meters.histogram(
         "baton_round_apply_seconds",
         "Time that the leader's core thread took to apply a round and send the responses.",
         HistogramBuckets.QUICK,
-        applications);
+        applyTimes);
     meters.counter("baton_renewals_total", "Renewals in the rounds proposed by this coordinator.", renewals::get);
     meters.counter("baton_commands_total", "Commands in the rounds proposed by this coordinator.", commands::get);
   }
 
-  private final class Proposals implements ReplicatedLog {
+  private final class InstrumentedLog implements ReplicatedLog {
     private final ReplicatedLog log;
 
-    Proposals(ReplicatedLog log) {
+    InstrumentedLog(ReplicatedLog log) {
       this.log = log;
     }
 
@@ -120,31 +120,31 @@ public final class RaftLogCounters {
     }
 
     @Override
-    public void stepDown(String why) {
-      log.stepDown(why);
+    public void stepDown(String reason) {
+      log.stepDown(reason);
     }
 
     @Override
-    public void transferLeadership(String why) {
-      log.transferLeadership(why);
+    public void transferLeadership(String reason) {
+      log.transferLeadership(reason);
     }
   }
 
-  private final class Outcomes implements LogListener {
+  private final class InstrumentedListener implements LogListener {
     private final LogListener node;
 
-    Outcomes(LogListener node) {
+    InstrumentedListener(LogListener node) {
       this.node = node;
     }
 
     @Override
     public void applied(long term, long index, Round round) {
       Long proposed = proposedNanos.remove(round.id());
-      long begun = ticker.nanos();
+      long startNanos = ticker.nanos();
       node.applied(term, index, round);
       if (proposed != null) {
-        applications.record(ticker.nanos() - begun);
-        rounds.record(begun - proposed);
+        applyTimes.record(ticker.nanos() - startNanos);
+        commitTimes.record(startNanos - proposed);
         applied.incrementAndGet();
         renewals.addAndGet(round.renewals().size());
         commands.addAndGet(round.requests().size());
@@ -152,8 +152,8 @@ public final class RaftLogCounters {
     }
 
     @Override
-    public void appliedOwn(long term, long index) {
-      node.appliedOwn(term, index);
+    public void appliedInternalEntry(long term, long index) {
+      node.appliedInternalEntry(term, index);
     }
 
     @Override
@@ -166,7 +166,7 @@ public final class RaftLogCounters {
 
     @Override
     public void ready(long term) {
-      ledIn(term);
+      recordLeaderTerm(term);
       leading = true;
       node.ready(term);
     }
@@ -182,7 +182,7 @@ public final class RaftLogCounters {
     @Override
     public void leaderChanged(long term, String leaderId) {
       if (!leaderId.isEmpty()) {
-        ledIn(term);
+        recordLeaderTerm(term);
       }
       node.leaderChanged(term, leaderId);
     }
@@ -192,11 +192,11 @@ public final class RaftLogCounters {
       node.stateReplaced(state);
     }
 
-    private void ledIn(long term) {
-      if (ledTerm != 0 && term > ledTerm) {
+    private void recordLeaderTerm(long term) {
+      if (lastLeaderTerm != 0 && term > lastLeaderTerm) {
         elections.incrementAndGet();
       }
-      ledTerm = Math.max(ledTerm, term);
+      lastLeaderTerm = Math.max(lastLeaderTerm, term);
     }
   }
 }

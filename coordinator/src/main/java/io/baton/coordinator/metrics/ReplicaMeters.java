@@ -14,39 +14,39 @@ final class ReplicaMeters {
   private final KeyedMeters<LogStatus> log;
   private final KeyedMeters<Follower> followers;
   private final KeyedMeters<CoordinatorStats> node;
-  private boolean answers;
+  private boolean coreResponsive;
 
   private record Follower(long lagEntries, long silentMillis) {}
 
   ReplicaMeters(MeterGroup meters) {
-    this.log = KeyedMeters.ofOne(meters, ReplicaMeters::describeLog);
-    this.followers = KeyedMeters.by("peer", meters, ReplicaMeters::describeFollower);
-    this.node = KeyedMeters.ofOne(meters, ReplicaMeters::describeNode);
+    this.log = KeyedMeters.single(meters, ReplicaMeters::registerLog);
+    this.followers = KeyedMeters.byLabel("peer", meters, ReplicaMeters::registerFollower);
+    this.node = KeyedMeters.single(meters, ReplicaMeters::registerNode);
     meters.flag(
         "baton_core_responsive",
         "Whether the core thread responded in time during this scrape.",
-        () -> answers);
+        () -> coreResponsive);
   }
 
   /**
    * Updates the metrics. If the statistics are empty because the core thread did not respond, their series are removed, so that stale values are not mistaken for current ones.
    */
-  void show(LogStatus status, Optional<CoordinatorStats> figures) {
-    answers = figures.isPresent();
-    log.show(Optional.of(status));
-    node.show(figures);
-    followers.show(
+  void update(LogStatus status, Optional<CoordinatorStats> stats) {
+    coreResponsive = stats.isPresent();
+    log.update(Optional.of(status));
+    node.update(stats);
+    followers.update(
         status.peers().stream()
             .filter(peer -> peer.silentMillis() >= 0)
-            .collect(Collectors.toMap(LogStatus.LogCopy::id, peer -> follower(status, peer))));
+            .collect(Collectors.toMap(LogStatus.PeerStatus::id, peer -> follower(status, peer))));
   }
 
-  private static Follower follower(LogStatus leader, LogStatus.LogCopy peer) {
+  private static Follower follower(LogStatus leader, LogStatus.PeerStatus peer) {
     return new Follower(
         Math.max(0, leader.committedIndex() - peer.matchIndex()), peer.silentMillis());
   }
 
-  private static void describeLog(MeterGroup meters, Supplier<LogStatus> log) {
+  private static void registerLog(MeterGroup meters, Supplier<LogStatus> log) {
     meters.flag(
         "baton_raft_has_leader",
         "Whether this coordinator knows of a leader.",
@@ -66,7 +66,7 @@ final class ReplicaMeters {
         () -> log.get().appliedIndex());
   }
 
-  private static void describeFollower(MeterGroup meters, Supplier<Follower> follower) {
+  private static void registerFollower(MeterGroup meters, Supplier<Follower> follower) {
     meters.gauge(
         "baton_raft_peer_lag_entries",
         "Committed log entries that the follower is missing.",
@@ -77,7 +77,7 @@ final class ReplicaMeters {
         () -> follower.get().silentMillis() / 1000.0);
   }
 
-  private static void describeNode(MeterGroup meters, Supplier<CoordinatorStats> node) {
+  private static void registerNode(MeterGroup meters, Supplier<CoordinatorStats> node) {
     meters.gauge("baton_revision", "Latest revision applied by this coordinator.", () -> node.get().revision());
     meters.gauge(
         "baton_feature_level", "The cluster's feature level.", () -> node.get().featureLevel());
@@ -96,10 +96,10 @@ final class ReplicaMeters {
         "baton_read_only",
         "Whether free disk space is below the watermark.",
         () -> node.get().readOnly());
-    describeStore(meters, () -> node.get().store());
+    registerStore(meters, () -> node.get().store());
   }
 
-  private static void describeStore(MeterGroup meters, Supplier<StoreStats> store) {
+  private static void registerStore(MeterGroup meters, Supplier<StoreStats> store) {
     meters.gauge(
         "baton_snapshot_index",
         "Index of the last log entry included in a snapshot, or -1 if there is no snapshot.",

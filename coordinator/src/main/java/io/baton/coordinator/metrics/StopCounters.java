@@ -27,7 +27,7 @@ final class StopCounters {
     }
   }
 
-  void describe(MeterGroup meters) {
+  void register(MeterGroup meters) {
     for (String kind : List.of("clean", "forced")) {
       meters.counter(
           "baton_stops_total",

@@ -15,16 +15,16 @@ import java.util.function.Supplier;
  * The coordinator's HTTP server. It serves {@code /health} (liveness; alias {@code /livez}), {@code /ready} (readiness; alias {@code /readyz}) and any additional routes that are registered. Thread-safe.
  */
 public final class OpsServer implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final Set<String> ASKING = Set.of("GET", "HEAD", "OPTIONS");
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final Set<String> ALLOWED_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
   private final String identity;
-  private final Supplier<Optional<String>> obstacle;
+  private final Supplier<Optional<String>> notReadyReason;
   private final HttpServerPort port;
 
   /**
    * Opens the port. {@code cluster}, {@code id} and {@code version} must not contain characters that need escaping in JSON.
-   * @param obstacle returns the reason why this coordinator is not ready, or empty if it is ready; must not block
+   * @param notReadyReason returns the reason why this coordinator is not ready, or empty if it is ready; must not block
    * @throws IOException if the port cannot be bound
    */
   public OpsServer(
@@ -32,13 +32,13 @@ public final class OpsServer implements AutoCloseable {
       String cluster,
       String id,
       String version,
-      PageAuthorizer guard,
-      Supplier<Optional<String>> obstacle)
+      PageAuthorizer authorizer,
+      Supplier<Optional<String>> notReadyReason)
       throws IOException {
     this.identity =
         "\"cluster\":\"" + cluster + "\",\"id\":\"" + id + "\",\"version\":\"" + version + "\"";
-    this.obstacle = obstacle;
-    this.port = new HttpServerPort(bind, LIMIT, guard, this::answer);
+    this.notReadyReason = notReadyReason;
+    this.port = new HttpServerPort(bind, REQUEST_TIMEOUT, authorizer, this::handle);
   }
 
   /**
@@ -52,30 +52,30 @@ public final class OpsServer implements AutoCloseable {
    * Returns the port that the server listens on.
    */
   public int port() {
-    return port.number();
+    return port.portNumber();
   }
 
-  private HttpServerPort.Answer answer(String method, URI uri) {
-    if (!ASKING.contains(method)) {
-      return new HttpServerPort.Answer(405, body("method not allowed", ""));
+  private HttpServerPort.JsonResponse handle(String method, URI uri) {
+    if (!ALLOWED_METHODS.contains(method)) {
+      return new HttpServerPort.JsonResponse(405, body("method not allowed", ""));
     }
     return switch (String.valueOf(uri.getPath())) {
-      case "/health", "/livez" -> new HttpServerPort.Answer(200, body("ok", ""));
+      case "/health", "/livez" -> new HttpServerPort.JsonResponse(200, body("ok", ""));
       case "/ready", "/readyz" -> ready();
-      default -> new HttpServerPort.Answer(404, body("not found", ""));
+      default -> new HttpServerPort.JsonResponse(404, body("not found", ""));
     };
   }
 
-  private HttpServerPort.Answer ready() {
-    return obstacle
+  private HttpServerPort.JsonResponse ready() {
+    return notReadyReason
         .get()
         .map(
-            why -> new HttpServerPort.Answer(503, body("not ready", ",\"reason\":\"" + why + "\"")))
-        .orElseGet(() -> new HttpServerPort.Answer(200, body("ready", "")));
+            reason -> new HttpServerPort.JsonResponse(503, body("not ready", ",\"reason\":\"" + reason + "\"")))
+        .orElseGet(() -> new HttpServerPort.JsonResponse(200, body("ready", "")));
   }
 
-  private String body(String status, String more) {
-    return "{\"status\":\"" + status + "\"," + identity + more + "}\n";
+  private String body(String status, String extraFields) {
+    return "{\"status\":\"" + status + "\"," + identity + extraFields + "}\n";
   }
 
   /**

@@ -15,22 +15,22 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReadinessMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessMonitor.class);
-  private static final long PAUSE_MILLIS = 200;
+  private static final long CHECK_INTERVAL_MILLIS = 200;
   private static final Optional<String> NOT_SERVING = Optional.of("the coordinator is starting or stopping");
 
-  private final ReadinessProbe readiness;
-  private final ScheduledExecutorService looking =
+  private final ReadinessProbe probe;
+  private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(ReadinessMonitor::thread);
   private Consumer<Boolean> listener = ready -> {};
   private boolean closed;
-  private volatile Optional<String> obstacle = NOT_SERVING;
+  private volatile Optional<String> notReadyReason = NOT_SERVING;
 
   /**
-   * Creates a monitor that reports not ready until {@link #serving} is called.
+   * Creates a monitor that reports not ready until {@link #start} is called.
    * @param core the executor on which calls to {@code api} run
    */
   public ReadinessMonitor(CoordinatorApi api, Executor core) {
-    this.readiness = new ReadinessProbe(api, core);
+    this.probe = new ReadinessProbe(api, core);
   }
 
   private static Thread thread(Runnable work) {
@@ -42,39 +42,39 @@ public final class ReadinessMonitor implements AutoCloseable {
   /**
    * Returns the reason why the coordinator is not ready, or empty if it is ready.
    */
-  public Optional<String> obstacle() {
-    return obstacle;
+  public Optional<String> notReadyReason() {
+    return notReadyReason;
   }
 
   /**
    * Starts the periodic checks.
-   * @param told notified when the coordinator first becomes ready, and on every later change
+   * @param onChange notified when the coordinator first becomes ready, and on every later change
    */
-  public synchronized void serving(Consumer<Boolean> told) {
-    listener = told;
-    var unused = looking.scheduleWithFixedDelay(this::look, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+  public synchronized void start(Consumer<Boolean> onChange) {
+    listener = onChange;
+    var unused = scheduler.scheduleWithFixedDelay(this::check, 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void check() {
     try {
-      found(readiness.obstacle());
+      update(probe.notReadyReason());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       // An uncaught exception would cancel the schedule and freeze the last result.
       LOG.warn("readiness check failed: cannot query the core thread", e);
-      found(Optional.of("cannot query the core thread"));
+      update(Optional.of("cannot query the core thread"));
     }
   }
 
-  private synchronized void found(Optional<String> now) {
+  private synchronized void update(Optional<String> reason) {
     if (closed) {
       return;
     }
-    boolean changes = now.isEmpty() != obstacle.isEmpty();
-    obstacle = now;
-    if (changes) {
-      listener.accept(now.isEmpty());
+    boolean changed = reason.isEmpty() != notReadyReason.isEmpty();
+    notReadyReason = reason;
+    if (changed) {
+      listener.accept(reason.isEmpty());
     }
   }
 
@@ -83,8 +83,8 @@ public final class ReadinessMonitor implements AutoCloseable {
    */
   @Override
   public synchronized void close() {
-    found(NOT_SERVING);
+    update(NOT_SERVING);
     closed = true;
-    looking.shutdownNow();
+    scheduler.shutdownNow();
   }
 }

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and applies within one second everything that was committed when the check started. <p>May be called from any thread, and blocks for up to {@link #PATIENCE_NANOS}.
+ * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and applies within one second everything that was committed when the check started. <p>May be called from any thread, and blocks for up to {@link #TIMEOUT_NANOS}.
  */
 final class ReadinessProbe {
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long PAUSE_MILLIS = 20;
+  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long POLL_INTERVAL_MILLIS = 20;
 
   private final CoordinatorApi api;
   private final Executor core;
@@ -31,38 +31,38 @@ final class ReadinessProbe {
   /**
    * Returns the reason why the coordinator is not ready, or empty if it is ready.
    */
-  Optional<String> obstacle() throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
-    Optional<Indices> first = progress(deadline);
+  Optional<String> notReadyReason() throws InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT_NANOS;
+    Optional<Indices> first = readIndices(deadline);
     if (first.isEmpty()) {
       return Optional.of("the core thread is busy");
     }
-    Indices now = first.get();
-    while (now.applied < first.get().committed && System.nanoTime() < deadline) {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      now = progress(deadline).orElse(now);
+    Indices current = first.get();
+    while (current.applied < first.get().committed && System.nanoTime() < deadline) {
+      TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
+      current = readIndices(deadline).orElse(current);
     }
-    if (now.leader.isEmpty()) {
+    if (current.leader.isEmpty()) {
       return Optional.of("no coordinator leader is known");
     }
-    return now.applied >= first.get().committed
+    return current.applied >= first.get().committed
         ? Optional.empty()
         : Optional.of(
-            "the coordinator is behind: applied " + now.applied + " of " + first.get().committed + " entries");
+            "the coordinator is behind: applied " + current.applied + " of " + first.get().committed + " entries");
   }
 
-  private Optional<Indices> progress(long deadlineNanos) throws InterruptedException {
-    CompletableFuture<Indices> answer = new CompletableFuture<>();
-    core.execute(() -> api.read(false, ReadinessProbe::look, ResponseHandler.into(answer)));
+  private Optional<Indices> readIndices(long deadlineNanos) throws InterruptedException {
+    CompletableFuture<Indices> result = new CompletableFuture<>();
+    core.execute(() -> api.read(false, ReadinessProbe::indicesOf, ResponseHandler.into(result)));
     try {
-      long left = Math.max(1, deadlineNanos - System.nanoTime());
-      return Optional.of(answer.get(left, TimeUnit.NANOSECONDS));
+      long remainingNanos = Math.max(1, deadlineNanos - System.nanoTime());
+      return Optional.of(result.get(remainingNanos, TimeUnit.NANOSECONDS));
     } catch (TimeoutException | ExecutionException e) {
       return Optional.empty();
     }
   }
 
-  private static Indices look(StateView view) {
+  private static Indices indicesOf(StateView view) {
     LogStatus log = view.log();
     return new Indices(view.leader().leaderId(), log.appliedIndex(), log.committedIndex());
   }

@@ -34,11 +34,11 @@ public final class BootstrapPolicy {
   /**
    * The decision for an empty directory.
    */
-  public sealed interface Verdict {
+  public sealed interface Decision {
     /**
      * Bootstrap the cluster as a voter, together with the given founders.
      */
-    record Begin(String clusterName, SortedMap<String, String> founders) implements Verdict {
+    record Bootstrap(String clusterName, SortedMap<String, String> founders) implements Decision {
       /**
        * Returns the id of the new Raft group. It is derived from the founder set, so votes and entries from one bootstrap are not valid in another, even if both clusters have the same name.
        */
@@ -51,12 +51,12 @@ public final class BootstrapPolicy {
     /**
      * Wait and try again. The text completes the phrase "waiting for ..." in a log line.
      */
-    record Later(String forWhom) implements Verdict {}
+    record Wait(String waitingFor) implements Decision {}
 
     /**
      * Never start from this directory.
      */
-    record Refuse(String why) implements Verdict {}
+    record Refuse(String reason) implements Decision {}
   }
 
   private final RaftConfig config;
@@ -112,16 +112,16 @@ public final class BootstrapPolicy {
   /**
    * Returns a decision to wait if a peer was not restored from the same backup as this coordinator. Founders that start from different states would diverge.
    */
-  static Optional<Verdict> ofOtherBackup(String own, Map<String, Optional<Description>> answers) {
-    return new TreeMap<>(answers)
+  static Optional<Decision> checkSameBackup(String ownBackup, Map<String, Optional<Description>> responses) {
+    return new TreeMap<>(responses)
         .values().stream()
             .flatMap(Optional::stream)
-            .filter(answer -> !answer.getBackup().equals(own))
+            .filter(response -> !response.getBackup().equals(ownBackup))
             .findFirst()
             .map(
                 other ->
-                    new Verdict.Later(
-                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)".formatted(other.getCoordinator(), other.getBackup().isEmpty() ? "none" : other.getBackup(), own.isEmpty() ? "none" : own)));
+                    new Decision.Wait(
+                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)".formatted(other.getCoordinator(), other.getBackup().isEmpty() ? "none" : other.getBackup(), ownBackup.isEmpty() ? "none" : ownBackup)));
   }
 
   /**
@@ -138,10 +138,10 @@ public final class BootstrapPolicy {
                 marker.phase() == DirectoryMarker.Phase.EMPTY
                     ? Phase.PHASE_EMPTY
                     : Phase.PHASE_INITIALISED)
-            .setApiAddress(config.own().apiAddress())
-            .setRaftAddress(config.own().raftAddress())
+            .setApiAddress(config.ownAddresses().apiAddress())
+            .setRaftAddress(config.ownAddresses().raftAddress())
             .setLevel(FeatureLevel.LATEST)
-            .addAllListed(listed(config));
+            .addAllListed(listedIds(config));
     marker
         .founders()
         .forEach(
@@ -158,87 +158,87 @@ public final class BootstrapPolicy {
     return Math.max(FeatureLevel.FIRST, description.getLevel());
   }
 
-  private static List<String> listed(RaftConfig config) {
+  private static List<String> listedIds(RaftConfig config) {
     return config.coordinators().stream().map(RaftConfig.Addresses::id).sorted().toList();
   }
 
   /**
    * Decides what to do, given the responses of all other listed coordinators. An empty value means that the coordinator did not respond.
    */
-  Verdict judge(Map<String, Optional<Description>> answers) {
-    List<String> silent = new ArrayList<>();
-    List<Description> heard = new ArrayList<>();
-    for (Map.Entry<String, Optional<Description>> answer : new TreeMap<>(answers).entrySet()) {
-      if (answer.getValue().isEmpty()) {
-        silent.add(answer.getKey());
+  Decision decide(Map<String, Optional<Description>> responses) {
+    List<String> unreachable = new ArrayList<>();
+    List<Description> descriptions = new ArrayList<>();
+    for (Map.Entry<String, Optional<Description>> response : new TreeMap<>(responses).entrySet()) {
+      if (response.getValue().isEmpty()) {
+        unreachable.add(response.getKey());
         continue;
       }
-      Description description = answer.getValue().get();
-      Optional<String> objection = objection(answer.getKey(), description);
-      if (objection.isPresent()) {
-        return new Verdict.Refuse(objection.get());
+      Description description = response.getValue().get();
+      Optional<String> refusalReason = refusalReason(response.getKey(), description);
+      if (refusalReason.isPresent()) {
+        return new Decision.Refuse(refusalReason.get());
       }
-      heard.add(description);
+      descriptions.add(description);
     }
-    if (heard.stream().anyMatch(this::isOtherCluster)) {
-      return new Verdict.Later("'baton coordinator add', because the cluster already exists without this coordinator");
+    if (descriptions.stream().anyMatch(this::isOtherCluster)) {
+      return new Decision.Wait("'baton coordinator add', because the cluster already exists without this coordinator");
     }
-    if (!silent.isEmpty()) {
-      return new Verdict.Later("a response from " + String.join(", ", silent));
+    if (!unreachable.isEmpty()) {
+      return new Decision.Wait("a response from " + String.join(", ", unreachable));
     }
-    for (Description description : heard) {
-      if (!description.getListedList().equals(listed(config))) {
-        return new Verdict.Later(
-            "all configurations to list the same coordinators (%s lists %s, this coordinator lists %s)".formatted(description.getCoordinator(), description.getListedList(), listed(config)));
+    for (Description description : descriptions) {
+      if (!description.getListedList().equals(listedIds(config))) {
+        return new Decision.Wait(
+            "all configurations to list the same coordinators (%s lists %s, this coordinator lists %s)".formatted(description.getCoordinator(), description.getListedList(), listedIds(config)));
       }
     }
-    return agree(heard);
+    return chooseFounders(descriptions);
   }
 
   /**
    * Returns the reason why this directory must not start, if a peer's response reveals one.
    */
-  private Optional<String> objection(String asked, Description answer) {
-    if (!answer.getClusterName().equals(config.clusterName())
-        || !answer.getCoordinator().equals(asked)) {
+  private Optional<String> refusalReason(String peerId, Description response) {
+    if (!response.getClusterName().equals(config.clusterName())
+        || !response.getCoordinator().equals(peerId)) {
       return Optional.of(
-          "the address of coordinator %s is served by coordinator %s of cluster %s; correct the list of coordinators".formatted(asked, answer.getCoordinator(), answer.getClusterName()));
+          "the address of coordinator %s is served by coordinator %s of cluster %s; correct the list of coordinators".formatted(peerId, response.getCoordinator(), response.getClusterName()));
     }
-    if (answer.getRetired()) {
+    if (response.getRetired()) {
       return Optional.of(
           "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id".formatted(config.self()));
     }
-    String founder = founders(answer).getOrDefault(config.self(), marker.directory());
-    String registered = answer.getRegisteredDirectory();
-    boolean known =
+    String founder = founders(response).getOrDefault(config.self(), marker.directory());
+    String registered = response.getRegisteredDirectory();
+    boolean sameDirectory =
         founder.equals(marker.directory())
             && (registered.isEmpty() || registered.equals(marker.directory()));
-    return known
+    return sameDirectory
         ? Optional.empty()
         : Optional.of(
-            "coordinator %s lost its disk: %s has a different data directory on record for it. %s".formatted(config.self(), asked, DataDirectory.rejoin()));
+            "coordinator %s lost its disk: %s has a different data directory on record for it. %s".formatted(config.self(), peerId, DataDirectory.rejoinAdvice()));
   }
 
-  private boolean isOtherCluster(Description answer) {
-    return answer.getPhase() == Phase.PHASE_INITIALISED
-        && !founders(answer).containsKey(config.self());
+  private boolean isOtherCluster(Description response) {
+    return response.getPhase() == Phase.PHASE_INITIALISED
+        && !founders(response).containsKey(config.self());
   }
 
-  private Verdict agree(List<Description> heard) {
+  private Decision chooseFounders(List<Description> descriptions) {
     SortedMap<String, String> present = new TreeMap<>();
     present.put(config.self(), marker.directory());
-    heard.forEach(answer -> present.put(answer.getCoordinator(), answer.getDirectory()));
-    for (Description answer : heard) {
-      if (answer.getPhase() == Phase.PHASE_INITIALISED) {
-        return new Verdict.Begin(config.clusterName(), founders(answer));
+    descriptions.forEach(response -> present.put(response.getCoordinator(), response.getDirectory()));
+    for (Description response : descriptions) {
+      if (response.getPhase() == Phase.PHASE_INITIALISED) {
+        return new Decision.Bootstrap(config.clusterName(), founders(response));
       }
     }
-    return new Verdict.Begin(config.clusterName(), present);
+    return new Decision.Bootstrap(config.clusterName(), present);
   }
 
-  private static SortedMap<String, String> founders(Description answer) {
+  private static SortedMap<String, String> founders(Description response) {
     SortedMap<String, String> founders = new TreeMap<>();
-    answer.getFoundersList().forEach(f -> founders.put(f.getCoordinator(), f.getDirectory()));
+    response.getFoundersList().forEach(f -> founders.put(f.getCoordinator(), f.getDirectory()));
     return founders;
   }
 }

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterBootstrapper {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrapper.class);
-  private static final long ASK_AGAIN_MILLIS = 100;
+  private static final long POLL_INTERVAL_MILLIS = 100;
 
   private final RaftConfig config;
   private final DataDirectory directory;
   private final PeerService service;
   private final PeerClients peers;
-  private final Map<String, String> troubles = new ConcurrentHashMap<>();
+  private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
 
   /**
    * Creates a bootstrapper. The peer service must already be serving, because the other coordinators poll this one too.
@@ -51,62 +51,62 @@ public final class ClusterBootstrapper {
     String waitedFor = "";
     int level = FeatureLevel.FIRST;
     while (directory.marker().phase() == DirectoryMarker.Phase.EMPTY) {
-      Map<String, Optional<Description>> answers = askAll();
-      BootstrapPolicy.Verdict verdict =
-          new BootstrapPolicy(config, directory.marker()).judge(answers);
-      if (verdict instanceof BootstrapPolicy.Verdict.Begin || !directory.restoredFrom().isEmpty()) {
-        verdict = BootstrapPolicy.ofOtherBackup(directory.restoredFrom(), answers).orElse(verdict);
+      Map<String, Optional<Description>> responses = describeAll();
+      BootstrapPolicy.Decision decision =
+          new BootstrapPolicy(config, directory.marker()).decide(responses);
+      if (decision instanceof BootstrapPolicy.Decision.Bootstrap || !directory.restoredFrom().isEmpty()) {
+        decision = BootstrapPolicy.checkSameBackup(directory.restoredFrom(), responses).orElse(decision);
       }
-      if (verdict instanceof BootstrapPolicy.Verdict.Refuse refuse) {
-        throw new UnusableDirectoryException(refuse.why());
-      } else if (verdict instanceof BootstrapPolicy.Verdict.Begin found) {
-        level = known(answers);
-        directory.decide(found.group(), found.founders());
-        LOG.info("bootstrapping cluster {} with coordinators {}", config.clusterName(), found.founders().keySet());
-      } else if (verdict instanceof BootstrapPolicy.Verdict.Later wait) {
-        if (!wait.forWhom().equals(waitedFor)) {
-          waitedFor = wait.forWhom();
+      if (decision instanceof BootstrapPolicy.Decision.Refuse refuse) {
+        throw new UnusableDirectoryException(refuse.reason());
+      } else if (decision instanceof BootstrapPolicy.Decision.Bootstrap bootstrap) {
+        level = commonLevel(responses);
+        directory.assignToGroup(bootstrap.group(), bootstrap.founders());
+        LOG.info("bootstrapping cluster {} with coordinators {}", config.clusterName(), bootstrap.founders().keySet());
+      } else if (decision instanceof BootstrapPolicy.Decision.Wait wait) {
+        if (!wait.waitingFor().equals(waitedFor)) {
+          waitedFor = wait.waitingFor();
           LOG.info("data directory is empty; waiting for {}", waitedFor);
         }
-        pause();
+        awaitNextPoll();
       }
     }
     return level;
   }
 
-  private static int known(Map<String, Optional<Description>> answers) {
-    return answers.values().stream()
-        .mapToInt(answer -> answer.map(BootstrapPolicy::level).orElse(FeatureLevel.FIRST))
+  private static int commonLevel(Map<String, Optional<Description>> responses) {
+    return responses.values().stream()
+        .mapToInt(response -> response.map(BootstrapPolicy::level).orElse(FeatureLevel.FIRST))
         .reduce(FeatureLevel.LATEST, Math::min);
   }
 
-  private Map<String, Optional<Description>> askAll() {
-    Map<String, CompletableFuture<Optional<Description>>> asked = new HashMap<>();
+  private Map<String, Optional<Description>> describeAll() {
+    Map<String, CompletableFuture<Optional<Description>>> requests = new HashMap<>();
     for (RaftConfig.Addresses peer : config.coordinators()) {
       if (!peer.id().equals(config.self())) {
-        asked.put(peer.id(), CompletableFuture.supplyAsync(() -> ask(peer)));
+        requests.put(peer.id(), CompletableFuture.supplyAsync(() -> describe(peer)));
       }
     }
-    Map<String, Optional<Description>> answers = new HashMap<>();
-    asked.forEach((id, answer) -> answers.put(id, answer.join()));
-    return answers;
+    Map<String, Optional<Description>> responses = new HashMap<>();
+    requests.forEach((id, response) -> responses.put(id, response.join()));
+    return responses;
   }
 
-  private Optional<Description> ask(RaftConfig.Addresses peer) {
+  private Optional<Description> describe(RaftConfig.Addresses peer) {
     try {
       return Optional.of(peers.to(peer).describe(config.self()));
     } catch (IOException e) {
-      String why = String.valueOf(e.getMessage());
-      if (!why.equals(troubles.put(peer.id(), why))) {
-        LOG.info("no response from coordinator {}: {}", peer.id(), why);
+      String error = String.valueOf(e.getMessage());
+      if (!error.equals(lastErrors.put(peer.id(), error))) {
+        LOG.info("no response from coordinator {}: {}", peer.id(), error);
       }
       return Optional.empty();
     }
   }
 
-  private void pause() throws InterruptedException {
+  private void awaitNextPoll() throws InterruptedException {
     try {
-      service.admitted().get(ASK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+      service.admitted().get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       LOG.trace("not admitted yet", e);
     } catch (ExecutionException e) {

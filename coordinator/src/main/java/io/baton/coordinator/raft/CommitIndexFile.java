@@ -25,7 +25,7 @@ final class CommitIndexFile implements AutoCloseable {
 
   private final FileChannel file;
   private final UUID group;
-  private long marked = -1;
+  private long savedIndex = -1;
 
   private CommitIndexFile(FileChannel file, UUID group) {
     this.file = file;
@@ -41,9 +41,9 @@ final class CommitIndexFile implements AutoCloseable {
    * Sets the log's commit index to the saved value, so that those entries are applied immediately.
    */
   void restore(RaftServer.Division division) throws IOException {
-    ByteBuffer mark = ByteBuffer.allocate(BYTES);
-    boolean whole = file.read(mark, 0) == BYTES;
-    OptionalLong committed = whole ? decode(group, mark.array()) : OptionalLong.empty();
+    ByteBuffer content = ByteBuffer.allocate(BYTES);
+    boolean complete = file.read(content, 0) == BYTES;
+    OptionalLong committed = complete ? decode(group, content.array()) : OptionalLong.empty();
     if (committed.isPresent()) {
       boolean unused =
           division
@@ -53,25 +53,25 @@ final class CommitIndexFile implements AutoCloseable {
   }
 
   static byte[] encode(UUID group, long committed) {
-    ByteBuffer mark =
+    ByteBuffer content =
         ByteBuffer.allocate(BYTES)
             .putLong(group.getMostSignificantBits())
             .putLong(group.getLeastSignificantBits())
             .putLong(committed);
-    CRC32C sum = new CRC32C();
-    sum.update(mark.array(), 0, mark.position());
-    return mark.putInt((int) sum.getValue()).array();
+    CRC32C checksum = new CRC32C();
+    checksum.update(content.array(), 0, content.position());
+    return content.putInt((int) checksum.getValue()).array();
   }
 
   /**
    * Returns the saved commit index, or empty if the bytes are corrupt or belong to another Raft group.
    */
-  static OptionalLong decode(UUID group, byte[] mark) {
-    if (mark.length != BYTES) {
+  static OptionalLong decode(UUID group, byte[] content) {
+    if (content.length != BYTES) {
       return OptionalLong.empty();
     }
-    long committed = ByteBuffer.wrap(mark).getLong(2 * Long.BYTES);
-    return Arrays.equals(mark, encode(group, committed))
+    long committed = ByteBuffer.wrap(content).getLong(2 * Long.BYTES);
+    return Arrays.equals(content, encode(group, committed))
         ? OptionalLong.of(committed)
         : OptionalLong.empty();
   }
@@ -81,12 +81,12 @@ final class CommitIndexFile implements AutoCloseable {
    */
   synchronized void write(RaftServer.Division division) {
     long committed = division.getRaftLog().getLastCommittedIndex();
-    if (committed <= marked) {
+    if (committed <= savedIndex) {
       return;
     }
     try {
       if (file.write(ByteBuffer.wrap(encode(group, committed)), 0) == BYTES) {
-        marked = committed;
+        savedIndex = committed;
       }
     } catch (IOException e) {
       LOG.debug("failed to save the commit index", e);

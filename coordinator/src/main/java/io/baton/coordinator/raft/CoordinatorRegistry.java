@@ -16,7 +16,7 @@ public interface CoordinatorRegistry {
   /**
    * Looks up a coordinator by id. Does not block, and may be called from any thread.
    */
-  CompletableFuture<Entry> ask(String id);
+  CompletableFuture<Entry> lookUp(String id);
 
   /**
    * The result of a lookup.

@@ -11,42 +11,42 @@ final class CoreThreadWatchdog {
   /**
    * The units of work between two ticks at which the core thread counts as busy.
    */
-  private static final int BUSY = 3;
+  private static final int MIN_WORK_PER_TICK = 3;
 
   private final Executor core;
   private final LongSupplier work;
-  private final long patience;
-  private final Runnable stuck;
-  private volatile long answered;
-  private long asked;
-  private long waited;
-  private long seen;
+  private final long timeoutTicks;
+  private final Runnable onStuck;
+  private volatile long lastPingAnswered;
+  private long lastPingSent;
+  private long ticksWaited;
+  private long lastWork;
 
   /**
    * Creates a watchdog.
    * @param work a counter that grows by 1 for each small entry or message that the core thread handles, and by more for a large one
-   * @param patience the number of ticks to wait for a response to a ping
-   * @param stuck called each time the timeout elapses
+   * @param timeoutTicks the number of ticks to wait for a response to a ping
+   * @param onStuck called each time the timeout elapses
    */
-  CoreThreadWatchdog(Executor core, LongSupplier work, long patience, Runnable stuck) {
+  CoreThreadWatchdog(Executor core, LongSupplier work, long timeoutTicks, Runnable onStuck) {
     this.core = core;
     this.work = work;
-    this.patience = patience;
-    this.stuck = stuck;
+    this.timeoutTicks = timeoutTicks;
+    this.onStuck = onStuck;
   }
 
   void tick() {
-    long now = work.getAsLong();
-    boolean working = now - seen >= BUSY;
-    seen = now;
-    if (answered == asked) {
-      waited = 0;
-      long question = ++asked;
-      core.execute(() -> answered = question);
+    long currentWork = work.getAsLong();
+    boolean working = currentWork - lastWork >= MIN_WORK_PER_TICK;
+    lastWork = currentWork;
+    if (lastPingAnswered == lastPingSent) {
+      ticksWaited = 0;
+      long ping = ++lastPingSent;
+      core.execute(() -> lastPingAnswered = ping);
     } else if (working) {
-      waited = 0;
-    } else if (++waited % patience == 0) {
-      stuck.run();
+      ticksWaited = 0;
+    } else if (++ticksWaited % timeoutTicks == 0) {
+      onStuck.run();
     }
   }
 }

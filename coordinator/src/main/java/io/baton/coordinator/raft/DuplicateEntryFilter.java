@@ -28,7 +28,7 @@ final class DuplicateEntryFilter {
   /**
    * Returns a proxy for the server that filters incoming AppendEntries requests.
    */
-  static RaftServer keptFrom(RaftServer server) {
+  static RaftServer wrap(RaftServer server) {
     DuplicateEntryFilter filter = new DuplicateEntryFilter(server);
     return (RaftServer)
         Proxy.newProxyInstance(
@@ -58,38 +58,38 @@ final class DuplicateEntryFilter {
       return server.appendEntriesAsync(request);
     }
     RaftLog log = division.getRaftLog();
-    int known = known(log, request);
-    if (known == 0) {
+    int duplicateCount = duplicateCount(log, request);
+    if (duplicateCount == 0) {
       return server.appendEntriesAsync(request);
     }
-    TermIndex last = TermIndex.valueOf(request.getEntries(known - 1));
-    AppendEntriesRequestProto rest =
+    TermIndex last = TermIndex.valueOf(request.getEntries(duplicateCount - 1));
+    AppendEntriesRequestProto filtered =
         request.toBuilder()
             .clearEntries()
-            .addAllEntries(request.getEntriesList().subList(known, request.getEntriesCount()))
+            .addAllEntries(request.getEntriesList().subList(duplicateCount, request.getEntriesCount()))
             .setPreviousLog(last.toProto())
             .build();
-    CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(rest);
-    return rest.getEntriesCount() > 0
+    CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(filtered);
+    return filtered.getEntriesCount() > 0
         ? reply
-        : reply.thenApply(said -> asOfEntries(said, log, last));
+        : reply.thenApply(heartbeatReply -> toEntriesReply(heartbeatReply, log, last));
   }
 
   /**
    * Returns the number of leading entries in the request that are already in the log.
    */
-  private static int known(RaftLog log, AppendEntriesRequestProto request) {
+  private static int duplicateCount(RaftLog log, AppendEntriesRequestProto request) {
     TermIndex newest = log.getLastEntryTermIndex();
-    int known = 0;
+    int duplicateCount = 0;
     while (newest != null
-        && known < request.getEntriesCount()
-        && isIn(log, newest, request.getEntries(known))) {
-      known++;
+        && duplicateCount < request.getEntriesCount()
+        && isInLog(log, newest, request.getEntries(duplicateCount))) {
+      duplicateCount++;
     }
-    return known;
+    return duplicateCount;
   }
 
-  private static boolean isIn(RaftLog log, TermIndex newest, LogEntryProto entry) {
+  private static boolean isInLog(RaftLog log, TermIndex newest, LogEntryProto entry) {
     return entry.getIndex() <= newest.getIndex()
         && TermIndex.valueOf(entry).equals(log.getTermIndex(entry.getIndex()));
   }
@@ -97,7 +97,7 @@ final class DuplicateEntryFilter {
   /**
    * Converts a heartbeat reply to a reply for entries. If all entries were filtered out, Ratis treats the request as a heartbeat, but the leader still expects its entries to be acknowledged.
    */
-  private static AppendEntriesReplyProto asOfEntries(
+  private static AppendEntriesReplyProto toEntriesReply(
       AppendEntriesReplyProto reply, RaftLog log, TermIndex last) {
     if (reply.getResult() != AppendResult.SUCCESS) {
       return reply.toBuilder().setIsHearbeat(false).build();

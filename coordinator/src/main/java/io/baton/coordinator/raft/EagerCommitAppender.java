@@ -18,14 +18,14 @@ final class EagerCommitAppender extends GrpcLogAppender {
   /**
    * The time after the last message for which the appender waits for new entries to carry the commit index.
    */
-  private static final long COMPANY_MILLIS = 2;
+  private static final long PIGGYBACK_MILLIS = 2;
 
   private final Wakeup wakeup = new Wakeup();
 
   /**
    * The highest commit index that has been sent to the follower.
    */
-  private volatile long told;
+  private volatile long sentCommitIndex;
 
   EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -35,10 +35,10 @@ final class EagerCommitAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     long committed = getRaftLog().getLastCommittedIndex();
-    boolean mute = hasPendingDataRequests();
+    boolean entriesInFlight = hasPendingDataRequests();
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-    if (request != null && (request.getEntriesCount() > 0 || !mute)) {
-      told = committed;
+    if (request != null && (request.getEntriesCount() > 0 || !entriesInFlight)) {
+      sentCommitIndex = committed;
     }
     return request;
   }
@@ -46,8 +46,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
   /**
    * Returns whether an early heartbeat is needed to send the commit index. A heartbeat does not carry the commit index while entries are in flight.
    */
-  private boolean owesCommit() {
-    return told < getRaftLog().getLastCommittedIndex()
+  private boolean needsCommitHeartbeat() {
+    return sentCommitIndex < getRaftLog().getLastCommittedIndex()
         && !hasPendingDataRequests()
         && !hasAppendEntries();
   }
@@ -55,11 +55,11 @@ final class EagerCommitAppender extends GrpcLogAppender {
   @Override
   public long getHeartbeatWaitTimeMs() {
     long regular = super.getHeartbeatWaitTimeMs();
-    if (!owesCommit()) {
+    if (!needsCommitHeartbeat()) {
       return regular;
     }
-    long silent = getFollower().getLastRpcSendTime().elapsedTimeMs();
-    return Math.min(regular, Math.max(0, COMPANY_MILLIS - silent));
+    long idleMillis = getFollower().getLastRpcSendTime().elapsedTimeMs();
+    return Math.min(regular, Math.max(0, PIGGYBACK_MILLIS - idleMillis));
   }
 
   /**
@@ -67,7 +67,7 @@ final class EagerCommitAppender extends GrpcLogAppender {
    */
   @Override
   public void notifyLogAppender() {
-    if (shouldSendAppendEntries() || owesCommit()) {
+    if (shouldSendAppendEntries() || needsCommitHeartbeat()) {
       wakeup.signal();
     }
   }

@@ -34,24 +34,24 @@ final class FastElection implements AutoCloseable {
   /**
    * The time to keep probing. A dying process may close its connections a few milliseconds before its listening ports.
    */
-  private static final long LOOKING_MILLIS = 100;
+  private static final long PROBE_DURATION_MILLIS = 100;
 
-  private static final int LOOK_MILLIS = 10;
-  private static final int CONNECT_MILLIS = 100;
-  private static final long TESTIMONY_MILLIS = 500;
+  private static final int PROBE_INTERVAL_MILLIS = 10;
+  private static final int CONNECT_TIMEOUT_MILLIS = 100;
+  private static final long CONFIRMATION_TIMEOUT_MILLIS = 500;
 
   /**
    * The head start that each coordinator with a better log gets for its election.
    */
-  private static final long TURN_MILLIS = 120;
+  private static final long HEAD_START_MILLIS = 120;
 
-  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long COOL_DOWN_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final RaftConfig config;
   private final RaftServer server;
   private final RaftServer.Division division;
   private final PeerClients peers;
-  private final ExecutorService asking =
+  private final ExecutorService peerExecutor =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
 
   /**
@@ -67,7 +67,7 @@ final class FastElection implements AutoCloseable {
           DaemonThreads.named("raft-succession"),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  private long electedNanos = System.nanoTime() - PAUSE_NANOS;
+  private long lastElectionNanos = System.nanoTime() - COOL_DOWN_NANOS;
 
   FastElection(
       RaftConfig config, RaftServer server, RaftServer.Division division, PeerClients peers) {
@@ -80,11 +80,11 @@ final class FastElection implements AutoCloseable {
   /**
    * Starts an attempt after a connection from the leader has closed. Does not block, and may be called from any thread.
    */
-  void begin() {
+  void onLeaderDisconnected() {
     thread.execute(
         () -> {
           try {
-            succeed();
+            tryElection();
           } catch (IOException | RuntimeException e) {
             LOG.info("fast election failed; waiting for the election timeout: {}", e.toString());
           } catch (InterruptedException closed) {
@@ -93,43 +93,43 @@ final class FastElection implements AutoCloseable {
         });
   }
 
-  private void succeed() throws IOException, InterruptedException {
+  private void tryElection() throws IOException, InterruptedException {
     RaftPeerId leader = division.getInfo().getLeaderId();
     long term = division.getInfo().getCurrentTerm();
-    boolean recently = System.nanoTime() - electedNanos < PAUSE_NANOS;
+    boolean recently = System.nanoTime() - lastElectionNanos < COOL_DOWN_NANOS;
     if (leader == null || leader.equals(division.getId()) || recently) {
       return;
     }
-    if (!hasEnded(leader, stretched(LOOKING_MILLIS))) {
+    if (!isDown(leader, scale(PROBE_DURATION_MILLIS))) {
       return;
     }
     List<RaftPeer> voters = List.copyOf(division.getRaftConf().getCurrentPeers());
-    List<LogEnd> witnesses = witnesses(leader, voters);
+    List<LogEnd> confirmations = confirmations(leader, voters);
     LogEnd own = logEnd();
-    if (own == null || !own.isMajorityWith(witnesses, voters.size())) {
+    if (own == null || !own.isMajorityWith(confirmations, voters.size())) {
       return;
     }
-    TimeUnit.MILLISECONDS.sleep(own.turnAmong(witnesses) * stretched(TURN_MILLIS));
+    TimeUnit.MILLISECONDS.sleep(own.rankAmong(confirmations) * scale(HEAD_START_MILLIS));
     if (leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
-      electedNanos = System.nanoTime();
+      lastElectionNanos = System.nanoTime();
       LOG.info("leader {} is down; starting an election", leader);
-      var unused = server.startLeaderElection(election(leader));
+      var unused = server.startLeaderElection(electionRequest(leader));
     }
   }
 
   /**
    * Scales a delay with the election timeout, because a longer timeout indicates slower machines.
    */
-  private long stretched(long millis) {
-    long usual = RaftConfig.Elections.DEFAULT.minMillis();
-    return millis * Math.max(usual, config.elections().minMillis()) / usual;
+  private long scale(long millis) {
+    long defaultMillis = RaftConfig.Elections.DEFAULT.minMillis();
+    return millis * Math.max(defaultMillis, config.elections().minMillis()) / defaultMillis;
   }
 
   /**
    * Builds the request that the dead leader would have sent to transfer leadership to this coordinator.
    */
-  private StartLeaderElectionRequestProto election(RaftPeerId leader) {
+  private StartLeaderElectionRequestProto electionRequest(RaftPeerId leader) {
     RaftRpcRequestProto request =
         RaftRpcRequestProto.newBuilder()
             .setRequestorId(leader.toByteString())
@@ -147,10 +147,10 @@ final class FastElection implements AutoCloseable {
   /**
    * Reports to a peer whether the given coordinator is down, and if so, where the local log ends. Blocks briefly while it probes the ports.
    */
-  Testimony testify(String about) {
+  Testimony checkPeerDown(String peerId) {
     LogEnd own = logEnd();
     try {
-      return own == null || !hasEnded(RaftPeerId.valueOf(about), LOOKING_MILLIS)
+      return own == null || !isDown(RaftPeerId.valueOf(peerId), PROBE_DURATION_MILLIS)
           ? Testimony.getDefaultInstance()
           : Testimony.newBuilder()
               .setEnded(true)
@@ -171,63 +171,63 @@ final class FastElection implements AutoCloseable {
   /**
    * Returns whether the peer's host refuses connections on both the Raft port and the API port. Returns false for a peer that is reached through a proxy or tunnel, which may refuse connections while the peer is alive.
    */
-  private boolean hasEnded(RaftPeerId id, long lookingMillis) throws InterruptedException {
+  private boolean isDown(RaftPeerId id, long probeMillis) throws InterruptedException {
     RaftPeer peer = division.getRaftConf().getPeer(id);
     String name = id.toString();
-    if (peer == null || config.dialRaft().containsKey(name) || config.dialApi().containsKey(name)) {
+    if (peer == null || config.raftAddressOverrides().containsKey(name) || config.apiAddressOverrides().containsKey(name)) {
       return false;
     }
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     do {
-      if (refuses(peer.getAddress()) && refuses(peer.getClientAddress())) {
+      if (refusesConnections(peer.getAddress()) && refusesConnections(peer.getClientAddress())) {
         return true;
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-    } while (System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(lookingMillis));
+      TimeUnit.MILLISECONDS.sleep(PROBE_INTERVAL_MILLIS);
+    } while (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(probeMillis));
     return false;
   }
 
-  private static boolean refuses(@Nullable String address) {
+  private static boolean refusesConnections(@Nullable String address) {
     if (address == null) {
       return false;
     }
     try (Socket socket = new Socket()) {
-      socket.connect(NetUtils.createSocketAddr(address), CONNECT_MILLIS);
+      socket.connect(NetUtils.createSocketAddr(address), CONNECT_TIMEOUT_MILLIS);
       return false;
     } catch (ConnectException refused) {
       return true;
-    } catch (IOException silent) {
+    } catch (IOException unreachable) {
       return false;
     }
   }
 
   // ------------------------------------------------------------------ confirmation by peers
 
-  private List<LogEnd> witnesses(RaftPeerId leader, List<RaftPeer> voters) {
-    List<CompletableFuture<@Nullable LogEnd>> answers = new ArrayList<>();
+  private List<LogEnd> confirmations(RaftPeerId leader, List<RaftPeer> voters) {
+    List<CompletableFuture<@Nullable LogEnd>> responses = new ArrayList<>();
     for (RaftPeer voter : voters) {
       if (!voter.getId().equals(leader) && !voter.getId().equals(division.getId())) {
-        answers.add(CompletableFuture.supplyAsync(() -> ask(voter, leader), asking));
+        responses.add(CompletableFuture.supplyAsync(() -> requestConfirmation(voter, leader), peerExecutor));
       }
     }
-    List<LogEnd> witnesses = new ArrayList<>();
-    for (CompletableFuture<@Nullable LogEnd> answer : answers) {
-      LogEnd seen = answer.join();
-      if (seen != null) {
-        witnesses.add(seen);
+    List<LogEnd> confirmations = new ArrayList<>();
+    for (CompletableFuture<@Nullable LogEnd> response : responses) {
+      LogEnd confirmation = response.join();
+      if (confirmation != null) {
+        confirmations.add(confirmation);
       }
     }
-    return witnesses;
+    return confirmations;
   }
 
-  private @Nullable LogEnd ask(RaftPeer voter, RaftPeerId leader) {
+  private @Nullable LogEnd requestConfirmation(RaftPeer voter, RaftPeerId leader) {
     String id = voter.getId().toString();
     try {
-      long millis = stretched(TESTIMONY_MILLIS);
-      Testimony said = peers.at(id, voter.getClientAddress()).testify(leader.toString(), millis);
-      return said.getEnded() ? new LogEnd(id, said.getLastTerm(), said.getLastIndex()) : null;
-    } catch (IOException silent) {
-      LOG.debug("coordinator {} did not respond to the leader check", id, silent);
+      long millis = scale(CONFIRMATION_TIMEOUT_MILLIS);
+      Testimony response = peers.at(id, voter.getClientAddress()).checkPeerDown(leader.toString(), millis);
+      return response.getEnded() ? new LogEnd(id, response.getLastTerm(), response.getLastIndex()) : null;
+    } catch (IOException unreachable) {
+      LOG.debug("coordinator {} did not respond to the leader check", id, unreachable);
       return null;
     }
   }
@@ -235,6 +235,6 @@ final class FastElection implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    asking.shutdownNow();
+    peerExecutor.shutdownNow();
   }
 }

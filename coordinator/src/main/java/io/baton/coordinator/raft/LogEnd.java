@@ -16,14 +16,14 @@ record LogEnd(String coordinator, long term, long index) {
   /**
    * Returns whether this coordinator and the given others form a majority of the voters.
    */
-  boolean isMajorityWith(Collection<LogEnd> witnesses, int voters) {
-    return 2 * (witnesses.size() + 1) > voters;
+  boolean isMajorityWith(Collection<LogEnd> others, int voters) {
+    return 2 * (others.size() + 1) > voters;
   }
 
   /**
    * Returns how many of the others should start an election before this coordinator. Every coordinator computes the same order.
    */
-  long turnAmong(Collection<LogEnd> others) {
+  long rankAmong(Collection<LogEnd> others) {
     return others.stream().filter(other -> BEST_FIRST.compare(other, this) < 0).count();
   }
 }

@@ -26,10 +26,10 @@ public final class OfflineLogReader {
   private static final int HEADER_BYTES = 8;
 
   private final ObjLongConsumer<Round> rounds;
-  private long next;
+  private long nextIndex;
 
-  private OfflineLogReader(long next, ObjLongConsumer<Round> rounds) {
-    this.next = next;
+  private OfflineLogReader(long nextIndex, ObjLongConsumer<Round> rounds) {
+    this.nextIndex = nextIndex;
     this.rounds = rounds;
   }
 
@@ -40,16 +40,16 @@ public final class OfflineLogReader {
   public static Optional<String> replay(
       RaftConfig config, long from, ObjLongConsumer<Round> rounds) {
     OfflineLogReader log = new OfflineLogReader(from, rounds);
-    Path place = config.raftDirectory();
-    try (Stream<Path> groups = Files.list(place)) {
-      place = groups.filter(Files::isDirectory).findFirst().orElse(place).resolve("current");
-      for (Path segment : segments(place, from)) {
-        place = segment;
+    Path path = config.raftDirectory();
+    try (Stream<Path> groups = Files.list(path)) {
+      path = groups.filter(Files::isDirectory).findFirst().orElse(path).resolve("current");
+      for (Path segment : segments(path, from)) {
+        path = segment;
         log.read(Files.readAllBytes(segment));
       }
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(FileErrors.at(place, e));
+      return Optional.of(FileErrors.format(path, e));
     }
   }
 
@@ -74,30 +74,30 @@ public final class OfflineLogReader {
       throw new IOException("the segment is empty");
     }
     SegmentRecords records = new SegmentRecords(bytes);
-    int at = HEADER_BYTES;
-    while (!records.zeros(at, bytes.length)) {
-      int start = records.isWhole(at) ? at : records.nextWhole(at);
+    int offset = HEADER_BYTES;
+    while (!records.isAllZeros(offset, bytes.length)) {
+      int start = records.isValid(offset) ? offset : records.findNextValid(offset);
       if (start < 0) {
-        throw new IOException("the last record, at byte " + at + ", is incomplete or corrupt");
+        throw new IOException("the last record, at byte " + offset + ", is incomplete or corrupt");
       }
-      take(
+      replayEntry(
           LogEntryProto.parseDelimitedFrom(
               new ByteArrayInputStream(bytes, start, bytes.length - start)));
-      at = (int) records.end(start);
+      offset = (int) records.end(start);
     }
   }
 
-  private void take(LogEntryProto entry) throws IOException {
-    if (entry.getIndex() > next) {
-      throw new IOException("entry " + next + " is corrupt or missing");
+  private void replayEntry(LogEntryProto entry) throws IOException {
+    if (entry.getIndex() > nextIndex) {
+      throw new IOException("entry " + nextIndex + " is corrupt or missing");
     }
-    if (entry.getIndex() == next) {
+    if (entry.getIndex() == nextIndex) {
       if (entry.hasStateMachineLogEntry()) {
         rounds.accept(
             LogCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray()),
             entry.getTerm());
       }
-      next++;
+      nextIndex++;
     }
   }
 }

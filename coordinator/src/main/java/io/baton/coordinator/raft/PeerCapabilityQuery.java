@@ -18,58 +18,58 @@ record PeerCapabilityQuery(String self, PeerClients peers) {
   /**
    * The timeout for the TLS query. The CLI does not wait much longer for its own response.
    */
-  private static final long SILENT_MILLIS = 1_000;
+  private static final long TIMEOUT_MILLIS = 1_000;
 
   /**
    * Returns the highest feature level that each coordinator supports, or 0 for one that does not respond.
    */
   CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
-    return all(coordinators, FeatureLevel.LATEST, other -> ask(other, BootstrapPolicy::level, 0));
+    return queryAll(coordinators, FeatureLevel.LATEST, other -> queryPeer(other, BootstrapPolicy::level, 0));
   }
 
   /**
    * Returns the ids of the other coordinators that do not confirm that they require TLS.
    */
-  CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
-    return all(
+  CompletableFuture<List<String>> notRequiringTls(List<CoordinatorInfo> coordinators) {
+    return queryAll(
             coordinators,
             true,
             other ->
-                ask(other, Description::getRequiresTls, false)
-                    .completeOnTimeout(false, SILENT_MILLIS, TimeUnit.MILLISECONDS))
+                queryPeer(other, Description::getRequiresTls, false)
+                    .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
         .thenApply(
-            strict ->
-                strict.entrySet().stream()
+            requiresTls ->
+                requiresTls.entrySet().stream()
                     .filter(each -> !each.getValue())
                     .map(Map.Entry::getKey)
                     .toList());
   }
 
-  private <T> CompletableFuture<SortedMap<String, T>> all(
+  private <T> CompletableFuture<SortedMap<String, T>> queryAll(
       List<CoordinatorInfo> coordinators,
       T own,
-      Function<CoordinatorInfo, CompletableFuture<T>> question) {
-    SortedMap<String, CompletableFuture<T>> asked = new TreeMap<>();
+      Function<CoordinatorInfo, CompletableFuture<T>> query) {
+    SortedMap<String, CompletableFuture<T>> requests = new TreeMap<>();
     coordinators.forEach(
         each ->
-            asked.put(
+            requests.put(
                 each.id(),
                 each.id().equals(self)
                     ? CompletableFuture.completedFuture(own)
-                    : question.apply(each)));
-    return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                    : query.apply(each)));
+    return CompletableFuture.allOf(requests.values().toArray(CompletableFuture[]::new))
         .thenApply(
             done -> {
-              SortedMap<String, T> known = new TreeMap<>();
-              asked.forEach((id, answer) -> known.put(id, answer.join()));
-              return known;
+              SortedMap<String, T> results = new TreeMap<>();
+              requests.forEach((id, response) -> results.put(id, response.join()));
+              return results;
             });
   }
 
-  private <T> CompletableFuture<T> ask(
-      CoordinatorInfo other, Function<Description, T> part, T silent) {
+  private <T> CompletableFuture<T> queryPeer(
+      CoordinatorInfo other, Function<Description, T> extractor, T fallback) {
     return CompletableFuture.supplyAsync(
-        () -> peers.describe(other.id(), other.apiAddress()).map(part).orElse(silent),
-        question -> DaemonThreads.named("raft-survey").newThread(question).start());
+        () -> peers.describe(other.id(), other.apiAddress()).map(extractor).orElse(fallback),
+        query -> DaemonThreads.named("raft-survey").newThread(query).start());
   }
 }

@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
  * A client for the peer service of one other coordinator. Every call blocks and has a timeout.
  */
 final class PeerClient {
-  private static final int ANSWER_SECONDS = 2;
+  private static final int REQUEST_TIMEOUT_SECONDS = 2;
 
   /**
    * The timeout between two chunks of a snapshot. The transfer as a whole has no time limit.
    */
-  private static final long SILENT_MILLIS = TimeUnit.SECONDS.toMillis(60);
+  private static final long CHUNK_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
   /**
    * The timeout for the first chunk. The sender may be serving other peers, and verifies the whole snapshot before sending it.
    */
-  private static final long PREPARING_MILLIS = TimeUnit.MINUTES.toMillis(10);
+  private static final long FIRST_CHUNK_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   private final String clusterName;
   private final PeerBlockingStub stub;
@@ -48,30 +48,30 @@ final class PeerClient {
     this.stub = stub;
   }
 
-  Description describe(String about) throws IOException {
+  Description describe(String coordinatorId) throws IOException {
     try {
-      return answering().describe(DescribeRequest.newBuilder().setAbout(about).build());
+      return stubWithTimeout().describe(DescribeRequest.newBuilder().setAbout(coordinatorId).build());
     } catch (StatusRuntimeException e) {
-      throw failed(e.getStatus(), e);
+      throw toIoException(e.getStatus(), e);
     }
   }
 
   /**
    * Queries whether the peer also sees the given coordinator as down, with a timeout of {@code millis}.
    */
-  Testimony testify(String about, long millis) throws IOException {
+  Testimony checkPeerDown(String coordinatorId, long millis) throws IOException {
     try {
       return stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
-          .testify(TestifyRequest.newBuilder().setAbout(about).build());
+          .testify(TestifyRequest.newBuilder().setAbout(coordinatorId).build());
     } catch (StatusRuntimeException e) {
-      throw failed(e.getStatus(), e);
+      throw toIoException(e.getStatus(), e);
     }
   }
 
   void admit(String coordinator, String directory, String group) throws IOException {
     try {
       AdmitReply unused =
-          answering()
+          stubWithTimeout()
               .admit(
                   AdmitRequest.newBuilder()
                       .setClusterName(clusterName)
@@ -80,45 +80,45 @@ final class PeerClient {
                       .setGroup(group)
                       .build());
     } catch (StatusRuntimeException e) {
-      throw failed(e.getStatus(), e);
+      throw toIoException(e.getStatus(), e);
     }
   }
 
   /**
    * Fetches the peer's newest snapshot and stores it durably. Fails if chunks stop arriving.
    */
-  Position fetchSnapshot(String group, SnapshotStore into) throws IOException {
-    return fetchSnapshot(group, into, PREPARING_MILLIS, SILENT_MILLIS);
+  Position fetchSnapshot(String group, SnapshotStore store) throws IOException {
+    return fetchSnapshot(group, store, FIRST_CHUNK_TIMEOUT_MILLIS, CHUNK_TIMEOUT_MILLIS);
   }
 
-  Position fetchSnapshot(String group, SnapshotStore into, long preparingMillis, long silentMillis)
+  Position fetchSnapshot(String group, SnapshotStore store, long firstChunkTimeoutMillis, long chunkTimeoutMillis)
       throws IOException {
     FetchSnapshotRequest request = FetchSnapshotRequest.newBuilder().setGroup(group).build();
     BlockingClientCall<?, SnapshotChunk> chunks =
         PeerGrpc.newBlockingV2Stub(stub.getChannel()).fetchSnapshot(request);
     try {
-      SnapshotChunk first = next(chunks, preparingMillis);
-      return receive(first, () -> next(chunks, silentMillis), into);
+      SnapshotChunk first = next(chunks, firstChunkTimeoutMillis);
+      return receive(first, () -> next(chunks, chunkTimeoutMillis), store);
     } finally {
       chunks.cancel("snapshot transfer closed by the receiver", null);
     }
   }
 
-  interface Chunks {
+  interface ChunkSource {
     SnapshotChunk next() throws IOException;
   }
 
-  static Position receive(SnapshotChunk first, Chunks chunks, SnapshotStore into)
+  static Position receive(SnapshotChunk first, ChunkSource chunks, SnapshotStore store)
       throws IOException {
     SnapshotChunk chunk = first;
     Position position = new Position(chunk.getTerm(), chunk.getIndex());
-    try (SnapshotStore.Incoming incoming = into.receive(position)) {
-      CRC32C sum = new CRC32C();
+    try (SnapshotStore.Incoming incoming = store.receive(position)) {
+      CRC32C checksum = new CRC32C();
       while (true) {
-        sum.update(chunk.getData().asReadOnlyByteBuffer());
+        checksum.update(chunk.getData().asReadOnlyByteBuffer());
         incoming.append(chunk.getFile(), chunk.getData().asReadOnlyByteBuffer());
         if (chunk.getLastOfFile()) {
-          check(chunk, sum);
+          verifyChecksum(chunk, checksum);
         }
         if (chunk.getLast()) {
           incoming.publish();
@@ -129,50 +129,50 @@ final class PeerClient {
     }
   }
 
-  private static SnapshotChunk next(BlockingClientCall<?, SnapshotChunk> chunks, long silentMillis)
+  private static SnapshotChunk next(BlockingClientCall<?, SnapshotChunk> chunks, long chunkTimeoutMillis)
       throws IOException {
     try {
-      SnapshotChunk chunk = chunks.read(silentMillis, TimeUnit.MILLISECONDS);
+      SnapshotChunk chunk = chunks.read(chunkTimeoutMillis, TimeUnit.MILLISECONDS);
       if (chunk == null) {
         throw new IOException("the snapshot stream ended before the last chunk");
       }
       return chunk;
     } catch (TimeoutException e) {
-      throw new IOException("no snapshot data received for " + silentMillis + " ms", e);
+      throw new IOException("no snapshot data received for " + chunkTimeoutMillis + " ms", e);
     } catch (StatusException e) {
-      throw failed(e.getStatus(), e);
+      throw toIoException(e.getStatus(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     }
   }
 
-  private static void check(SnapshotChunk chunk, CRC32C sum) throws IOException {
-    if (chunk.getCrc32C() != (int) sum.getValue()) {
+  private static void verifyChecksum(SnapshotChunk chunk, CRC32C checksum) throws IOException {
+    if (chunk.getCrc32C() != (int) checksum.getValue()) {
       throw new IOException("checksum mismatch in received snapshot file " + chunk.getFile());
     }
-    sum.reset();
+    checksum.reset();
   }
 
   /**
    * Converts a gRPC status to an exception with a readable message. The message omits the status's cause, which may be a whole stack trace.
    */
-  private static IOException failed(Status status, Exception e) {
-    String said = status.getDescription();
+  private static IOException toIoException(Status status, Exception e) {
+    String description = status.getDescription();
     return new IOException(
-        status.getCode() + (said == null ? "" : ": " + said) + ofTls(status.getCause()), e);
+        status.getCode() + (description == null ? "" : ": " + description) + tlsDetail(status.getCause()), e);
   }
 
   /**
    * Returns the root cause of a TLS error, which gRPC reports only as "io exception".
    */
-  private static String ofTls(@Nullable Throwable cause) {
+  private static String tlsDetail(@Nullable Throwable cause) {
     return cause instanceof SSLException
         ? " (" + Throwables.getRootCause(cause).getMessage() + ")"
         : "";
   }
 
-  private PeerBlockingStub answering() {
-    return stub.withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
+  private PeerBlockingStub stubWithTimeout() {
+    return stub.withDeadlineAfter(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -35,7 +35,7 @@ public final class PeerClients implements AutoCloseable {
    */
   public PeerClients(RaftConfig config, TrustSettings trust) {
     this.trust = trust;
-    this.dialer = new Dialer(trust.outward());
+    this.dialer = new Dialer(trust.outboundCredentials());
     this.config = config;
   }
 
@@ -49,7 +49,7 @@ public final class PeerClients implements AutoCloseable {
   /**
    * Returns the addresses at which a coordinator is serving the given cluster. An address that fails TLS or denies the request is included with its error, because it may be serving the cluster too. May block for several seconds.
    */
-  public List<String> serving(String clusterId, Map<String, String> idByAddress) {
+  public List<String> findServing(String clusterId, Map<String, String> idByAddress) {
     List<String> found = new ArrayList<>();
     idByAddress.forEach(
         (address, id) -> {
@@ -78,7 +78,7 @@ public final class PeerClients implements AutoCloseable {
   Optional<Description> describe(String id, String advertised) {
     try {
       return Optional.of(at(id, advertised).describe(config.self()));
-    } catch (IOException silent) {
+    } catch (IOException unreachable) {
       return Optional.empty();
     }
   }
@@ -95,7 +95,7 @@ public final class PeerClients implements AutoCloseable {
    * Returns a channel to another coordinator's API port, authenticated as this coordinator.
    */
   public ManagedChannel channel(String id, String advertised) {
-    String address = config.dialApi().getOrDefault(id, advertised);
+    String address = config.apiAddressOverrides().getOrDefault(id, advertised);
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
     // After a failure, gRPC fails all calls until it reconnects, with growing backoff. Entering the
     // idle state makes the next call reconnect immediately.

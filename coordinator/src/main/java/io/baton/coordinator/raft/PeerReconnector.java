@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class PeerReconnector implements AutoCloseable {
   private final Consumer<String> reset;
-  private final Set<String> busy = ConcurrentHashMap.newKeySet();
+  private final Set<String> inProgress = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-reconnect"));
 
@@ -27,15 +27,15 @@ final class PeerReconnector implements AutoCloseable {
   /**
    * Starts a reset for each peer and returns immediately. Skips peers whose previous reset is still running.
    */
-  void begin(Collection<String> peers) {
+  void reconnect(Collection<String> peers) {
     for (String peer : peers) {
-      if (busy.add(peer)) {
+      if (inProgress.add(peer)) {
         threads.execute(
             () -> {
               try {
                 reset.accept(peer);
               } finally {
-                busy.remove(peer);
+                inProgress.remove(peer);
               }
             });
       }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * Polls the other coordinators for their applied revisions while this coordinator is the leader. No peer can be ahead of the leader, unless a majority of the data directories were rolled back to older copies.
  */
 public final class PeerRevisionPoller implements AutoCloseable {
-  private static final long ASK_SECONDS = 2;
+  private static final long POLL_INTERVAL_SECONDS = 2;
 
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-revisions"));
@@ -20,7 +20,7 @@ public final class PeerRevisionPoller implements AutoCloseable {
     /**
      * Called with the revision that a peer has applied.
      */
-    void witnessed(String coordinator, String clusterId, long revision);
+    void onPeerRevision(String coordinator, String clusterId, long revision);
   }
 
   /**
@@ -29,19 +29,19 @@ public final class PeerRevisionPoller implements AutoCloseable {
   public PeerRevisionPoller(RatisLog log, PeerClients peers, Listener listener) {
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> ask(log, peers, listener), ASK_SECONDS, ASK_SECONDS, TimeUnit.SECONDS);
+            () -> poll(log, peers, listener), POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
-  private static void ask(RatisLog log, PeerClients peers, Listener listener) {
+  private static void poll(RatisLog log, PeerClients peers, Listener listener) {
     if (log.division().getInfo().isLeader()) {
       log.voters().stream()
           .filter(peer -> !peer.getId().equals(log.division().getId()))
           .flatMap(
               peer -> peers.describe(peer.getId().toString(), peer.getClientAddress()).stream())
           .forEach(
-              answer ->
-                  listener.witnessed(
-                      answer.getCoordinator(), answer.getClusterId(), answer.getRevision()));
+              response ->
+                  listener.onPeerRevision(
+                      response.getCoordinator(), response.getClusterId(), response.getRevision()));
     }
   }
 

@@ -45,7 +45,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   static final String ANOTHER_CLUSTER = "belongs to another cluster; empty its data directory first";
 
   private static final int SENDERS = 2;
-  private static final int SENDS_WAITING = 4;
+  private static final int MAX_QUEUED_SENDS = 4;
   private static final int CHUNK_BYTES = 64 << 10;
 
   private final RaftConfig config;
@@ -59,13 +59,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           SENDERS,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(SENDS_WAITING),
+          new ArrayBlockingQueue<>(MAX_QUEUED_SENDS),
           DaemonThreads.named("raft-send"));
   private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
-  private volatile Function<String, Testimony> witness = about -> Testimony.getDefaultInstance();
+  private volatile Function<String, Testimony> peerDownCheck = peerId -> Testimony.getDefaultInstance();
 
   /**
-   * Creates the service. It has no access to the applied state until {@link #serve} is called.
+   * Creates the service. It has no access to the applied state until {@link #setRegistry} is called.
    */
   public PeerService(
       RaftConfig config, DataDirectory directory, SnapshotStore snapshots, TrustSettings trust) {
@@ -78,21 +78,21 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /**
    * Sets the registry from which responses report the applied state.
    */
-  public void serve(CoordinatorRegistry knowing) {
-    registry = knowing;
+  public void setRegistry(CoordinatorRegistry source) {
+    registry = source;
   }
 
   /**
    * Sets the function that checks, on behalf of a peer, whether a coordinator's process is down.
    */
-  public void testifyBy(Function<String, Testimony> seeing) {
-    witness = seeing;
+  public void setPeerDownCheck(Function<String, Testimony> check) {
+    peerDownCheck = check;
   }
 
   @Override
-  public void testify(TestifyRequest request, StreamObserver<Testimony> answer) {
-    answer.onNext(witness.apply(request.getAbout()));
-    answer.onCompleted();
+  public void testify(TestifyRequest request, StreamObserver<Testimony> observer) {
+    observer.onNext(peerDownCheck.apply(request.getAbout()));
+    observer.onCompleted();
   }
 
   /**
@@ -103,22 +103,22 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   @Override
-  public void describe(DescribeRequest request, StreamObserver<Description> answer) {
+  public void describe(DescribeRequest request, StreamObserver<Description> observer) {
     var unused =
         registry
-            .ask(request.getAbout())
+            .lookUp(request.getAbout())
             .whenComplete(
                 (entry, failure) -> {
                   if (failure != null) {
-                    answer.onError(
+                    observer.onError(
                         Status.UNAVAILABLE
                             .withDescription("cannot read the cluster state at the moment")
                             .withCause(failure)
                             .asRuntimeException());
                     return;
                   }
-                  answer.onNext(description(entry));
-                  answer.onCompleted();
+                  observer.onNext(description(entry));
+                  observer.onCompleted();
                 });
   }
 
@@ -127,25 +127,25 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     description
         .setClusterId(entry.clusterId())
         .setRevision(entry.revision())
-        .setRequiresTls(trust.requiresProof())
+        .setRequiresTls(trust.requiresAuthentication())
         .setBackup(directory.restoredFrom());
-    Optional<CoordinatorInfo> known = entry.coordinator();
-    if (known.isPresent()) {
-      description.setRegisteredDirectory(known.get().directory()).setRetired(known.get().retired());
+    Optional<CoordinatorInfo> registered = entry.coordinator();
+    if (registered.isPresent()) {
+      description.setRegisteredDirectory(registered.get().directory()).setRetired(registered.get().retired());
     }
     return description.build();
   }
 
   @Override
-  public void admit(AdmitRequest request, StreamObserver<AdmitReply> answer) {
+  public void admit(AdmitRequest request, StreamObserver<AdmitReply> observer) {
     try {
       admit(request);
-      answer.onNext(AdmitReply.getDefaultInstance());
-      answer.onCompleted();
+      observer.onNext(AdmitReply.getDefaultInstance());
+      observer.onCompleted();
     } catch (StatusRuntimeException e) {
-      answer.onError(e);
+      observer.onError(e);
     } catch (IOException e) {
-      answer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
+      observer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
     }
   }
 
@@ -170,7 +170,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           .asRuntimeException();
     }
     if (marker.phase() == DirectoryMarker.Phase.EMPTY && directory.restoredFrom().isEmpty()) {
-      directory.decide(group(request), new TreeMap<>());
+      directory.assignToGroup(group(request), new TreeMap<>());
     } else if (!marker.group().equals(request.getGroup())) {
       throw Status.FAILED_PRECONDITION
           .withDescription(marker.coordinator() + " " + ANOTHER_CLUSTER)
@@ -191,24 +191,24 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   @Override
-  public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> answer) {
+  public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> observer) {
     // gRPC allows the ready and cancel handlers to be set only until this method returns.
-    Sending sending = new Sending((ServerCallStreamObserver<SnapshotChunk>) answer);
+    SnapshotSender sender = new SnapshotSender((ServerCallStreamObserver<SnapshotChunk>) observer);
     try {
       requireGroup(request.getGroup());
-      senders.execute(() -> sendNewest(sending, answer));
+      senders.execute(() -> sendNewest(sender, observer));
     } catch (StatusRuntimeException e) {
-      answer.onError(e);
+      observer.onError(e);
     } catch (RejectedExecutionException e) {
-      answer.onError(
+      observer.onError(
           Status.RESOURCE_EXHAUSTED
               .withDescription("too many snapshot transfers in progress; retry later")
               .asRuntimeException());
     }
   }
 
-  private void sendNewest(Sending sending, StreamObserver<SnapshotChunk> answer) {
-    if (sending.isNeedless()) {
+  private void sendNewest(SnapshotSender sender, StreamObserver<SnapshotChunk> observer) {
+    if (sender.isCancelled()) {
       return;
     }
     try {
@@ -217,13 +217,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         throw Status.NOT_FOUND.withDescription("no snapshot has been taken yet").asRuntimeException();
       }
       try (SnapshotStore.Outgoing snapshot = newest.get()) {
-        sending.send(snapshot);
+        sender.send(snapshot);
       }
-      answer.onCompleted();
+      observer.onCompleted();
     } catch (StatusRuntimeException e) {
-      answer.onError(e);
+      observer.onError(e);
     } catch (IOException e) {
-      answer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
+      observer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
     }
   }
 
@@ -238,16 +238,16 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   /**
    * Streams one snapshot, and blocks while the receiver is not ready.
    */
-  private static final class Sending {
-    private static final long SLOW_MILLIS = 60_000;
+  private static final class SnapshotSender {
+    private static final long READY_TIMEOUT_MILLIS = 60_000;
 
-    private final ServerCallStreamObserver<SnapshotChunk> answer;
+    private final ServerCallStreamObserver<SnapshotChunk> observer;
     private final Object readiness = new Object();
 
-    Sending(ServerCallStreamObserver<SnapshotChunk> answer) {
-      this.answer = answer;
-      answer.setOnReadyHandler(this::wake);
-      answer.setOnCancelHandler(this::wake);
+    SnapshotSender(ServerCallStreamObserver<SnapshotChunk> observer) {
+      this.observer = observer;
+      observer.setOnReadyHandler(this::wake);
+      observer.setOnCancelHandler(this::wake);
     }
 
     private void wake() {
@@ -259,8 +259,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     /**
      * Returns whether the receiver has cancelled the call.
      */
-    boolean isNeedless() {
-      return answer.isCancelled();
+    boolean isCancelled() {
+      return observer.isCancelled();
     }
 
     void send(SnapshotStore.Outgoing snapshot) throws IOException {
@@ -273,14 +273,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private void sendFile(SnapshotStore.Outgoing snapshot, String name, boolean lastFile)
         throws IOException {
       ReadableByteChannel file = snapshot.file(name);
-      CRC32C sum = new CRC32C();
+      CRC32C checksum = new CRC32C();
       ByteBuffer chunk = read(file);
       while (true) {
         ByteBuffer next = read(file);
         boolean last = !next.hasRemaining();
-        sum.update(chunk.duplicate());
+        checksum.update(chunk.duplicate());
         awaitReady();
-        answer.onNext(chunk(snapshot.position(), name, chunk, last, sum, last && lastFile));
+        observer.onNext(chunk(snapshot.position(), name, chunk, last, checksum, last && lastFile));
         if (last) {
           return;
         }
@@ -293,7 +293,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         String name,
         ByteBuffer data,
         boolean lastOfFile,
-        CRC32C sum,
+        CRC32C checksum,
         boolean last) {
       ByteString bytes = UnsafeByteOperations.unsafeWrap(data);
       return SnapshotChunk.newBuilder()
@@ -302,7 +302,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           .setFile(name)
           .setData(bytes)
           .setLastOfFile(lastOfFile)
-          .setCrc32C(lastOfFile ? (int) sum.getValue() : 0)
+          .setCrc32C(lastOfFile ? (int) checksum.getValue() : 0)
           .setLast(last)
           .build();
     }
@@ -317,10 +317,10 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private void awaitReady() throws IOException {
-      long deadline = System.nanoTime() + SLOW_MILLIS * 1_000_000;
+      long deadline = System.nanoTime() + READY_TIMEOUT_MILLIS * 1_000_000;
       synchronized (readiness) {
-        while (!answer.isReady()) {
-          if (answer.isCancelled() || System.nanoTime() > deadline) {
+        while (!observer.isReady()) {
+          if (observer.isCancelled() || System.nanoTime() > deadline) {
             throw new IOException("the snapshot receiver has disconnected or stalled");
           }
           try {

@@ -30,25 +30,25 @@ final class PeerTransport implements RpcType {
   /**
    * The number of process-wide event loops, which are assigned to connections round-robin. A reply handler may block on a lock that is held while old entries are read, and with this many loops it delays few other connections. The threads start on demand. Ratis's own event loops are not used, because they would add two seconds to each shutdown.
    */
-  private static final int LOOPS = 16;
+  private static final int EVENT_LOOPS = 16;
 
   private static final String CREDENTIALS = "baton.credentials";
 
-  private static final Executor ELSEWHERE =
+  private static final Executor FALLBACK_EXECUTOR =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-call"));
 
   /**
    * Configures Ratis to use this transport for the server and all of its connections.
    */
-  static void use(RaftProperties properties) {
+  static void install(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new PeerTransport());
-    Connections.prepare();
+    ChannelConfigurator.register();
   }
 
   /**
    * Sets the credentials for the server's outgoing connections.
    */
-  static void dialWith(Parameters parameters, Credentials credentials) {
+  static void setClientCredentials(Parameters parameters, Credentials credentials) {
     parameters.put(CREDENTIALS, credentials, Credentials.class);
   }
 
@@ -59,7 +59,7 @@ final class PeerTransport implements RpcType {
     if (brief && ThreadExecutorMap.currentExecutor() != null) {
       task.run();
     } else {
-      ELSEWHERE.execute(task);
+      FALLBACK_EXECUTOR.execute(task);
     }
   }
 
@@ -81,11 +81,11 @@ final class PeerTransport implements RpcType {
       public GrpcServices newRaftServerRpc(RaftServer server) {
         Credentials credentials =
             parameters == null ? null : parameters.get(CREDENTIALS, Credentials.class);
-        RaftServer kept = DuplicateEntryFilter.keptFrom(server);
+        RaftServer filtered = DuplicateEntryFilter.wrap(server);
         return credentials == null || !credentials.isSecure()
-            ? super.newRaftServerRpc(kept)
+            ? super.newRaftServerRpc(filtered)
             : GrpcServicesImpl.newBuilder()
-                .setServer(kept)
+                .setServer(filtered)
                 .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
                 .setServerSslContextForClient(new RaftClientContext(credentials))
                 .build();
@@ -96,18 +96,18 @@ final class PeerTransport implements RpcType {
   /**
    * Customizes the channels that Ratis builds. Ratis has no hook for this, but its shaded gRPC has a process-wide one.
    */
-  private static final class Connections implements InternalConfigurator {
+  private static final class ChannelConfigurator implements InternalConfigurator {
     static {
       // Netty reads this property once, when the first connection is created.
       System.setProperty(
-          "org.apache.ratis.thirdparty.io.netty.eventLoopThreads", Integer.toString(LOOPS));
-      InternalConfiguratorRegistry.setConfigurators(List.of(new Connections()));
+          "org.apache.ratis.thirdparty.io.netty.eventLoopThreads", Integer.toString(EVENT_LOOPS));
+      InternalConfiguratorRegistry.setConfigurators(List.of(new ChannelConfigurator()));
     }
 
     /**
      * Triggers class initialization, which registers the configurator.
      */
-    static void prepare() {}
+    static void register() {}
 
     @Override
     public void configureChannelBuilder(ManagedChannelBuilder<?> channel) {

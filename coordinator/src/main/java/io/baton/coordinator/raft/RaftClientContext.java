@@ -16,10 +16,10 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
  * A client TLS context that gives each new Ratis connection the current certificate and key. Ratis shades Netty, so the context in {@code io.baton.tls} cannot be used.
  */
 final class RaftClientContext extends SslContext {
-  private final Supplier<SslContext> present;
+  private final Supplier<SslContext> current;
 
   RaftClientContext(Credentials credentials) {
-    present =
+    current =
         credentials.following(
             keys -> {
               SslContextBuilder builder =
@@ -27,7 +27,7 @@ final class RaftClientContext extends SslContext {
               keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
               return builder.build();
             });
-    var unused = present.get(); // warm up, since the first build is slow
+    var unused = current.get(); // warm up, since the first build is slow
   }
 
   @Override
@@ -37,27 +37,27 @@ final class RaftClientContext extends SslContext {
 
   @Override
   public List<String> cipherSuites() {
-    return present.get().cipherSuites();
+    return current.get().cipherSuites();
   }
 
   @Override
   @SuppressWarnings("deprecation") // gRPC calls this method
   public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-    return present.get().applicationProtocolNegotiator();
+    return current.get().applicationProtocolNegotiator();
   }
 
   @Override
-  public SSLEngine newEngine(ByteBufAllocator memory) {
-    return present.get().newEngine(memory);
+  public SSLEngine newEngine(ByteBufAllocator allocator) {
+    return current.get().newEngine(allocator);
   }
 
   @Override
-  public SSLEngine newEngine(ByteBufAllocator memory, String host, int port) {
-    return present.get().newEngine(memory, host, port);
+  public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+    return current.get().newEngine(allocator, host, port);
   }
 
   @Override
   public SSLSessionContext sessionContext() {
-    return present.get().sessionContext();
+    return current.get().sessionContext();
   }
 }

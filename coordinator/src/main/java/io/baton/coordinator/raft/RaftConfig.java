@@ -11,8 +11,8 @@ import java.util.Map;
  * @param self this coordinator's id
  * @param bindHost the host on which Ratis listens for peers
  * @param coordinators all configured coordinators, including this one
- * @param dialRaft overrides of the peers' advertised Raft addresses by id, for example for a proxy or tunnel
- * @param dialApi overrides of the peers' advertised API addresses by id
+ * @param raftAddressOverrides overrides of the peers' advertised Raft addresses by id, for example for a proxy or tunnel
+ * @param apiAddressOverrides overrides of the peers' advertised API addresses by id
  * @param directory the data directory
  */
 public record RaftConfig(
@@ -21,15 +21,15 @@ public record RaftConfig(
     String bindHost,
     int bindPort,
     List<Addresses> coordinators,
-    Map<String, String> dialRaft,
-    Map<String, String> dialApi,
+    Map<String, String> raftAddressOverrides,
+    Map<String, String> apiAddressOverrides,
     Path directory,
     Elections elections,
     Retention retention) {
   public RaftConfig {
     coordinators = List.copyOf(coordinators);
-    dialRaft = Map.copyOf(dialRaft);
-    dialApi = Map.copyOf(dialApi);
+    raftAddressOverrides = Map.copyOf(raftAddressOverrides);
+    apiAddressOverrides = Map.copyOf(apiAddressOverrides);
   }
 
   /**
@@ -60,7 +60,7 @@ public record RaftConfig(
    */
   public record Retention(
       long snapshotEntries,
-      Duration snapshotEvery,
+      Duration snapshotInterval,
       long snapshotLogBytes,
       long keptEntries,
       int segmentBytes) {
@@ -74,7 +74,7 @@ public record RaftConfig(
   /**
    * Returns this coordinator's advertised addresses.
    */
-  Addresses own() {
+  Addresses ownAddresses() {
     return coordinators.stream().filter(peer -> peer.id().equals(self)).findFirst().orElseThrow();
   }
 

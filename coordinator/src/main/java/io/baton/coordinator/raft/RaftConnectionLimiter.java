@@ -15,82 +15,82 @@ final class RaftConnectionLimiter {
   /**
    * Extra connections allowed per address, so that a low limit does not disconnect coordinators that share an address.
    */
-  static final int SURPLUS = 16;
+  static final int EXTRA_CONNECTIONS = 16;
 
   /**
    * Twice the API port's handshake timeout, because coordinators connect while they are still starting up.
    */
-  static final Duration HANDSHAKE = Duration.ofSeconds(10);
+  static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final int HANDSHAKES = 256;
+  private static final int MAX_PENDING_HANDSHAKES = 256;
 
   private final TrustSettings trust;
   private final int limit;
-  private final Duration handshake;
+  private final Duration handshakeTimeout;
   private final Audit audit;
-  private final ConnectionLimiter<Visit> open;
-  private final ConnectionLimiter<Visit> unproven =
-      new ConnectionLimiter<>(Integer.MAX_VALUE, HANDSHAKES);
+  private final ConnectionLimiter<Connection> open;
+  private final ConnectionLimiter<Connection> unauthenticated =
+      new ConnectionLimiter<>(Integer.MAX_VALUE, MAX_PENDING_HANDSHAKES);
 
   /**
    * Creates a limiter.
    * @param limit the value of {@code limits.connections}
    */
-  RaftConnectionLimiter(TrustSettings trust, int limit, Duration handshake, Audit audit) {
+  RaftConnectionLimiter(TrustSettings trust, int limit, Duration handshakeTimeout, Audit audit) {
     this.trust = trust;
     this.limit = limit;
-    this.handshake = handshake;
+    this.handshakeTimeout = handshakeTimeout;
     this.audit = audit;
-    this.open = new ConnectionLimiter<>(Math.max(limit, limit + SURPLUS), Integer.MAX_VALUE);
+    this.open = new ConnectionLimiter<>(Math.max(limit, limit + EXTRA_CONNECTIONS), Integer.MAX_VALUE);
   }
 
   /**
    * Registers a newly accepted connection. Must be called on its event loop.
    */
-  Visit admit(Channel channel) {
-    Visit visit = new Visit(channel);
-    if (open.enter(visit.from, visit).isPresent()) {
-      visit.refuse("", "limits.connections: at most " + limit + " connections are allowed per address");
-    } else if (trust.requiresProof()) {
-      visit.awaitProof();
+  Connection admit(Channel channel) {
+    Connection connection = new Connection(channel);
+    if (open.enter(connection.remoteHost, connection).isPresent()) {
+      connection.refuse("", "limits.connections: at most " + limit + " connections are allowed per address");
+    } else if (trust.requiresAuthentication()) {
+      connection.awaitHandshake();
     }
-    var unused = channel.closeFuture().addListener(closed -> visit.left());
-    return visit;
+    var unused = channel.closeFuture().addListener(closed -> connection.onClosed());
+    return connection;
   }
 
   /**
    * Tracks one connection to the Raft port.
    */
-  final class Visit {
+  final class Connection {
     private final Channel channel;
-    private final String from;
+    private final String remoteHost;
     private volatile boolean refused;
 
-    private Visit(Channel channel) {
+    private Connection(Channel channel) {
       this.channel = channel;
-      this.from = Audit.host(channel.remoteAddress());
+      this.remoteHost = Audit.host(channel.remoteAddress());
     }
 
-    private void awaitProof() {
-      unproven
-          .enter(from, this)
+    private void awaitHandshake() {
+      unauthenticated
+          .enter(remoteHost, this)
           .ifPresent(oldest -> oldest.refuse("", "too many concurrent TLS handshakes"));
-      Future<?> end =
-          channel.eventLoop().schedule(this::timeIsUp, handshake.toMillis(), TimeUnit.MILLISECONDS);
-      var unused = channel.closeFuture().addListener(closed -> end.cancel(false));
+      Future<?> timeout =
+          channel.eventLoop().schedule(this::onHandshakeTimeout, handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = channel.closeFuture().addListener(closed -> timeout.cancel(false));
     }
 
-    private void timeIsUp() {
-      if (unproven.leave(from, this)) {
-        refuse("", "no TLS handshake within " + handshake.toSeconds() + " s");
+    private void onHandshakeTimeout() {
+      if (unauthenticated.leave(remoteHost, this)) {
+        refuse("", "no TLS handshake within " + handshakeTimeout.toSeconds() + " s");
       }
     }
 
     /**
      * Handles the connection's first byte, and returns whether the connection may proceed.
      */
-    boolean begins(boolean withTls) {
-      if (!withTls && trust.requiresProof()) {
+    boolean onFirstByte(boolean withTls) {
+      if (!withTls && trust.requiresAuthentication()) {
         refuse("", "the connection is plaintext, but tls.mode is require");
       }
       return !refused;
@@ -99,9 +99,9 @@ final class RaftConnectionLimiter {
     /**
      * Handles a completed handshake that verified a certificate with the given name.
      */
-    void proved(String name) {
-      unproven.leave(from, this);
-      if (trust.requiresProof() && !trust.isCoordinator(name)) {
+    void onAuthenticated(String name) {
+      unauthenticated.leave(remoteHost, this);
+      if (trust.requiresAuthentication() && !trust.isCoordinator(name)) {
         refuse(name, RaftPortFilter.COORDINATORS_ONLY);
       }
     }
@@ -109,10 +109,10 @@ final class RaftConnectionLimiter {
     /**
      * Audits the rejection and closes the connection. The close runs as a separate task, because gRPC may still be setting up the channel.
      */
-    void refuse(String who, String why) {
+    void refuse(String callerName, String reason) {
       if (!refused) {
         refused = true;
-        audit.refused(who, from, "connect to the Raft port", why);
+        audit.refused(callerName, remoteHost, "connect to the Raft port", reason);
         channel.eventLoop().execute(this::close);
       }
     }
@@ -125,9 +125,9 @@ final class RaftConnectionLimiter {
       var unused = first == null ? channel.close() : first.close();
     }
 
-    private void left() {
-      open.leave(from, this);
-      unproven.leave(from, this);
+    private void onClosed() {
+      open.leave(remoteHost, this);
+      unauthenticated.leave(remoteHost, this);
     }
   }
 }

@@ -34,14 +34,14 @@ final class RaftDirectory {
       case DECIDED -> {
         DurableFiles.deleteTree(config.raftDirectory());
         format(config, marker.group(), properties);
-        directory.formatted();
+        directory.markFormatted();
       }
       case MEMBER -> {
         Path group = config.groupDirectory(marker.group());
         Path current = group.resolve("current");
         if (!Files.isDirectory(current)) {
           throw new UnusableDirectoryException(
-              "the Raft log directory " + group + " is missing. " + DataDirectory.rejoin());
+              "the Raft log directory " + group + " is missing. " + DataDirectory.rejoinAdvice());
         }
         new VoteFile(config, marker.group()).check();
         long snapshotIndex = snapshot.map(Position::index).orElse(-1L);
@@ -58,7 +58,7 @@ final class RaftDirectory {
     OptionalLong first = SegmentCheck.firstIndex(current);
     if (first.isPresent() && first.getAsLong() > snapshotIndex + 1) {
       throw new UnusableDirectoryException(
-          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s".formatted(current, first.getAsLong(), snapshotIndex < 0 ? "none" : snapshotIndex, DataDirectory.rejoin()));
+          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s".formatted(current, first.getAsLong(), snapshotIndex < 0 ? "none" : snapshotIndex, DataDirectory.rejoinAdvice()));
     }
   }
 

@@ -57,7 +57,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     return new ChannelInboundHandlerAdapter() {
-      private RaftConnectionLimiter.@Nullable Visit admitted;
+      private RaftConnectionLimiter.@Nullable Connection admitted;
 
       @Override
       public void handlerAdded(ChannelHandlerContext context) {
@@ -78,9 +78,9 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
       @Override
       public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        RaftConnectionLimiter.Visit visit = Objects.requireNonNull(admitted);
+        RaftConnectionLimiter.Connection connection = Objects.requireNonNull(admitted);
         boolean withTls = bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE;
-        if (!visit.begins(withTls)) {
+        if (!connection.onFirstByte(withTls)) {
           bytes.release();
           return;
         }
@@ -90,15 +90,15 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                 : InternalProtocolNegotiators.serverPlaintext();
         context.pipeline().addAfter(context.name(), null, chosen.newHandler(grpc));
         context.fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault());
-        judgeHandshake(context, visit);
+        watchHandshake(context, connection);
         context.fireChannelRead(bytes);
         context.pipeline().remove(this);
       }
     };
   }
 
-  private static void judgeHandshake(
-      ChannelHandlerContext context, RaftConnectionLimiter.Visit visit) {
+  private static void watchHandshake(
+      ChannelHandlerContext context, RaftConnectionLimiter.Connection connection) {
     SslHandler handler = context.pipeline().get(SslHandler.class);
     if (handler == null) {
       return;
@@ -109,9 +109,9 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             .addListener(
                 done -> {
                   if (done.isSuccess()) {
-                    visit.proved(RaftPortFilter.name(handler.engine().getSession()));
+                    connection.onAuthenticated(RaftPortFilter.name(handler.engine().getSession()));
                   } else if (done.cause() instanceof SSLException failure) {
-                    visit.refuse("", String.valueOf(Throwables.getRootCause(failure).getMessage()));
+                    connection.refuse("", String.valueOf(Throwables.getRootCause(failure).getMessage()));
                   }
                 });
   }

@@ -21,7 +21,7 @@ final class RaftPeers {
             peer ->
                 peer(
                     peer.id(),
-                    config.dialRaft().getOrDefault(peer.id(), peer.raftAddress()),
+                    config.raftAddressOverrides().getOrDefault(peer.id(), peer.raftAddress()),
                     peer.apiAddress()))
         .toList();
   }
@@ -29,8 +29,8 @@ final class RaftPeers {
   /**
    * Returns the peers for which this coordinator has a Raft address override.
    */
-  static List<RaftPeer> dialed(RaftConfig config) {
-    return config.dialRaft().entrySet().stream()
+  static List<RaftPeer> withAddressOverrides(RaftConfig config) {
+    return config.raftAddressOverrides().entrySet().stream()
         .map(e -> RaftPeer.newBuilder().setId(e.getKey()).setAddress(e.getValue()).build())
         .toList();
   }

@@ -29,50 +29,50 @@ final class RaftPortFilter implements ServerInterceptor {
   static final String COORDINATORS_ONLY =
       "this port requires a coordinator certificate";
 
-  private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
-  private static final String APPEND_ENTRIES = RAFT + "/appendEntries";
+  private static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
+  private static final String APPEND_ENTRIES = RAFT_SERVICE + "/appendEntries";
 
-  private final Runnable entriesEnded;
+  private final Runnable onAppendStreamClosed;
   private final TrustSettings trust;
   private final Audit audit;
 
-  private RaftPortFilter(TrustSettings trust, Audit audit, Runnable entriesEnded) {
+  private RaftPortFilter(TrustSettings trust, Audit audit, Runnable onAppendStreamClosed) {
     this.audit = audit;
     this.trust = trust;
-    this.entriesEnded = entriesEnded;
+    this.onAppendStreamClosed = onAppendStreamClosed;
   }
 
   /**
    * Returns the Ratis parameters that install this filter, TLS and the connection limit.
    * @param limit the value of {@code limits.connections}
-   * @param follows whether this coordinator is a follower, in which case appending entries does not block
-   * @param entriesEnded called when an AppendEntries stream from a leader closes; runs on an event loop, so it must not block
+   * @param isFollower whether this coordinator is a follower, in which case appending entries does not block
+   * @param onAppendStreamClosed called when an AppendEntries stream from a leader closes; runs on an event loop, so it must not block
    */
   static Parameters parameters(
-      TrustSettings trust, int limit, BooleanSupplier follows, Runnable entriesEnded) {
+      TrustSettings trust, int limit, BooleanSupplier isFollower, Runnable onAppendStreamClosed) {
     Parameters parameters = new Parameters();
     Audit audit = AuditLog.open();
     RaftConnectionLimiter connections =
-        new RaftConnectionLimiter(trust, limit, RaftConnectionLimiter.HANDSHAKE, audit);
+        new RaftConnectionLimiter(trust, limit, RaftConnectionLimiter.HANDSHAKE_TIMEOUT, audit);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) ->
             builder
                 .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
-                .intercept(new RaftPortFilter(trust, audit, entriesEnded))
-                .callExecutor(new Entries(follows)));
-    PeerTransport.dialWith(parameters, trust.outward());
+                .intercept(new RaftPortFilter(trust, audit, onAppendStreamClosed))
+                .callExecutor(new AppendExecutorSupplier(isFollower)));
+    PeerTransport.setClientCredentials(parameters, trust.outboundCredentials());
     return parameters;
   }
 
   /**
    * Lets a follower append entries on the thread that read them. Other calls run on a thread pool, because votes wait for the disk, and a candidate or leader must first wait until it has stepped down.
    */
-  private record Entries(BooleanSupplier follows) implements ServerCallExecutorSupplier {
+  private record AppendExecutorSupplier(BooleanSupplier isFollower) implements ServerCallExecutorSupplier {
     @Override
     public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
       return APPEND_ENTRIES.equals(call.getMethodDescriptor().getFullMethodName())
-          ? task -> PeerTransport.run(task, follows.getAsBoolean())
+          ? task -> PeerTransport.run(task, isFollower.getAsBoolean())
           : null;
     }
   }
@@ -82,7 +82,7 @@ final class RaftPortFilter implements ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     MethodDescriptor<Q, A> method = call.getMethodDescriptor();
     String name = name(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-    if (name.isEmpty() ? trust.requiresProof() : !trust.isCoordinator(name)) {
+    if (name.isEmpty() ? trust.requiresAuthentication() : !trust.isCoordinator(name)) {
       audit.refused(
           name,
           Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
@@ -92,9 +92,9 @@ final class RaftPortFilter implements ServerInterceptor {
       return new ServerCall.Listener<>() {};
     }
     if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
-      return new Ending<>(next.startCall(call, headers));
+      return new CloseListener<>(next.startCall(call, headers));
     }
-    if (RAFT.equals(method.getServiceName())) {
+    if (RAFT_SERVICE.equals(method.getServiceName())) {
       return next.startCall(call, headers);
     }
     call.close(
@@ -106,29 +106,29 @@ final class RaftPortFilter implements ServerInterceptor {
    * Returns the name in the session's verified peer certificate, or an empty string if there is none.
    */
   static String name(@Nullable SSLSession session) {
-    X509Certificate[] shown = Keys.shown(session);
+    X509Certificate[] certificates = Keys.shown(session);
     try {
-      return shown.length == 0 ? "" : Keys.name(shown[0]);
+      return certificates.length == 0 ? "" : Keys.name(certificates[0]);
     } catch (CertificateException nameless) {
       return "";
     }
   }
 
-  private final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
-    Ending(ServerCall.Listener<Q> listener) {
+  private final class CloseListener<Q> extends SimpleForwardingServerCallListener<Q> {
+    CloseListener(ServerCall.Listener<Q> listener) {
       super(listener);
     }
 
     @Override
     public void onCancel() {
       super.onCancel();
-      entriesEnded.run();
+      onAppendStreamClosed.run();
     }
 
     @Override
     public void onComplete() {
       super.onComplete();
-      entriesEnded.run();
+      onAppendStreamClosed.run();
     }
   }
 }

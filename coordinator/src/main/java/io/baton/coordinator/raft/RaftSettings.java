@@ -18,15 +18,15 @@ final class RaftSettings {
 
   static RaftProperties of(RaftConfig config) {
     RaftProperties properties = new RaftProperties();
-    PeerTransport.use(properties);
-    network(properties, config);
+    PeerTransport.install(properties);
+    configureNetwork(properties, config);
     elections(properties, config.elections());
-    log(properties, config);
-    snapshots(properties);
+    configureLog(properties, config);
+    configureSnapshots(properties);
     return properties;
   }
 
-  private static void network(RaftProperties p, RaftConfig config) {
+  private static void configureNetwork(RaftProperties p, RaftConfig config) {
     GrpcConfigKeys.Server.setHost(p, config.bindHost());
     GrpcConfigKeys.Server.setPort(p, config.bindPort());
     Rpc.setRequestTimeout(p, millis(3_000));
@@ -57,7 +57,7 @@ final class RaftSettings {
     RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, true);
   }
 
-  private static void log(RaftProperties p, RaftConfig config) {
+  private static void configureLog(RaftProperties p, RaftConfig config) {
     // The default directory is under /tmp.
     RaftServerConfigKeys.setStorageDir(p, List.of(config.raftDirectory().toFile()));
     // Ratis pitfall 10: the other policy drops everything after a corrupt entry. This one also
@@ -88,7 +88,7 @@ final class RaftSettings {
     Log.setPurgeGap(p, (int) Math.min(1_024, config.retention().snapshotEntries()));
   }
 
-  private static void snapshots(RaftProperties p) {
+  private static void configureSnapshots(RaftProperties p) {
     // Ratis pitfall 14: Ratis installs snapshots before they are durable. Let it only notify the
     // follower, which then fetches and syncs the snapshot itself.
     Log.Appender.setInstallSnapshotEnabled(p, false);

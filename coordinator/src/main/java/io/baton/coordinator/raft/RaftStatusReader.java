@@ -69,15 +69,15 @@ final class RaftStatusReader {
     };
   }
 
-  private static List<LogStatus.LogCopy> peers(RaftServer.Division division) {
+  private static List<LogStatus.PeerStatus> peers(RaftServer.Division division) {
     Map<String, Follower> followers = followers(division.getInfo());
-    List<LogStatus.LogCopy> peers = new ArrayList<>();
+    List<LogStatus.PeerStatus> peers = new ArrayList<>();
     for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
       String id = peer.getId().toString();
       if (!peer.getId().equals(division.getId())) {
         Follower follower = followers.getOrDefault(id, Follower.UNKNOWN);
         peers.add(
-            new LogStatus.LogCopy(
+            new LogStatus.PeerStatus(
                 id, peer.getAddress(), true, follower.matchIndex(), follower.silentMillis()));
       }
     }

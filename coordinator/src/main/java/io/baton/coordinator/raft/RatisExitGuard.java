@@ -11,9 +11,9 @@ final class RatisExitGuard {
   /**
    * Makes Ratis throw an exception if its startup fails, instead of calling {@code System.exit}, which would hang. Also restores the default uncaught exception handler, which Ratis replaces with one that only logs.
    */
-  static void keepOurs() {
-    Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
+  static void install() {
+    Thread.UncaughtExceptionHandler original = Thread.getDefaultUncaughtExceptionHandler();
     ExitUtils.disableSystemExit();
-    Thread.setDefaultUncaughtExceptionHandler(ours);
+    Thread.setDefaultUncaughtExceptionHandler(original);
   }
 }

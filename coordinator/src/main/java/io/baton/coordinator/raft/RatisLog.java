@@ -58,9 +58,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final FaultHandler faults;
   private final RaftPeerId self;
   private final PeerClients peers;
-  private final int connections;
+  private final int maxConnections;
   private final ClientId client = ClientId.randomId();
-  private final AtomicLong calls = new AtomicLong();
+  private final AtomicLong callIds = new AtomicLong();
 
   /**
    * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued transfer is enough, so further ones are dropped.
@@ -76,7 +76,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile @Nullable Running running;
-  private volatile LongConsumer syncs = nanos -> {};
+  private volatile LongConsumer syncListener = nanos -> {};
 
   /**
    * The components that exist between start and close.
@@ -88,13 +88,13 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       RatisStateMachine machine,
       SnapshotFetcher fetcher,
       RoundProposer proposer,
-      RatisMonitor watch,
-      RemovalDetector retirement,
-      FastElection succession) {}
+      RatisMonitor monitor,
+      RemovalDetector removalDetector,
+      FastElection fastElection) {}
 
   /**
    * Creates the log without starting it.
-   * @param connections the maximum number of connections to the Raft port per address
+   * @param maxConnections the maximum number of connections to the Raft port per address
    * @param core a single-threaded executor with an unbounded queue, which must outlive the log
    */
   public RatisLog(
@@ -102,7 +102,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       DataDirectory directory,
       SnapshotStore snapshots,
       PeerClients peers,
-      int connections,
+      int maxConnections,
       Executor core,
       FaultHandler faults) {
     this.config = config;
@@ -112,30 +112,30 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     this.faults = faults;
     this.self = RaftPeerId.valueOf(config.self());
     this.peers = peers;
-    this.connections = connections;
+    this.maxConnections = maxConnections;
   }
 
   /**
    * Sets a listener for the duration of each log fsync, in nanoseconds. Must be called before {@link #start}.
    */
   public void onSync(LongConsumer listener) {
-    syncs = listener;
+    syncListener = listener;
   }
 
   /**
    * Validates the Raft directory and starts Ratis. The store must already be open at the newest snapshot. Blocks for a few seconds.
    * @param state supplies the applied state for a snapshot; called on the core thread
-   * @param served the number of client messages that the core thread has handled
+   * @param completedClientTasks the number of client messages that the core thread has handled
    * @throws IOException if startup fails; the message gives the reason
    */
-  public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier served)
+  public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier completedClientTasks)
       throws IOException {
-    RatisExitGuard.keepOurs();
+    RatisExitGuard.install();
     RaftProperties properties = RaftSettings.of(config);
     RaftDirectory.prepare(config, directory, properties, snapshots.newest());
     String groupName = directory.marker().group();
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
-    RatisTimers.onSync(self, group, syncs);
+    RatisTimers.onSync(self, group, syncListener);
     SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
     RatisStateMachine machine = new RatisStateMachine(listener, snapshots, fetcher, core, faults);
     RaftServer server =
@@ -146,87 +146,87 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             .setProperties(properties)
             .setParameters(
                 RaftPortFilter.parameters(
-                    peers.trust(), connections, this::follows, this::entriesEnded))
+                    peers.trust(), maxConnections, this::isFollower, this::onAppendStreamClosed))
             .setStateMachine(machine)
             .build();
     // Register the address overrides first, because Ratis keeps the first address that it sees for
     // each id (Ratis pitfall 24).
-    server.getServerRpc().addRaftPeers(RaftPeers.dialed(config));
+    server.getServerRpc().addRaftPeers(RaftPeers.withAddressOverrides(config));
     RaftServer.Division division = server.getDivision(group);
     RoundProposer proposer =
         new RoundProposer(
             division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
-    SnapshotScheduler schedule =
+    SnapshotScheduler snapshotScheduler =
         new SnapshotScheduler(
             this,
             config,
             machine::appliedBytes,
             snapshots,
             new SnapshotTaker(snapshots, state, core));
-    CommitIndexFile mark = CommitIndexFile.open(config, group.getUuid());
-    RatisMonitor watch =
+    CommitIndexFile commitIndexFile = CommitIndexFile.open(config, group.getUuid());
+    RatisMonitor monitor =
         new RatisMonitor(
             this,
             config,
             groupName,
             server,
             division,
-            () -> machine.work() + served.getAsLong(),
-            mark,
-            schedule,
+            () -> machine.work() + completedClientTasks.getAsLong(),
+            commitIndexFile,
+            snapshotScheduler,
             listener,
             core,
             faults);
-    RemovalDetector retirement =
+    RemovalDetector removalDetector =
         new RemovalDetector(config, groupName, peers, this::status, faults);
-    FastElection succession = new FastElection(config, server, division, peers);
+    FastElection fastElection = new FastElection(config, server, division, peers);
     running =
         new Running(
-            group, server, division, machine, fetcher, proposer, watch, retirement, succession);
+            group, server, division, machine, fetcher, proposer, monitor, removalDetector, fastElection);
     try {
       server.start();
     } catch (ExitUtils.ExitException e) {
-      throw portTrouble(e);
+      throw toBindException(e);
     }
-    mark.restore(division);
+    commitIndexFile.restore(division);
     proposer.start();
-    watch.start();
-    retirement.start();
+    monitor.start();
+    removalDetector.start();
   }
 
   /**
    * Converts an exit exception from Ratis to a bind error. During startup, Ratis throws one only if it cannot open its port.
    */
-  private IOException portTrouble(ExitUtils.ExitException failure) {
-    Throwable why = failure;
-    while (why.getCause() != null) {
-      why = why.getCause();
+  private IOException toBindException(ExitUtils.ExitException failure) {
+    Throwable reason = failure;
+    while (reason.getCause() != null) {
+      reason = reason.getCause();
     }
-    IOException named =
+    IOException bindError =
         new BindException(
-            "cannot open the Raft port %s:%d: %s".formatted(config.bindHost(), config.bindPort(), why.getMessage()));
-    named.initCause(failure);
-    return named;
+            "cannot open the Raft port %s:%d: %s".formatted(config.bindHost(), config.bindPort(), reason.getMessage()));
+    bindError.initCause(failure);
+    return bindError;
   }
 
-  private boolean follows() {
-    Running now = running;
-    return now != null && now.division().getInfo().isFollower();
+  private boolean isFollower() {
+    Running started = running;
+    return started != null && started.division().getInfo().isFollower();
   }
 
-  private void entriesEnded() {
-    Running now = running;
-    if (now != null) {
-      now.succession().begin();
+  private void onAppendStreamClosed() {
+    Running started = running;
+    if (started != null) {
+      started.fastElection().onLeaderDisconnected();
     }
   }
 
   /**
    * Reports whether this coordinator sees the given coordinator's process as down. Blocks briefly.
    */
-  public Testimony testify(String about) {
-    Running now = running;
-    return now == null ? Testimony.getDefaultInstance() : now.succession().testify(about);
+  public Testimony checkPeerDown(String peerId) {
+    Running started = running;
+    return started == null ? Testimony.getDefaultInstance() : started.fastElection().checkPeerDown(peerId);
   }
 
   @Override
@@ -236,35 +236,35 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   @Override
   public LogStatus status() {
-    Running now = running;
-    return now == null ? RaftStatusReader.NOT_STARTED : RaftStatusReader.read(now.division());
+    Running started = running;
+    return started == null ? RaftStatusReader.NOT_STARTED : RaftStatusReader.read(started.division());
   }
 
   @Override
   public OptionalLong committedByLeader() {
-    Running now = running;
-    return now == null ? OptionalLong.empty() : RaftStatusReader.committedByLeader(now.division());
+    Running started = running;
+    return started == null ? OptionalLong.empty() : RaftStatusReader.committedByLeader(started.division());
   }
 
   @Override
-  public void stepDown(String why) {
-    LOG.info("stepping down as leader: {}", why);
+  public void stepDown(String reason) {
+    LOG.info("stepping down as leader: {}", reason);
     transfer(null);
   }
 
   @Override
-  public void transferLeadership(String why) {
+  public void transferLeadership(String reason) {
     Optional<String> next =
         status().peers().stream()
-            .filter(LogStatus.LogCopy::voter)
+            .filter(LogStatus.PeerStatus::voter)
             .max(
-                Comparator.comparingLong(LogStatus.LogCopy::matchIndex)
+                Comparator.comparingLong(LogStatus.PeerStatus::matchIndex)
                     .thenComparing(
-                        Comparator.comparingLong(LogStatus.LogCopy::silentMillis).reversed())
-                    .thenComparing(LogStatus.LogCopy::id))
-            .map(LogStatus.LogCopy::id);
+                        Comparator.comparingLong(LogStatus.PeerStatus::silentMillis).reversed())
+                    .thenComparing(LogStatus.PeerStatus::id))
+            .map(LogStatus.PeerStatus::id);
     if (next.isPresent()) {
-      LOG.info("transferring leadership to {}: {}", next.get(), why);
+      LOG.info("transferring leadership to {}: {}", next.get(), reason);
       transfer(RaftPeerId.valueOf(next.get()));
     }
   }
@@ -273,14 +273,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     transfers.execute(
         () -> {
           var unused =
-              inRatis(
+              callRatis(
                   (server, group) ->
                       server.transferLeadershipAsync(
                           new TransferLeadershipRequest(
                               client,
                               self,
                               group,
-                              calls.incrementAndGet(),
+                              callIds.incrementAndGet(),
                               next,
                               config.elections().maxMillis())));
         });
@@ -289,12 +289,12 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   /**
    * Lets Ratis purge the log entries that the newest snapshot covers. May be called from any thread.
    */
-  CompletableFuture<RaftClientReply> forgetBehindSnapshot() {
-    return inRatis(
+  CompletableFuture<RaftClientReply> purgeUpToSnapshot() {
+    return callRatis(
         (server, group) ->
             server.snapshotManagementAsync(
                 SnapshotManagementRequest.newCreate(
-                    client, self, group, calls.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1)));
+                    client, self, group, callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1)));
   }
 
   /**
@@ -309,11 +309,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             .setServersInCurrentConf(current)
             .setServersInNewConf(next)
             .build();
-    return inRatis(
+    return callRatis(
         (server, group) ->
             server.setConfigurationAsync(
                 new SetConfigurationRequest(
-                    client, self, group, calls.incrementAndGet(), arguments)));
+                    client, self, group, callIds.incrementAndGet(), arguments)));
   }
 
   /**
@@ -326,14 +326,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   /**
    * A Ratis call that may throw instead of returning a failed future.
    */
-  private interface Call {
-    CompletableFuture<RaftClientReply> on(RaftServer server, RaftGroupId group) throws IOException;
+  private interface RatisCall {
+    CompletableFuture<RaftClientReply> invoke(RaftServer server, RaftGroupId group) throws IOException;
   }
 
-  private CompletableFuture<RaftClientReply> inRatis(Call call) {
+  private CompletableFuture<RaftClientReply> callRatis(RatisCall call) {
     try {
-      Running now = running();
-      return call.on(now.server(), now.group());
+      Running started = running();
+      return call.invoke(started.server(), started.group());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -347,11 +347,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   private Running running() {
-    Running now = running;
-    if (now == null) {
+    Running started = running;
+    if (started == null) {
       throw new IllegalStateException("the Raft log has not been started");
     }
-    return now;
+    return started;
   }
 
   /**
@@ -359,15 +359,15 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    Running now = running;
-    if (now != null) {
-      now.machine().expectClose();
-      now.watch().close();
-      now.retirement().close();
-      now.succession().close();
-      now.proposer().close();
-      now.server().close();
-      now.fetcher().close();
+    Running started = running;
+    if (started != null) {
+      started.machine().expectClose();
+      started.monitor().close();
+      started.removalDetector().close();
+      started.fastElection().close();
+      started.proposer().close();
+      started.server().close();
+      started.fetcher().close();
     }
     transfers.shutdownNow();
   }

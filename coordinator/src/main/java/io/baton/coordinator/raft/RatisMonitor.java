@@ -26,7 +26,7 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
-  private static final long RESET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long RESET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final RaftConfig config;
   private final RaftServer server;
@@ -34,19 +34,19 @@ final class RatisMonitor implements AutoCloseable {
   private final LogListener listener;
   private final Executor core;
   private final FaultHandler faults;
-  private final CoreThreadWatchdog coreWatch;
-  private final VoteFile vote;
-  private final CommitIndexFile mark;
-  private final SnapshotScheduler schedule;
-  private final PeerReconnector reconnections = new PeerReconnector(this::resetConnection);
-  private final ScheduledExecutorService watch =
+  private final CoreThreadWatchdog coreWatchdog;
+  private final VoteFile voteFile;
+  private final CommitIndexFile commitIndexFile;
+  private final SnapshotScheduler snapshotScheduler;
+  private final PeerReconnector reconnector = new PeerReconnector(this::resetConnection);
+  private final ScheduledExecutorService monitorExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-watch"));
-  private final ScheduledExecutorService files =
+  private final ScheduledExecutorService fileExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
-  private final ScheduledExecutorService snapshots =
+  private final ScheduledExecutorService snapshotExecutor =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-snapshots"));
   private boolean leaderKnown;
-  private long resetNanos = System.nanoTime();
+  private long lastResetNanos = System.nanoTime();
 
   RatisMonitor(
       RatisLog log,
@@ -55,8 +55,8 @@ final class RatisMonitor implements AutoCloseable {
       RaftServer server,
       RaftServer.Division division,
       LongSupplier work,
-      CommitIndexFile mark,
-      SnapshotScheduler schedule,
+      CommitIndexFile commitIndexFile,
+      SnapshotScheduler snapshotScheduler,
       LogListener listener,
       Executor core,
       FaultHandler faults) {
@@ -66,30 +66,30 @@ final class RatisMonitor implements AutoCloseable {
     this.listener = listener;
     this.core = core;
     this.faults = faults;
-    this.coreWatch =
+    this.coreWatchdog =
         new CoreThreadWatchdog(
-            core, work, config.elections().maxMillis() / TICK_MILLIS, () -> stuck(log));
-    this.vote = new VoteFile(config, group);
-    this.mark = mark;
-    this.schedule = schedule;
+            core, work, config.elections().maxMillis() / TICK_MILLIS, () -> onCoreThreadStuck(log));
+    this.voteFile = new VoteFile(config, group);
+    this.commitIndexFile = commitIndexFile;
+    this.snapshotScheduler = snapshotScheduler;
   }
 
   void start() {
-    every(watch, this::watchRatis);
-    every(files, this::tendFiles);
-    every(snapshots, schedule::tick);
+    runPeriodically(monitorExecutor, this::checkRatis);
+    runPeriodically(fileExecutor, this::updateFiles);
+    runPeriodically(snapshotExecutor, snapshotScheduler::tick);
   }
 
-  private interface Watching {
+  private interface PeriodicTask {
     void run() throws IOException;
   }
 
-  private void every(ScheduledExecutorService thread, Watching watching) {
+  private void runPeriodically(ScheduledExecutorService thread, PeriodicTask task) {
     var unused =
         thread.scheduleWithFixedDelay(
             () -> {
               try {
-                watching.run();
+                task.run();
               } catch (Throwable e) {
                 if (!thread.isShutdown()) {
                   throw faults.fatal("raft: a monitoring task failed", e);
@@ -101,43 +101,43 @@ final class RatisMonitor implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  private void tendFiles() throws IOException {
-    vote.copy();
-    mark.write(division);
+  private void updateFiles() throws IOException {
+    voteFile.copy();
+    commitIndexFile.write(division);
   }
 
-  private void watchRatis() {
-    requireLife();
-    watchLeader();
-    coreWatch.tick();
+  private void checkRatis() {
+    requireRunning();
+    checkLeader();
+    coreWatchdog.tick();
   }
 
-  private void stuck(RatisLog log) {
+  private void onCoreThreadStuck(RatisLog log) {
     if (division.getInfo().isLeader()) {
       log.stepDown("the core thread is stuck");
     }
   }
 
-  private void requireLife() {
-    LifeCycle.State life = division.getInfo().getLifeCycleState();
-    boolean dead = life.isClosingOrClosed() || life == LifeCycle.State.EXCEPTION;
-    if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !watch.isShutdown()) {
-      throw faults.fatal("raft: Ratis has stopped unexpectedly (state " + life + ")", null);
+  private void requireRunning() {
+    LifeCycle.State state = division.getInfo().getLifeCycleState();
+    boolean dead = state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION;
+    if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !monitorExecutor.isShutdown()) {
+      throw faults.fatal("raft: Ratis has stopped unexpectedly (state " + state + ")", null);
     }
   }
 
-  private void watchLeader() {
+  private void checkLeader() {
     boolean known = division.getInfo().getLeaderId() != null;
     if (leaderKnown && !known) {
       long term = division.getInfo().getCurrentTerm();
-      core.execute(() -> forgetLeader(term));
+      core.execute(() -> reportNoLeader(term));
       // Delay the first reset, because the election that starts now needs the connections. Most
       // elections finish within that delay.
-      resetNanos = System.nanoTime();
+      lastResetNanos = System.nanoTime();
     }
     leaderKnown = known;
-    if (!known && System.nanoTime() - resetNanos >= RESET_NANOS) {
-      resetNanos = System.nanoTime();
+    if (!known && System.nanoTime() - lastResetNanos >= RESET_INTERVAL_NANOS) {
+      lastResetNanos = System.nanoTime();
       resetConnections();
     }
   }
@@ -145,7 +145,7 @@ final class RatisMonitor implements AutoCloseable {
   /**
    * Reports that no leader is known, unless one has been elected in the meantime. The core thread is notified of a new leader separately.
    */
-  private void forgetLeader(long term) {
+  private void reportNoLeader(long term) {
     if (division.getInfo().getLeaderId() == null) {
       listener.leaderChanged(term, "");
     }
@@ -155,7 +155,7 @@ final class RatisMonitor implements AutoCloseable {
    * Resets all peer connections. Otherwise, gRPC's reconnect backoff can delay an election by up to 30 seconds.
    */
   private void resetConnections() {
-    reconnections.begin(
+    reconnector.reconnect(
         division.getRaftConf().getAllPeers().stream()
             .map(peer -> peer.getId().toString())
             .filter(peer -> !peer.equals(config.self()))
@@ -170,11 +170,11 @@ final class RatisMonitor implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    watch.shutdown();
-    files.shutdown();
-    snapshots.shutdown();
-    reconnections.close();
-    mark.write(division);
-    mark.close();
+    monitorExecutor.shutdown();
+    fileExecutor.shutdown();
+    snapshotExecutor.shutdown();
+    reconnector.close();
+    commitIndexFile.write(division);
+    commitIndexFile.close();
   }
 }

@@ -47,12 +47,12 @@ final class RatisStateMachine extends BaseStateMachine {
   /**
    * The interval between install reminders. A leader normally repeats its notification several times per second until the snapshot is loaded.
    */
-  private static final long REMIND_MILLIS = 1_000;
+  private static final long REMINDER_INTERVAL_MILLIS = 1_000;
 
   /**
    * Runs each reminder on a new thread, because a reminder blocks while the snapshot is loaded.
    */
-  private static final Executor REMINDERS =
+  private static final Executor REMINDER_EXECUTOR =
       task -> DaemonThreads.named("raft-reminder").newThread(task).start();
 
   /**
@@ -63,19 +63,19 @@ final class RatisStateMachine extends BaseStateMachine {
   /**
    * The number of applied bytes that count as one more unit of work, so that a large entry counts as several small ones.
    */
-  private static final int BYTES_AN_ENTRY = 4_096;
+  private static final int BYTES_PER_WORK_UNIT = 4_096;
 
   /**
    * The maximum number of entries that are queued for the core thread. The updater thread blocks at this limit.
    */
-  private static final int IN_FLIGHT = 64;
+  private static final int MAX_IN_FLIGHT = 64;
 
   private final LogListener listener;
   private final SnapshotStore snapshots;
-  private final Source fetcher;
+  private final SnapshotSource fetcher;
   private final Executor core;
   private final FaultHandler faults;
-  private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
+  private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final CheckpointStorage storage = new CheckpointStorage();
   private final AtomicLong loads = new AtomicLong();
   private final AtomicLong appliedBytes = new AtomicLong();
@@ -85,17 +85,17 @@ final class RatisStateMachine extends BaseStateMachine {
   /**
    * Fetches snapshots that this coordinator needs in order to catch up.
    */
-  interface Source {
+  interface SnapshotSource {
     /**
      * Starts fetching the leader's newest snapshot, which must include the index {@code minIndex}. Does not block.
      */
-    CompletableFuture<Position> fetch(RaftPeerProto leader, long least);
+    CompletableFuture<Position> fetch(RaftPeerProto leader, long minIndex);
   }
 
   RatisStateMachine(
       LogListener listener,
       SnapshotStore snapshots,
-      Source fetcher,
+      SnapshotSource fetcher,
       Executor core,
       FaultHandler faults) {
     this.listener = listener;
@@ -116,7 +116,7 @@ final class RatisStateMachine extends BaseStateMachine {
    * Returns a counter that grows with each applied entry, and by more for large entries.
    */
   long work() {
-    return getLastAppliedTermIndex().getIndex() + appliedBytes.get() / BYTES_AN_ENTRY;
+    return getLastAppliedTermIndex().getIndex() + appliedBytes.get() / BYTES_PER_WORK_UNIT;
   }
 
   /**
@@ -154,7 +154,7 @@ final class RatisStateMachine extends BaseStateMachine {
     LogEntryProto entry = transaction.getLogEntry();
     Round round = decode(entry);
     int bytes = entry.getStateMachineLogEntry().getLogData().size();
-    return handOver(
+    return applyOnCore(
             entry.getTerm(),
             entry.getIndex(),
             () -> {
@@ -169,7 +169,7 @@ final class RatisStateMachine extends BaseStateMachine {
    */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    var unused = handOver(term, index, () -> listener.appliedOwn(term, index));
+    var unused = applyOnCore(term, index, () -> listener.appliedInternalEntry(term, index));
   }
 
   private Round decode(LogEntryProto entry) {
@@ -180,7 +180,7 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  private CompletableFuture<Void> handOver(long term, long index, Runnable apply) {
+  private CompletableFuture<Void> applyOnCore(long term, long index, Runnable apply) {
     inFlight.acquireUninterruptibly();
     return CompletableFuture.runAsync(
         () -> {
@@ -291,7 +291,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void remindUnlessLoaded(SnapshotInstallReminder reminder, long loadsBefore) {
-    CompletableFuture.delayedExecutor(REMIND_MILLIS, TimeUnit.MILLISECONDS, REMINDERS)
+    CompletableFuture.delayedExecutor(REMINDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS, REMINDER_EXECUTOR)
         .execute(
             () -> {
               if (closing || loads.get() != loadsBefore) {
@@ -326,7 +326,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void reinitialize() throws IOException {
     try (SnapshotStore.Loaded loaded = snapshots.load()) {
-      onCore(
+      runOnCore(
           () -> {
             loaded.use();
             setLastAppliedTermIndex(termIndex(loaded.position().orElseThrow()));
@@ -353,7 +353,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-      return snapshots.newest().map(p -> (SnapshotInfo) new Named(termIndex(p))).orElse(null);
+      return snapshots.newest().map(p -> (SnapshotInfo) new SnapshotPosition(termIndex(p))).orElse(null);
     }
 
     @Override
@@ -363,7 +363,7 @@ final class RatisStateMachine extends BaseStateMachine {
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {}
   }
 
-  private record Named(TermIndex termIndex) implements SnapshotInfo {
+  private record SnapshotPosition(TermIndex termIndex) implements SnapshotInfo {
     @Override
     public TermIndex getTermIndex() {
       return termIndex;
@@ -375,7 +375,7 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  private void onCore(Runnable work) throws IOException {
+  private void runOnCore(Runnable work) throws IOException {
     try {
       CompletableFuture.runAsync(work, core).join();
     } catch (CompletionException e) {

@@ -26,7 +26,7 @@ import org.apache.ratis.util.TimeDuration;
  * <p>Ratis loads one instance per process through {@code META-INF/services}, so the listeners are kept in a static map. Thread-safe.
  */
 public final class RatisTimers extends MetricRegistries {
-  private static final Map<String, LongConsumer> SYNCS = new ConcurrentHashMap<>();
+  private static final Map<String, LongConsumer> SYNC_LISTENERS = new ConcurrentHashMap<>();
   private static final Timekeeper.Context UNTIMED = () -> 0;
 
   /**
@@ -38,39 +38,39 @@ public final class RatisTimers extends MetricRegistries {
    * Registers a listener for the fsync durations, in nanoseconds, of the next log that the given server opens.
    */
   static void onSync(RaftPeerId server, RaftGroupId group, LongConsumer listener) {
-    SYNCS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
+    SYNC_LISTENERS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
   }
 
   @Override
   public RatisMetricRegistry create(MetricRegistryInfo info) {
-    return new OfOnePart(info);
+    return new ComponentRegistry(info);
   }
 
   /**
    * The metrics registry for one component of a Ratis server.
    */
-  private record OfOnePart(MetricRegistryInfo info) implements RatisMetricRegistry {
+  private record ComponentRegistry(MetricRegistryInfo info) implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {
       LongConsumer listener =
           name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
-              ? SYNCS.remove(info.getPrefix())
+              ? SYNC_LISTENERS.remove(info.getPrefix())
               : null;
-      return listener == null ? () -> UNTIMED : () -> begin(listener);
+      return listener == null ? () -> UNTIMED : () -> startTimer(listener);
     }
 
-    private static Timekeeper.Context begin(LongConsumer listener) {
-      long begun = System.nanoTime();
+    private static Timekeeper.Context startTimer(LongConsumer listener) {
+      long startNanos = System.nanoTime();
       return () -> {
-        long took = System.nanoTime() - begun;
-        listener.accept(took);
-        return took;
+        long elapsedNanos = System.nanoTime() - startNanos;
+        listener.accept(elapsedNanos);
+        return elapsedNanos;
       };
     }
 
     @Override
     public LongCounter counter(String name) {
-      return new Count(new LongAdder());
+      return new SimpleCounter(new LongAdder());
     }
 
     @Override
@@ -87,7 +87,7 @@ public final class RatisTimers extends MetricRegistries {
     }
   }
 
-  private record Count(LongAdder sum) implements LongCounter {
+  private record SimpleCounter(LongAdder sum) implements LongCounter {
     @Override
     public void inc(long by) {
       sum.add(by);
@@ -137,5 +137,5 @@ public final class RatisTimers extends MetricRegistries {
   public void enableJmxReporter() {}
 
   @Override
-  public void enableConsoleReporter(TimeDuration every) {}
+  public void enableConsoleReporter(TimeDuration interval) {}
 }

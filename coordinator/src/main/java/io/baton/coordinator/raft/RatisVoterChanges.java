@@ -34,14 +34,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisVoterChanges.class);
-  private static final int STEP_SECONDS = 60;
-  private static final int CHANGES_WAITING = 4;
+  private static final int STEP_TIMEOUT_SECONDS = 60;
+  private static final int MAX_QUEUED_CHANGES = 4;
 
   /**
    * Submits commands to the log. The future fails if the command was not accepted.
    */
   @FunctionalInterface
-  public interface Proposals {
+  public interface CommandProposer {
     /**
      * Proposes a command. Does not block, and may be called from any thread.
      */
@@ -52,14 +52,14 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private final DataDirectory directory;
   private final RatisLog log;
   private final PeerClients peers;
-  private final Proposals proposals;
+  private final CommandProposer proposer;
   private final ExecutorService thread =
       new ThreadPoolExecutor(
           1,
           1,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(CHANGES_WAITING),
+          new ArrayBlockingQueue<>(MAX_QUEUED_CHANGES),
           DaemonThreads.named("raft-members"));
 
   /**
@@ -70,18 +70,18 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       DataDirectory directory,
       RatisLog log,
       PeerClients peers,
-      Proposals proposals) {
+      CommandProposer proposer) {
     this.config = config;
     this.directory = directory;
     this.log = log;
     this.peers = peers;
-    this.proposals = proposals;
+    this.proposer = proposer;
   }
 
   @Override
   public CompletableFuture<Void> add(
-      CoordinatorInfo coordinator, int level, boolean guarded, Actor actor) {
-    return change(() -> addNow(coordinator, level, guarded, actor));
+      CoordinatorInfo coordinator, int level, boolean accessEnforced, Actor actor) {
+    return change(() -> addNow(coordinator, level, accessEnforced, actor));
   }
 
   @Override
@@ -90,36 +90,36 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
     return new PeerCapabilityQuery(config.self(), peers).levels(coordinators);
   }
 
   @Override
-  public CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
-    return new PeerCapabilityQuery(config.self(), peers).lenient(coordinators);
+  public CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators) {
+    return new PeerCapabilityQuery(config.self(), peers).notRequiringTls(coordinators);
   }
 
-  private void addNow(CoordinatorInfo wanted, int level, boolean guarded, Actor actor)
+  private void addNow(CoordinatorInfo requested, int level, boolean accessEnforced, Actor actor)
       throws MembershipException {
     requireLeadership();
-    String itsDirectory = directoryOf(wanted, level, guarded);
+    String directoryId = validateAndGetDirectoryId(requested, level, accessEnforced);
     CoordinatorInfo registered =
         new CoordinatorInfo(
-            wanted.id(),
-            itsDirectory,
-            wanted.apiAddress(),
-            wanted.raftAddress(),
-            wanted.httpAddress(),
+            requested.id(),
+            directoryId,
+            requested.apiAddress(),
+            requested.raftAddress(),
+            requested.httpAddress(),
             false);
     propose(new ClusterCommand.RegisterCoordinator(registered), actor);
     admit(registered);
     List<RaftPeer> current = log.voters();
-    if (!contains(current, wanted.id())) {
+    if (!contains(current, requested.id())) {
       List<RaftPeer> next = new ArrayList<>(current);
       next.add(RaftPeers.peer(registered));
-      vote(current, next);
+      changeVoters(current, next);
     }
-    LOG.info("coordinator={} added directory={}", wanted.id(), itsDirectory);
+    LOG.info("coordinator={} added directory={}", requested.id(), directoryId);
   }
 
   private void removeNow(String id, boolean allowShrink, Actor actor) throws MembershipException {
@@ -127,7 +127,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     List<RaftPeer> current = log.voters();
     if (contains(current, id)) {
       requireSafeRemoval(id, current.size(), allowShrink);
-      vote(current, current.stream().filter(p -> !p.getId().toString().equals(id)).toList());
+      changeVoters(current, current.stream().filter(p -> !p.getId().toString().equals(id)).toList());
     }
     propose(new ClusterCommand.RetireCoordinator(id), actor);
     LOG.info("coordinator={} removed", id);
@@ -136,71 +136,71 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private void requireSafeRemoval(String id, int voters, boolean allowShrink)
       throws MembershipException {
     if (voters == 1) {
-      throw refused(Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
+      throw rejection(Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
     }
     if (voters == 3 && !allowShrink) {
-      throw refused(
+      throw rejection(
           Code.PRECONDITION,
           "allow_shrink",
           "a cluster of two coordinators cannot tolerate any failure; add the new coordinator first, or allow the cluster to shrink");
     }
     if (id.equals(config.self())) {
       log.transferLeadership("this coordinator is being removed");
-      throw refused(
+      throw rejection(
           Code.CONFLICT,
           "id",
           id + " was the leader and is transferring leadership; retry in a moment");
     }
   }
 
-  private String directoryOf(CoordinatorInfo wanted, int level, boolean guarded)
+  private String validateAndGetDirectoryId(CoordinatorInfo requested, int level, boolean accessEnforced)
       throws MembershipException {
     Description description;
     try {
-      description = peers.at(wanted.id(), wanted.apiAddress()).describe(wanted.id());
+      description = peers.at(requested.id(), requested.apiAddress()).describe(requested.id());
     } catch (IOException e) {
-      throw refused(
+      throw rejection(
           Code.PRECONDITION,
           "api_address",
-          "no coordinator responds at %s (%s); start it first, with an empty data directory".formatted(wanted.apiAddress(), e.getMessage()));
+          "no coordinator responds at %s (%s); start it first, with an empty data directory".formatted(requested.apiAddress(), e.getMessage()));
     }
     if (!description.getClusterName().equals(config.clusterName())
-        || !description.getCoordinator().equals(wanted.id())) {
-      throw refused(
+        || !description.getCoordinator().equals(requested.id())) {
+      throw rejection(
           Code.PRECONDITION,
           "api_address",
-          "%s is served by coordinator %s of cluster %s".formatted(wanted.apiAddress(), description.getCoordinator(), description.getClusterName()));
+          "%s is served by coordinator %s of cluster %s".formatted(requested.apiAddress(), description.getCoordinator(), description.getClusterName()));
     }
     if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
         && !description.getGroup().equals(directory.marker().group())) {
-      throw refused(
-          Code.PRECONDITION, "api_address", wanted.id() + " " + PeerService.ANOTHER_CLUSTER);
+      throw rejection(
+          Code.PRECONDITION, "api_address", requested.id() + " " + PeerService.ANOTHER_CLUSTER);
     }
     if (BootstrapPolicy.level(description) < level) {
-      throw refused(
+      throw rejection(
           Code.PRECONDITION,
           "id",
-          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later".formatted(wanted.id(), BootstrapPolicy.level(description), level, FeatureLevel.version(level)));
+          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later".formatted(requested.id(), BootstrapPolicy.level(description), level, FeatureLevel.version(level)));
     }
-    if (guarded && !description.getRequiresTls()) {
-      throw refused(
+    if (accessEnforced && !description.getRequiresTls()) {
+      throw rejection(
           Code.PRECONDITION,
           "id",
-          wanted.id() + " accepts plaintext connections, but access control is enabled; start it with tls.mode set to require");
+          requested.id() + " accepts plaintext connections, but access control is enabled; start it with tls.mode set to require");
     }
-    requireSame("api_address", wanted.apiAddress(), description.getApiAddress());
-    requireSame("raft_address", wanted.raftAddress(), description.getRaftAddress());
+    requireAdvertised("api_address", requested.apiAddress(), description.getApiAddress());
+    requireAdvertised("raft_address", requested.raftAddress(), description.getRaftAddress());
     return description.getDirectory();
   }
 
   /**
    * Checks that the requested address is the one that the coordinator advertises. Ratis does not verify which server responds at an address, so one disk could otherwise count as two voters.
    */
-  private static void requireSame(String field, String wanted, String said)
+  private static void requireAdvertised(String field, String requested, String advertised)
       throws MembershipException {
-    if (!wanted.equals(said)) {
-      throw refused(
-          Code.PRECONDITION, field, "is %s, but the coordinator advertises %s".formatted(wanted, said));
+    if (!requested.equals(advertised)) {
+      throw rejection(
+          Code.PRECONDITION, field, "is %s, but the coordinator advertises %s".formatted(requested, advertised));
     }
   }
 
@@ -210,22 +210,22 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           .at(registered.id(), registered.apiAddress())
           .admit(registered.id(), registered.directory(), directory.marker().group());
     } catch (IOException e) {
-      throw refused(
+      throw rejection(
           Code.PRECONDITION,
           "api_address",
           "coordinator %s is registered but did not accept its admission (%s); retry the request".formatted(registered.id(), e.getMessage()));
     }
   }
 
-  private void vote(List<RaftPeer> current, List<RaftPeer> next) throws MembershipException {
+  private void changeVoters(List<RaftPeer> current, List<RaftPeer> next) throws MembershipException {
     RaftClientReply reply = await(log.changeVoters(current, next));
     if (!reply.isSuccess()) {
-      throw refused(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
+      throw rejection(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
     }
   }
 
   private void propose(Command command, Actor actor) throws MembershipException {
-    if (await(proposals.propose(command, actor)) instanceof Outcome.Rejected rejected) {
+    if (await(proposer.propose(command, actor)) instanceof Outcome.Rejected rejected) {
       throw new MembershipException(rejected);
     }
   }
@@ -233,7 +233,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private void requireLeadership() throws MembershipException {
     LogStatus status = log.status();
     if (status.role() != LogStatus.RaftRole.LEADER) {
-      throw refused(
+      throw rejection(
           Code.PRECONDITION, "", "only the leader can add or remove coordinators; the leader is " + status.leaderId());
     }
   }
@@ -244,21 +244,21 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
 
   private static <T> T await(CompletableFuture<T> step) throws MembershipException {
     try {
-      return step.get(STEP_SECONDS, TimeUnit.SECONDS);
+      return step.get(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw refused(Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
+      throw rejection(Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
     } catch (TimeoutException e) {
-      throw refused(
+      throw rejection(
           Code.CONFLICT,
           "",
-          "the change may or may not have been applied: timed out after " + STEP_SECONDS + " s");
+          "the change may or may not have been applied: timed out after " + STEP_TIMEOUT_SECONDS + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw refused(Code.CONFLICT, "", "this coordinator is shutting down");
+      throw rejection(Code.CONFLICT, "", "this coordinator is shutting down");
     }
   }
 
-  private static MembershipException refused(Code code, String field, String message) {
+  private static MembershipException rejection(Code code, String field, String message) {
     return new MembershipException(new Outcome.Rejected(code, field, message));
   }
 
@@ -266,23 +266,23 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
    * One membership change.
    */
   private interface Change {
-    void make() throws MembershipException;
+    void execute() throws MembershipException;
   }
 
   private CompletableFuture<Void> change(Change change) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     try {
-      thread.execute(() -> make(change, done));
+      thread.execute(() -> execute(change, done));
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(
-          refused(Code.CONFLICT, "", "too many membership changes are pending, or this coordinator is shutting down"));
+          rejection(Code.CONFLICT, "", "too many membership changes are pending, or this coordinator is shutting down"));
     }
     return done;
   }
 
-  private static void make(Change change, CompletableFuture<Void> done) {
+  private static void execute(Change change, CompletableFuture<Void> done) {
     try {
-      change.make();
+      change.execute();
       done.complete(null);
     } catch (MembershipException | RuntimeException e) {
       done.completeExceptionally(e);

@@ -26,28 +26,28 @@ import org.slf4j.LoggerFactory;
  */
 final class RoundProposer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RoundProposer.class);
-  private static final int WAITING = 1_024;
+  private static final int QUEUE_CAPACITY = 1_024;
 
-  private final BlockingQueue<Round> waiting = new ArrayBlockingQueue<>(WAITING);
+  private final BlockingQueue<Round> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final ClientId client = ClientId.randomId();
   private final RaftClientAsynchronousProtocol division;
   private final RaftPeerId self;
   private final RaftGroupId group;
-  private final Consumer<RoundId> failed;
+  private final Consumer<RoundId> onFailure;
   private final FaultHandler faults;
   private final Thread thread = DaemonThreads.named("raft-propose").newThread(this::run);
-  private long calls;
+  private long lastCallId;
 
   /**
    * Creates a proposer, which submits nothing until {@link #start} is called.
    * @param division the division to call directly; going through the server would involve two more threads
-   * @param failed receives the id of each failed round; may be called from any thread
+   * @param onFailure receives the id of each failed round; may be called from any thread
    */
-  RoundProposer(RaftServer.Division division, Consumer<RoundId> failed, FaultHandler faults) {
+  RoundProposer(RaftServer.Division division, Consumer<RoundId> onFailure, FaultHandler faults) {
     this.division = (RaftClientAsynchronousProtocol) division;
     this.self = division.getId();
     this.group = division.getGroup().getGroupId();
-    this.failed = failed;
+    this.onFailure = onFailure;
     this.faults = faults;
   }
 
@@ -59,15 +59,15 @@ final class RoundProposer implements AutoCloseable {
    * Queues a round without blocking.
    */
   void propose(Round round) {
-    if (!waiting.offer(round)) {
-      failed.accept(round.id());
+    if (!queue.offer(round)) {
+      onFailure.accept(round.id());
     }
   }
 
   private void run() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        submit(waiting.take());
+        submit(queue.take());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -85,10 +85,10 @@ final class RoundProposer implements AutoCloseable {
     }
     var unused =
         reply.whenComplete(
-            (answer, failure) -> {
-              if (failure != null || !answer.isSuccess()) {
-                LOG.debug("proposal of round {} failed: {}", round.id(), answer, failure);
-                failed.accept(round.id());
+            (response, failure) -> {
+              if (failure != null || !response.isSuccess()) {
+                LOG.debug("proposal of round {} failed: {}", round.id(), response, failure);
+                onFailure.accept(round.id());
               }
             });
   }
@@ -99,7 +99,7 @@ final class RoundProposer implements AutoCloseable {
         .setClientId(client)
         .setServerId(self)
         .setGroupId(group)
-        .setCallId(++calls)
+        .setCallId(++lastCallId)
         .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes)))
         .setType(RaftClientRequest.writeRequestType())
         .build();

@@ -63,7 +63,7 @@ final class SegmentCheck {
         new SegmentCheck(file).closed(entries);
       } else if (open.matches()) {
         SegmentCheck segment = new SegmentCheck(file);
-        if (segment.notBegun() && Long.parseLong(open.group(1)) == next) {
+        if (segment.isUnwritten() && Long.parseLong(open.group(1)) == next) {
           Files.delete(file);
           DurableFiles.sync(current);
           LOG.warn("deleted log segment {}, which was preallocated but never written", file);
@@ -100,17 +100,17 @@ final class SegmentCheck {
     }
   }
 
-  private boolean notBegun() {
-    return bytes.length > 0 && records.zeros(0, bytes.length);
+  private boolean isUnwritten() {
+    return bytes.length > 0 && records.isAllZeros(0, bytes.length);
   }
 
   private void closed(long entries) throws IOException {
     Scan scan = scan();
     if (!scan.clean()) {
-      throw damaged("the record at byte " + scan.end() + " is corrupt");
+      throw corruptSegment("the record at byte " + scan.end() + " is corrupt");
     }
     if (scan.records() != entries) {
-      throw damaged("expected " + entries + " entries but found " + scan.records());
+      throw corruptSegment("expected " + entries + " entries but found " + scan.records());
     }
   }
 
@@ -119,8 +119,8 @@ final class SegmentCheck {
     if (scan.clean()) {
       return;
     }
-    if (!torn(scan.end())) {
-      throw damaged("the record at byte " + scan.end() + " is corrupt");
+    if (!isTorn(scan.end())) {
+      throw corruptSegment("the record at byte " + scan.end() + " is corrupt");
     }
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
       channel.truncate(scan.end());
@@ -140,37 +140,37 @@ final class SegmentCheck {
   private Scan scan() throws IOException {
     if (bytes.length < HEADER.length
         || !ByteBuffer.wrap(bytes, 0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
-      throw damaged(bytes.length == 0 ? "the file is empty" : "the header is corrupt");
+      throw corruptSegment(bytes.length == 0 ? "the file is empty" : "the header is corrupt");
     }
     int position = HEADER.length;
-    long whole = 0;
+    long validRecords = 0;
     while (position < bytes.length && bytes[position] != 0) {
-      if (!records.isWhole(position)) {
-        return new Scan(whole, position, false);
+      if (!records.isValid(position)) {
+        return new Scan(validRecords, position, false);
       }
       position = (int) records.end(position);
-      whole++;
+      validRecords++;
     }
-    return new Scan(whole, position, records.zeros(position, bytes.length));
+    return new Scan(validRecords, position, records.isAllZeros(position, bytes.length));
   }
 
   /**
    * Returns whether the record is a torn write: part of it is missing, and no valid record follows. A corrupt length field can look the same while hiding acknowledged entries, so that case is ruled out too.
    */
-  private boolean torn(int start) {
-    return lacksPart(start)
-        && !records.isWholeButForOneBitOfItsLength(start)
-        && !records.anyWholeAfter(start);
+  private boolean isTorn(int start) {
+    return isIncomplete(start)
+        && !records.hasFlippedLengthBit(start)
+        && !records.hasValidRecordAfter(start);
   }
 
-  private boolean lacksPart(int start) {
+  private boolean isIncomplete(int start) {
     long end = records.end(start);
     if (end > bytes.length) {
-      return end != Long.MAX_VALUE || records.zeros(start + 1, bytes.length);
+      return end != Long.MAX_VALUE || records.isAllZeros(start + 1, bytes.length);
     }
     int last = (int) end;
-    return records.zeros(last, bytes.length)
-        && (records.zeros(last - SegmentRecords.CHECKSUM_BYTES, last)
+    return records.isAllZeros(last, bytes.length)
+        && (records.isAllZeros(last - SegmentRecords.CHECKSUM_BYTES, last)
             || hasMissingSector(start, last));
   }
 
@@ -178,15 +178,15 @@ final class SegmentCheck {
     for (int sector = start - start % SECTOR_BYTES; sector < end; sector += SECTOR_BYTES) {
       int from = Math.max(sector, start);
       int to = Math.min(sector + SECTOR_BYTES, end);
-      if (to - from >= SegmentRecords.CHECKSUM_BYTES && records.zeros(from, to)) {
+      if (to - from >= SegmentRecords.CHECKSUM_BYTES && records.isAllZeros(from, to)) {
         return true;
       }
     }
     return false;
   }
 
-  private UnusableDirectoryException damaged(String how) {
+  private UnusableDirectoryException corruptSegment(String detail) {
     return new UnusableDirectoryException(
-        "log segment " + file + ": " + how + ". " + DataDirectory.rejoin());
+        "log segment " + file + ": " + detail + ". " + DataDirectory.rejoinAdvice());
   }
 }

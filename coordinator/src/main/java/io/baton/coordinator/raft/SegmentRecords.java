@@ -12,11 +12,11 @@ final class SegmentRecords {
   /**
    * The first protobuf tag of a log entry. Fields 1 and 2 are the term and the index, both varints.
    */
-  private static final byte TERM = 1 << 3;
+  private static final byte TERM_TAG = 1 << 3;
 
-  private static final byte INDEX = 2 << 3;
-  private static final int LONGEST_LENGTH = 5;
-  private static final int LONGEST_NUMBER = 10;
+  private static final byte INDEX_TAG = 2 << 3;
+  private static final int MAX_LENGTH_BYTES = 5;
+  private static final int MAX_VARINT_BYTES = 10;
 
   private final byte[] bytes;
 
@@ -31,7 +31,7 @@ final class SegmentRecords {
    * Returns the end offset of the record at {@code start} according to its length field, which may point beyond the file. Returns {@link Long#MAX_VALUE} if the length is not a valid varint.
    */
   long end(int start) {
-    int entry = afterNumber(start, LONGEST_LENGTH);
+    int entry = skipVarint(start, MAX_LENGTH_BYTES);
     if (entry < 0) {
       return Long.MAX_VALUE;
     }
@@ -45,22 +45,22 @@ final class SegmentRecords {
   /**
    * Returns whether the record at {@code start} fits in the file and has a valid checksum.
    */
-  boolean isWhole(int start) {
+  boolean isValid(int start) {
     long end = end(start);
-    return end <= bytes.length && checksumFits(start, (int) end);
+    return end <= bytes.length && checksumMatches(start, (int) end);
   }
 
   /**
    * Returns whether flipping one bit of its length field would make the record valid.
    */
-  boolean isWholeButForOneBitOfItsLength(int start) {
+  boolean hasFlippedLengthBit(int start) {
     byte[] copy = bytes.clone();
-    SegmentRecords turned = new SegmentRecords(copy);
-    int last = Math.min(start + LONGEST_LENGTH, copy.length);
+    SegmentRecords flipped = new SegmentRecords(copy);
+    int last = Math.min(start + MAX_LENGTH_BYTES, copy.length);
     for (int i = start; i < last; i++) {
       for (int bit = 0; bit < Byte.SIZE; bit++) {
         copy[i] ^= (byte) (1 << bit);
-        if (turned.isWhole(start)) {
+        if (flipped.isValid(start)) {
           return true;
         }
         copy[i] ^= (byte) (1 << bit);
@@ -72,23 +72,23 @@ final class SegmentRecords {
   /**
    * Returns whether a valid record with a log entry begins anywhere after {@code start}.
    */
-  boolean anyWholeAfter(int start) {
-    return nextWhole(start) >= 0;
+  boolean hasValidRecordAfter(int start) {
+    return findNextValid(start) >= 0;
   }
 
   /**
    * Returns the offset of the first valid record after {@code start}, or -1 if there is none.
    */
-  int nextWhole(int start) {
+  int findNextValid(int start) {
     for (int i = start + 1; i < bytes.length; i++) {
-      if (holdsEntry(i) && isWhole(i)) {
+      if (startsLikeEntry(i) && isValid(i)) {
         return i;
       }
     }
     return -1;
   }
 
-  boolean zeros(int from, int to) {
+  boolean isAllZeros(int from, int to) {
     for (int i = from; i < to; i++) {
       if (bytes[i] != 0) {
         return false;
@@ -100,20 +100,20 @@ final class SegmentRecords {
   /**
    * Returns whether the record starts like a log entry. This cheap test avoids computing a large checksum at most offsets.
    */
-  private boolean holdsEntry(int start) {
-    int entry = afterNumber(start, LONGEST_LENGTH);
-    if (entry < 0 || entry == bytes.length || bytes[entry] != TERM) {
+  private boolean startsLikeEntry(int start) {
+    int entry = skipVarint(start, MAX_LENGTH_BYTES);
+    if (entry < 0 || entry == bytes.length || bytes[entry] != TERM_TAG) {
       return false;
     }
-    int index = afterNumber(entry + 1, LONGEST_NUMBER);
-    return index > 0 && index < bytes.length && bytes[index] == INDEX;
+    int index = skipVarint(entry + 1, MAX_VARINT_BYTES);
+    return index > 0 && index < bytes.length && bytes[index] == INDEX_TAG;
   }
 
   /**
    * Returns the offset after the varint at {@code start}, or -1 if it does not end within the given number of bytes or within the file.
    */
-  private int afterNumber(int start, int most) {
-    for (int i = start; i < Math.min(start + most, bytes.length); i++) {
+  private int skipVarint(int start, int maxBytes) {
+    for (int i = start; i < Math.min(start + maxBytes, bytes.length); i++) {
       if (bytes[i] >= 0) {
         return i + 1;
       }
@@ -121,10 +121,10 @@ final class SegmentRecords {
     return -1;
   }
 
-  private boolean checksumFits(int start, int end) {
-    CRC32C sum = new CRC32C();
-    sum.update(bytes, start, end - CHECKSUM_BYTES - start);
+  private boolean checksumMatches(int start, int end) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(bytes, start, end - CHECKSUM_BYTES - start);
     return ByteBuffer.wrap(bytes, end - CHECKSUM_BYTES, CHECKSUM_BYTES).getInt()
-        == (int) sum.getValue();
+        == (int) checksum.getValue();
   }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Downloads a snapshot from the leader through the peer service. A failed attempt is not fatal, because the leader repeats its install notification.
  */
-final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
+final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
 
   private final String group;
@@ -30,11 +30,11 @@ final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Position> fetch(RaftPeerProto leader, long least) {
+  public CompletableFuture<Position> fetch(RaftPeerProto leader, long minIndex) {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            return fetchNow(leader, least);
+            return fetchNow(leader, minIndex);
           } catch (IOException e) {
             LOG.warn("failed to fetch a snapshot from {}", leader.getId().toStringUtf8(), e);
             throw new CompletionException(e);
@@ -43,12 +43,12 @@ final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
         thread);
   }
 
-  private Position fetchNow(RaftPeerProto leader, long least) throws IOException {
+  private Position fetchNow(RaftPeerProto leader, long minIndex) throws IOException {
     String id = leader.getId().toStringUtf8();
     Position position = peers.at(id, leader.getClientAddress()).fetchSnapshot(group, snapshots);
-    if (position.index() < least) {
+    if (position.index() < minIndex) {
       throw new IOException(
-          "the snapshot from " + id + " ends at index " + position.index() + ", but must include index " + least);
+          "the snapshot from " + id + " ends at index " + position.index() + ", but must include index " + minIndex);
     }
     LOG.info("snapshot={}/{} from={}", position.term(), position.index(), id);
     return position;

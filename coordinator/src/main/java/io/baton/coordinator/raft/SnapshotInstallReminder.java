@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotInstallReminder {
   private final RaftServer.Division division;
   private final TermIndex firstInLog;
-  private @Nullable Following last;
+  private @Nullable LeaderTerm last;
 
   /**
    * Creates a reminder for one snapshot.
@@ -31,7 +31,7 @@ final class SnapshotInstallReminder {
   /**
    * The leader and term that this coordinator follows. The two are not read atomically.
    */
-  private record Following(RaftPeerId leader, long term) {}
+  private record LeaderTerm(RaftPeerId leader, long term) {}
 
   /**
    * Sends the notification if the leader and term are unchanged since the previous call. A new term can briefly be seen together with the previous leader, and Ratis would accept that coordinator as the new term's leader. Blocks while the snapshot is loaded.
@@ -39,23 +39,23 @@ final class SnapshotInstallReminder {
   void remind() throws IOException {
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
-    Following now =
-        leader == null || !info.isFollower() ? null : new Following(leader, info.getCurrentTerm());
-    if (now != null && now.equals(last)) {
-      var unused = division.getRaftServer().installSnapshot(notification(now));
+    LeaderTerm current =
+        leader == null || !info.isFollower() ? null : new LeaderTerm(leader, info.getCurrentTerm());
+    if (current != null && current.equals(last)) {
+      var unused = division.getRaftServer().installSnapshot(notification(current));
     }
-    last = now;
+    last = current;
   }
 
-  private InstallSnapshotRequestProto notification(Following following) {
+  private InstallSnapshotRequestProto notification(LeaderTerm leaderTerm) {
     return InstallSnapshotRequestProto.newBuilder()
         .setServerRequest(
             RaftRpcRequestProto.newBuilder()
-                .setRequestorId(following.leader().toByteString())
+                .setRequestorId(leaderTerm.leader().toByteString())
                 .setReplyId(division.getId().toByteString())
                 .setRaftGroupId(
                     ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId())))
-        .setLeaderTerm(following.term())
+        .setLeaderTerm(leaderTerm.term())
         .setNotification(
             NotificationProto.newBuilder().setFirstAvailableTermIndex(firstInLog.toProto()))
         .build();

@@ -7,62 +7,62 @@ import java.util.concurrent.TimeUnit;
  * <p>The coordinators' schedules are staggered, so that the disks of a majority only have the log to write at any time. With three coordinators, for example, they are offset by a third of each interval. Not thread-safe.
  */
 final class SnapshotPolicy {
-  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final RaftConfig.Retention retention;
-  private final int turn;
+  private final int rank;
   private final int coordinators;
-  private long takenNanos;
+  private long lastSnapshotNanos;
   private long notBeforeNanos;
-  private long bytesWhenTaken;
+  private long bytesAtLastSnapshot;
 
   SnapshotPolicy(RaftConfig config, long nowNanos) {
     this.retention = config.retention();
-    this.turn =
+    this.rank =
         (int)
             config.coordinators().stream()
                 .filter(peer -> peer.id().compareTo(config.self()) < 0)
                 .count();
     this.coordinators = config.coordinators().size();
     this.notBeforeNanos = nowNanos;
-    this.takenNanos = nowNanos - ahead(retention.snapshotEvery().toNanos());
-    this.bytesWhenTaken = -ahead(retention.snapshotLogBytes());
+    this.lastSnapshotNanos = nowNanos - staggerOffset(retention.snapshotInterval().toNanos());
+    this.bytesAtLastSnapshot = -staggerOffset(retention.snapshotLogBytes());
   }
 
   /**
    * Returns whether a snapshot is due. Snapshots of a large state are expensive, so the byte threshold is at least the size of the state.
-   * @param newest the last index in the newest snapshot, or a negative value if there is none
-   * @param applied the last index that a new snapshot would include
+   * @param snapshotIndex the last index in the newest snapshot, or a negative value if there is none
+   * @param appliedIndex the last index that a new snapshot would include
    * @param appliedBytes the total size of the entries applied since this process started
    * @param stateBytes the size of the state in the newest snapshot
    */
-  boolean isDue(long newest, long applied, long appliedBytes, long stateBytes, long nowNanos) {
+  boolean isDue(long snapshotIndex, long appliedIndex, long appliedBytes, long stateBytes, long nowNanos) {
     return nowNanos - notBeforeNanos >= 0
-        && (interval(applied) > interval(Math.max(0, newest))
-            || nowNanos - takenNanos >= retention.snapshotEvery().toNanos()
-            || appliedBytes - bytesWhenTaken >= Math.max(retention.snapshotLogBytes(), stateBytes));
+        && (interval(appliedIndex) > interval(Math.max(0, snapshotIndex))
+            || nowNanos - lastSnapshotNanos >= retention.snapshotInterval().toNanos()
+            || appliedBytes - bytesAtLastSnapshot >= Math.max(retention.snapshotLogBytes(), stateBytes));
   }
 
   /**
    * Delays the next attempt after a failure, such as a lack of disk space. A failed attempt costs as much as a successful one.
    */
-  void failed(long nowNanos) {
-    notBeforeNanos = nowNanos + PAUSE_NANOS;
+  void recordFailure(long nowNanos) {
+    notBeforeNanos = nowNanos + RETRY_DELAY_NANOS;
   }
 
-  void taken(long appliedBytes, long nowNanos) {
-    takenNanos = nowNanos;
-    bytesWhenTaken = appliedBytes;
+  void recordSnapshot(long appliedBytes, long nowNanos) {
+    lastSnapshotNanos = nowNanos;
+    bytesAtLastSnapshot = appliedBytes;
   }
 
   /**
    * Returns the number of the snapshot interval that contains the index. It depends only on the index, so restarts do not shift the staggering.
    */
   private long interval(long index) {
-    return (index + ahead(retention.snapshotEntries())) / retention.snapshotEntries();
+    return (index + staggerOffset(retention.snapshotEntries())) / retention.snapshotEntries();
   }
 
-  private long ahead(long interval) {
-    return interval / coordinators * turn;
+  private long staggerOffset(long interval) {
+    return interval / coordinators * rank;
   }
 }

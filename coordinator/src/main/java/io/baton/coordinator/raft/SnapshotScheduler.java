@@ -13,8 +13,8 @@ final class SnapshotScheduler {
   private final LongSupplier appliedBytes;
   private final SnapshotStore snapshots;
   private final SnapshotTaker taker;
-  private final SnapshotPolicy turns;
-  private volatile long forgotten = -1;
+  private final SnapshotPolicy policy;
+  private volatile long purgedIndex = -1;
 
   /**
    * Creates a scheduler.
@@ -30,7 +30,7 @@ final class SnapshotScheduler {
     this.appliedBytes = appliedBytes;
     this.snapshots = snapshots;
     this.taker = taker;
-    this.turns = new SnapshotPolicy(config, System.nanoTime());
+    this.policy = new SnapshotPolicy(config, System.nanoTime());
   }
 
   void tick() {
@@ -39,27 +39,27 @@ final class SnapshotScheduler {
     if (applied <= newest) {
       return;
     }
-    if (newest > forgotten) {
-      forgetLog(newest);
+    if (newest > purgedIndex) {
+      purgeLog(newest);
     }
     long bytes = appliedBytes.getAsLong();
-    if (!turns.isDue(newest, applied, bytes, snapshots.stateBytes(), System.nanoTime())) {
+    if (!policy.isDue(newest, applied, bytes, snapshots.stateBytes(), System.nanoTime())) {
       return;
     }
     if (taker.take().isPresent()) {
-      turns.taken(bytes, System.nanoTime());
+      policy.recordSnapshot(bytes, System.nanoTime());
     } else {
-      turns.failed(System.nanoTime());
+      policy.recordFailure(System.nanoTime());
     }
   }
 
   /**
    * Requests a log purge. Ratis rejects the request while it is loading a snapshot, in which case the next tick retries.
    */
-  private void forgetLog(long upTo) {
+  private void purgeLog(long upTo) {
     var unused =
-        log.forgetBehindSnapshot()
+        log.purgeUpToSnapshot()
             .thenApply(RaftClientReply::isSuccess)
-            .thenAccept(done -> forgotten = done ? Math.max(forgotten, upTo) : forgotten);
+            .thenAccept(done -> purgedIndex = done ? Math.max(purgedIndex, upTo) : purgedIndex);
   }
 }

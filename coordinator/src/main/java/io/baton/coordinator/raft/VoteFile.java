@@ -32,7 +32,7 @@ final class VoteFile {
   private final Path original;
   private final Path copy;
   private final String self;
-  private byte[] copied = {};
+  private byte[] lastCopied = {};
 
   VoteFile(RaftConfig config, String group) {
     this.original = config.groupDirectory(group).resolve("current").resolve("raft-meta");
@@ -50,10 +50,10 @@ final class VoteFile {
     if (!Files.exists(original)) {
       return; // Ratis is replacing the file.
     }
-    byte[] now = Files.readAllBytes(original);
-    if (now.length > 0 && !Arrays.equals(now, copied)) {
-      DurableFiles.write(copy, now);
-      copied = now;
+    byte[] content = Files.readAllBytes(original);
+    if (content.length > 0 && !Arrays.equals(content, lastCopied)) {
+      DurableFiles.write(copy, content);
+      lastCopied = content;
     }
   }
 
@@ -64,7 +64,7 @@ final class VoteFile {
   void check() throws IOException {
     if (!Files.exists(original)) {
       throw new UnusableDirectoryException(
-          "the Raft vote file " + original + " is missing. " + DataDirectory.rejoin());
+          "the Raft vote file " + original + " is missing. " + DataDirectory.rejoinAdvice());
     }
     if (Files.size(original) == 0) {
       restore();
@@ -75,15 +75,15 @@ final class VoteFile {
   private void restore() throws IOException {
     if (!Files.exists(copy)) {
       throw new UnusableDirectoryException(
-          "the Raft vote file " + original + " is empty and has no backup copy. " + DataDirectory.rejoin());
+          "the Raft vote file " + original + " is empty and has no backup copy. " + DataDirectory.rejoinAdvice());
     }
     long term =
         TERMS_SKIPPED
-            + termIn(Files.readAllBytes(copy))
+            + parseTerm(Files.readAllBytes(copy))
                 .orElseThrow(
                     () ->
                         new UnusableDirectoryException(
-                            "the Raft vote file " + original + " is empty and its backup copy is corrupt. " + DataDirectory.rejoin()));
+                            "the Raft vote file " + original + " is empty and its backup copy is corrupt. " + DataDirectory.rejoinAdvice()));
     String restored = "term=" + term + "\nvotedFor=" + self + "\n";
     DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));
     LOG.warn("restored the empty Raft vote file {} with term {}", original, term);
@@ -92,7 +92,7 @@ final class VoteFile {
   /**
    * Returns the term in the file, or empty if it has none. Guessing a term could lead to a double vote.
    */
-  static OptionalLong termIn(byte[] file) {
+  static OptionalLong parseTerm(byte[] file) {
     Matcher term = TERM.matcher(new String(file, StandardCharsets.ISO_8859_1));
     return term.find() ? OptionalLong.of(Long.parseLong(term.group(1))) : OptionalLong.empty();
   }

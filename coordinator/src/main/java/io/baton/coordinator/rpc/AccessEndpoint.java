@@ -35,15 +35,15 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AuthInterceptor gate;
-  private final VoterChanges membership;
+  private final AuthInterceptor auth;
+  private final VoterChanges voterChanges;
 
   AccessEndpoint(
-      CoordinatorApi api, CoreQueue core, AuthInterceptor gate, VoterChanges membership) {
-    this.membership = membership;
+      CoordinatorApi api, CoreQueue core, AuthInterceptor auth, VoterChanges voterChanges) {
+    this.voterChanges = voterChanges;
     this.api = api;
     this.core = core;
-    this.gate = gate;
+    this.auth = auth;
   }
 
   @Override
@@ -63,20 +63,20 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   @Override
   public void getAudience(GetAudienceRequest request, StreamObserver<GetAudienceResponse> out) {
     Caller caller = AuthInterceptor.caller();
-    if (gate.doubts(caller)) {
+    if (auth.mayHaveStaleAccounts(caller)) {
       out.onError(AuthInterceptor.notCaughtUp());
       return;
     }
-    AccessIndex now = gate.index();
-    GetAudienceResponse.Builder answer =
-        GetAudienceResponse.newBuilder().setVersion(now.version() + " " + caller.name());
-    if (now.access().enforced() && !answer.getVersion().equals(request.getVersion())) {
-      List<String> groups = caller.account(now.access()).map(Account::groups).orElse(List.of());
-      answer.setEnforced(true);
-      PortAccessLists.of(now.access(), gate.trust().coordinatorNames(), groups)
-          .forEach(account -> answer.addAccounts(AccountCodec.encode(account)));
+    AccessIndex index = auth.index();
+    GetAudienceResponse.Builder response =
+        GetAudienceResponse.newBuilder().setVersion(index.version() + " " + caller.name());
+    if (index.access().enforced() && !response.getVersion().equals(request.getVersion())) {
+      List<String> groups = caller.account(index.access()).map(Account::groups).orElse(List.of());
+      response.setEnforced(true);
+      PortAccessLists.of(index.access(), auth.trust().coordinatorNames(), groups)
+          .forEach(account -> response.addAccounts(AccountCodec.encode(account)));
     }
-    UnaryResponse.send(out, answer.build());
+    UnaryResponse.send(out, response.build());
   }
 
   @Override
@@ -93,8 +93,8 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
           () ->
               api.read(
                   true,
-                  view -> look(view, caller, request),
-                  UnaryResponse.then(out, look -> decide(look, change, out))));
+                  view -> precheck(view, caller, request),
+                  UnaryResponse.then(out, precheck -> submitIfAllowed(precheck, change, out))));
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }
@@ -102,35 +102,35 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   /**
    * The result of checking an access change against the current state.
-   * @param obstacle the reason to reject the change, or empty if there is none
-   * @param toAsk the coordinators that must confirm that they require TLS before the change is submitted
+   * @param rejectionReason the reason to reject the change, or empty if there is none
+   * @param coordinatorsToCheck the coordinators that must confirm that they require TLS before the change is submitted
    */
-  private record Precheck(Optional<String> obstacle, List<CoordinatorInfo> toAsk) {}
+  private record Precheck(Optional<String> rejectionReason, List<CoordinatorInfo> coordinatorsToCheck) {}
 
-  private Precheck look(StateView view, Caller caller, ChangeAccessRequest request) {
+  private Precheck precheck(StateView view, Caller caller, ChangeAccessRequest request) {
     AccessControl access = view.state().access();
     return new Precheck(
-        obstacle(access, caller, request),
+        rejectionReason(access, caller, request),
         request.getEnforce() && !access.enforced()
             ? view.state().coordinators().values().stream().filter(each -> !each.retired()).toList()
             : List.of());
   }
 
-  private void decide(
-      Precheck look, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
-    if (look.obstacle().isPresent()) {
-      refuse(look.obstacle().get(), out);
+  private void submitIfAllowed(
+      Precheck precheck, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
+    if (precheck.rejectionReason().isPresent()) {
+      reject(precheck.rejectionReason().get(), out);
       return;
     }
     var unused =
-        membership
-            .lenient(look.toAsk())
+        voterChanges
+            .findNotRequiringTls(precheck.coordinatorsToCheck())
             .thenAcceptAsync(
-                lenient -> {
-                  if (lenient.isEmpty()) {
+                withoutTls -> {
+                  if (withoutTls.isEmpty()) {
                     submit(change, out);
                   } else {
-                    refuse(PLAINTEXT + "; these coordinators do not require TLS or did not respond: " + String.join(", ", lenient), out);
+                    reject(PLAINTEXT + "; these coordinators do not require TLS or did not respond: " + String.join(", ", withoutTls), out);
                   }
                 },
                 core);
@@ -147,22 +147,22 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
                     ChangeAccessResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
-  private static void refuse(String why, StreamObserver<?> out) {
-    out.onError(GrpcErrors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", why)));
+  private static void reject(String reason, StreamObserver<?> out) {
+    out.onError(GrpcErrors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", reason)));
   }
 
   /**
    * Returns the reason to reject the change, if there is one. Unauthenticated callers may not change accounts even while access control is off, because their accounts would remain valid after it is turned on.
    */
-  private Optional<String> obstacle(
+  private Optional<String> rejectionReason(
       AccessControl access, Caller caller, ChangeAccessRequest request) {
-    if (!caller.isProven()) {
+    if (!caller.isAuthenticated()) {
       return Optional.of("only an authenticated client can change accounts; set up TLS first");
     }
     if (!request.getEnforce()) {
       return Optional.empty();
     }
-    if (!gate.trust().requiresProof()) {
+    if (!auth.trust().requiresAuthentication()) {
       return Optional.of(PLAINTEXT);
     }
     boolean admin =

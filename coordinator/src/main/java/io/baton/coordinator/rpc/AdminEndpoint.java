@@ -85,26 +85,26 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final MemberQueries members;
   private final LeaseQueries leases;
   private final CoordinatorChanges coordinators;
-  private final FeatureLevelUpgrade level;
+  private final FeatureLevelUpgrade levelUpgrade;
   private final GroupLimit limit;
-  private final MinIntervalLimiter walks =
+  private final MinIntervalLimiter stateHashLimiter =
       new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime);
 
   AdminEndpoint(
       CoordinatorApi api,
       CoreQueue core,
-      VoterChanges membership,
+      VoterChanges voterChanges,
       ClusterQueries cluster,
-      int mostGroups) {
-    this.limit = new GroupLimit(api, mostGroups);
+      int maxGroups) {
+    this.limit = new GroupLimit(api, maxGroups);
     this.api = api;
     this.core = core;
     this.cluster = cluster;
     this.groups = new GroupQueries(cluster.safeTtlMillis());
     this.members = new MemberQueries(cluster.safeTtlMillis());
     this.leases = new LeaseQueries();
-    this.coordinators = new CoordinatorChanges(api, core, membership, cluster);
-    this.level = new FeatureLevelUpgrade(api, core, membership);
+    this.coordinators = new CoordinatorChanges(api, core, voterChanges, cluster);
+    this.levelUpgrade = new FeatureLevelUpgrade(api, core, voterChanges);
   }
 
   // ------------------------------------------------------------------ cluster
@@ -116,7 +116,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
   @Override
   public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
-    if (request.getWithStateHash() && !walks.allowed()) {
+    if (request.getWithStateHash() && !stateHashLimiter.tryAcquire()) {
       out.onError(GrpcErrors.overloaded());
       return;
     }
@@ -143,7 +143,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
   @Override
   public void raiseLevel(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
-    parse(out, () -> level.raise(request, out));
+    parse(out, () -> levelUpgrade.raise(request, out));
   }
 
   // ------------------------------------------------------------------ groups
@@ -176,7 +176,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         () -> {
           CommandRequest create = RequestCodec.create(request);
           if (request.getValidateOnly()) {
-            enqueue(out, () -> tryToCreate(create, out));
+            enqueue(out, () -> dryRunCreate(create, out));
             return;
           }
           submit(
@@ -193,7 +193,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         });
   }
 
-  private void tryToCreate(CommandRequest request, StreamObserver<CreateGroupResponse> out) {
+  private void dryRunCreate(CommandRequest request, StreamObserver<CreateGroupResponse> out) {
     GroupCommand.CreateGroup create = (GroupCommand.CreateGroup) request.command();
     GroupDryRun.run(
         api,
@@ -245,22 +245,22 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          CommandRequest asked = RequestCodec.switchover(request);
+          CommandRequest requested = RequestCodec.switchover(request);
           // Below feature level 3, every switchover revokes the lease immediately, and the force
           // flag cannot be written to the Raft log.
-          CommandRequest plain = RequestCodec.switchover(request.toBuilder().clearForce().build());
+          CommandRequest withoutForce = RequestCodec.switchover(request.toBuilder().clearForce().build());
           enqueue(
               out,
               () ->
                   limit.submit(
-                      !request.getForce() || hasReleases() ? asked : plain,
+                      !request.getForce() || hasReleases() ? requested : withoutForce,
                       UnaryResponse.applied(
-                          out, applied -> UnaryResponse.send(out, switchedOver(applied)))));
+                          out, applied -> UnaryResponse.send(out, switchoverResponse(applied)))));
         });
   }
 
   private boolean hasReleases() {
-    return LocalRead.of(api, view -> view.state().cluster().hasReleases(), true);
+    return LocalRead.of(api, view -> view.state().cluster().supportsGracefulReleases(), true);
   }
 
   @Override
@@ -325,10 +325,10 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             submit(
                 RequestCodec.revoke(request),
                 out,
-                applied -> UnaryResponse.send(out, revoked(applied))));
+                applied -> UnaryResponse.send(out, revokeResponse(applied))));
   }
 
-  private static RevokeResponse revoked(Outcome.Applied applied) {
+  private static RevokeResponse revokeResponse(Outcome.Applied applied) {
     RevokeResponse.Builder response = RevokeResponse.newBuilder().setRevision(applied.revision());
     if (applied.result() instanceof Outcome.HandoverBegun begun) {
       response.setRevision(begun.revokedRevision()).setFrom(begun.from()).setEpoch(begun.epoch());
@@ -381,7 +381,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<StateView, ExplainQuery.Explained> query = ExplainQuery.of(request);
+          Function<StateView, ExplainQuery.Result> query = ExplainQuery.of(request);
           enqueue(
               out,
               () ->
@@ -392,7 +392,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         });
   }
 
-  private static SwitchoverResponse switchedOver(Outcome.Applied applied) {
+  private static SwitchoverResponse switchoverResponse(Outcome.Applied applied) {
     SwitchoverResponse.Builder response =
         SwitchoverResponse.newBuilder().setRevision(applied.revision());
     if (applied.result() instanceof Outcome.HandoverBegun begun) {
@@ -426,17 +426,17 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   @Override
   public void listLeases(ListLeasesRequest request, StreamObserver<ListLeasesResponse> out) {
     parse(
-        out, () -> readOfGroup(request.getLocal(), request.getGroup(), leases.list(request), out));
+        out, () -> readForGroup(request.getLocal(), request.getGroup(), leases.list(request), out));
   }
 
   @Override
   public void listLocks(ListLocksRequest request, StreamObserver<ListLocksResponse> out) {
     parse(
         out,
-        () -> readOfGroup(request.getLocal(), request.getGroup(), LockQueries.list(request), out));
+        () -> readForGroup(request.getLocal(), request.getGroup(), LockQueries.list(request), out));
   }
 
-  private <T> void readOfGroup(
+  private <T> void readForGroup(
       boolean local, String group, Function<StateView, Optional<T>> query, StreamObserver<T> out) {
     enqueue(out, () -> api.read(!local, query, UnaryResponse.found(out, "group", group)));
   }
@@ -470,8 +470,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   }
 
   private void submit(
-      CommandRequest request, StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
-    enqueue(out, () -> limit.submit(request, UnaryResponse.applied(out, taken)));
+      CommandRequest request, StreamObserver<?> out, Consumer<Outcome.Applied> onApplied) {
+    enqueue(out, () -> limit.submit(request, UnaryResponse.applied(out, onApplied)));
   }
 
   /**

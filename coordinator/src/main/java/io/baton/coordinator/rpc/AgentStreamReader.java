@@ -29,10 +29,10 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final CoreQueue core;
   private final ServerCallStreamObserver<CoordinatorMessage> call;
   private final AgentStreamWriter outbound;
-  private final SessionAuthorizer guard;
+  private final SessionAuthorizer authorizer;
   private boolean opened;
   private CoordinatorApi.@Nullable AgentConnection connection;
-  private long resumed;
+  private long resumedSession;
   private boolean ended;
 
   AgentStreamReader(
@@ -40,8 +40,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
       CoreQueue core,
       ServerCallStreamObserver<CoordinatorMessage> call,
       AgentStreamWriter outbound,
-      SessionAuthorizer guard) {
-    this.guard = guard;
+      SessionAuthorizer authorizer) {
+    this.authorizer = authorizer;
     this.api = api;
     this.core = core;
     this.call = call;
@@ -53,12 +53,12 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     try {
       boolean first = !opened;
       opened = true;
-      Runnable work = first ? opening(message) : received(AgentMessageCodec.decode(message));
+      Runnable work = first ? openTask(message) : messageTask(AgentMessageCodec.decode(message));
       if (!core.offer(work)) {
-        cutOff(GrpcErrors.overloaded());
+        failStream(GrpcErrors.overloaded());
       }
     } catch (InvalidRequestException invalid) {
-      cutOff(GrpcErrors.of(invalid));
+      failStream(GrpcErrors.of(invalid));
     }
   }
 
@@ -87,27 +87,27 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
         });
   }
 
-  private Runnable opening(AgentMessage message) {
+  private Runnable openTask(AgentMessage message) {
     OpenRequest open = AgentMessageCodec.open(message);
-    long seen = FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
+    long seenRevision = FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
     return () ->
-        guard.witness(
+        authorizer.checkForRollback(
             open,
-            seen,
+            seenRevision,
             new ResponseHandler<>() {
               @Override
-              public void answer(Boolean oldCopy) {
-                if (oldCopy) {
-                  cutOff(GrpcErrors.oldCopy(seen));
+              public void onResponse(Boolean rolledBack) {
+                if (rolledBack) {
+                  failStream(GrpcErrors.rolledBack(seenRevision));
                 } else {
-                  guard
-                      .ofOpen(open)
-                      .ifPresentOrElse(AgentStreamReader.this::cutOff, () -> open(open));
+                  authorizer
+                      .checkOpen(open)
+                      .ifPresentOrElse(AgentStreamReader.this::failStream, () -> open(open));
                 }
               }
 
               @Override
-              public void refuse(RequestFailure why) {
+              public void onFailure(RequestFailure why) {
                 outbound.close(why);
               }
             });
@@ -115,25 +115,25 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private void open(OpenRequest open) {
     if (!ended) {
-      resumed = open.session();
+      resumedSession = open.session();
       connection = api.open(open, outbound);
       call.request(1);
     }
   }
 
-  private void cutOff(StatusRuntimeException why) {
+  private void failStream(StatusRuntimeException why) {
     outbound.fail(why);
     end();
   }
 
-  private Runnable received(FromAgent message) {
+  private Runnable messageTask(FromAgent message) {
     return () -> {
       Optional<StatusRuntimeException> denied =
-          guard.ofSession(Math.max(resumed, outbound.session()));
+          authorizer.checkSession(Math.max(resumedSession, outbound.session()));
       if (denied.isPresent()) {
-        cutOff(denied.get());
+        failStream(denied.get());
       } else if (connection != null) {
-        take(connection, message);
+        forward(connection, message);
         connection.whenReady(() -> call.request(1));
       }
     };
@@ -142,16 +142,16 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   /**
    * Passes a message to the connection. A join that is invalid or not authorized is rejected here, so that it is never stored in the Raft log.
    */
-  private void take(CoordinatorApi.AgentConnection to, FromAgent message) {
+  private void forward(CoordinatorApi.AgentConnection target, FromAgent message) {
     if (message instanceof FromAgent.Join join) {
       Outcome.Rejected invalid = InputValidation.join(join.command(0));
-      Outcome.Rejected refused = invalid != null ? invalid : guard.ofJoin(join);
+      Outcome.Rejected refused = invalid != null ? invalid : authorizer.checkJoin(join);
       if (refused != null) {
-        outbound.refuse(
+        outbound.rejectJoin(
             join, refused, LocalRead.of(api, (StateView view) -> view.state().revision(), 0L));
         return;
       }
     }
-    to.received(message);
+    target.received(message);
   }
 }

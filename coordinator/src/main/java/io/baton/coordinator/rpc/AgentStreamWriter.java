@@ -69,7 +69,7 @@ final class AgentStreamWriter implements AgentStream {
   /**
    * Sends the views that were held back. Called by gRPC when the stream can accept messages again.
    */
-  synchronized void ready() {
+  synchronized void onReady() {
     if (!ended) {
       sendHeldViews();
     }
@@ -88,7 +88,7 @@ final class AgentStreamWriter implements AgentStream {
    * Sends the rejection of a join. Must be called on the core thread.
    * @param revision the revision of the applied state
    */
-  void refuse(FromAgent.Join join, Outcome.Rejected why, long revision) {
+  void rejectJoin(FromAgent.Join join, Outcome.Rejected why, long revision) {
     send(new ToAgent.JoinAnswer(session, revision, join.joinId(), join.group(), null, why));
   }
 

@@ -43,71 +43,71 @@ public final class ApiServer implements AutoCloseable {
   public static final int MAX_MESSAGE_BYTES = 256 * 1024;
 
   private static final int THREADS = 4;
-  private static final long SMALLEST_CLIENT_KEEPALIVE_MILLIS = 500;
+  private static final long MIN_CLIENT_KEEPALIVE_MILLIS = 500;
 
   private final ExecutorService threads;
-  private final StartupInterceptor gate;
-  private final AuthInterceptor access;
+  private final StartupInterceptor startup;
+  private final AuthInterceptor auth;
   private final HealthStatusManager health = new HealthStatusManager();
   private final Server server;
 
   private ApiServer(
       ExecutorService threads,
-      StartupInterceptor gate,
-      AuthInterceptor access,
+      StartupInterceptor startup,
+      AuthInterceptor auth,
       NettyServerBuilder builder) {
-    this.access = access;
+    this.auth = auth;
     this.threads = threads;
-    this.gate = gate;
+    this.startup = startup;
     this.server = builder.addService(health.getHealthService()).build();
   }
 
   /**
-   * Starts the server. Until {@link #serving} is called, Baton's services reject every call with a "coordinator is starting" error.
+   * Starts the server. Until {@link #startServing} is called, Baton's services reject every call with a "coordinator is starting" error.
    * @param core the queue through which requests reach {@code api} on the core thread
    * @param wallMillis the wall clock, used only for timestamps that are shown to users
    * @param stateHash computes the SHA-256 hash of the canonical state, in hex
-   * @param unguarded services that are available immediately, because coordinators call them on each other during startup
+   * @param startupServices services that are available immediately, because coordinators call them on each other during startup
    * @throws IOException if the port cannot be bound
    */
   public static ApiServer start(
       InetSocketAddress bind,
       CoordinatorIdentity identity,
-      AuthInterceptor access,
+      AuthInterceptor auth,
       CoordinatorApi api,
       CoreQueue core,
-      VoterChanges membership,
+      VoterChanges voterChanges,
       BackupSource backups,
       LongSupplier wallMillis,
       Function<ClusterState, String> stateHash,
-      List<BindableService> unguarded)
+      List<BindableService> startupServices)
       throws IOException {
-    StartupInterceptor gate = new StartupInterceptor();
+    StartupInterceptor startup = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
     NettyServerBuilder builder =
-        TlsOrPlain.at(bind, access.trust().credentials())
-            .addTransportFilter(access)
-            .intercept(access)
+        TlsOrPlain.at(bind, auth.trust().credentials())
+            .addTransportFilter(auth)
+            .intercept(auth)
             .directExecutor()
             .intercept(new StatusTruncator())
-            .callExecutor(new Blocking(threads))
+            .callExecutor(new ExecutorSelector(threads))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .handshakeTimeout(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
-            .permitKeepAliveTime(SMALLEST_CLIENT_KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
+            .permitKeepAliveTime(MIN_CLIENT_KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
             .keepAliveTime(10, TimeUnit.SECONDS)
             .keepAliveTimeout(20, TimeUnit.SECONDS)
             .addService(
-                gate.guard(
-                    new AdminEndpoint(api, core, membership, cluster, access.limits().groups())))
-            .addService(gate.guard(new AccessEndpoint(api, core, access, membership)))
-            .addService(gate.guard(new SessionEndpoint(api, core, access, identity.devCluster())))
-            .addService(gate.guard(new WatchEndpoint(api, core)))
-            .addService(gate.guard(new BackupEndpoint(api, core, access, backups)))
+                startup.guard(
+                    new AdminEndpoint(api, core, voterChanges, cluster, auth.limits().groups())))
+            .addService(startup.guard(new AccessEndpoint(api, core, auth, voterChanges)))
+            .addService(startup.guard(new SessionEndpoint(api, core, auth, identity.devCluster())))
+            .addService(startup.guard(new WatchEndpoint(api, core)))
+            .addService(startup.guard(new BackupEndpoint(api, core, auth, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());
-    unguarded.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, gate, access, builder);
+    startupServices.forEach(builder::addService);
+    ApiServer server = new ApiServer(threads, startup, auth, builder);
     server.health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
     server.ready(false);
     server.open();
@@ -117,8 +117,8 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Selects the executor for each call. The admin, session and watch services never block, so they run on the transport thread: a thread handoff would cost more than their work. All other services use the thread pool, since calls between coordinators may wait for disk I/O.
    */
-  private record Blocking(Executor threads) implements ServerCallExecutorSupplier {
-    private static final Set<String> NEVER_WAIT =
+  private record ExecutorSelector(Executor threads) implements ServerCallExecutorSupplier {
+    private static final Set<String> NON_BLOCKING_SERVICES =
         Set.of(
             AdminServiceGrpc.SERVICE_NAME,
             SessionServiceGrpc.SERVICE_NAME,
@@ -127,7 +127,7 @@ public final class ApiServer implements AutoCloseable {
     @Override
     public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
       String service = call.getMethodDescriptor().getServiceName();
-      return service != null && NEVER_WAIT.contains(service) ? null : threads;
+      return service != null && NON_BLOCKING_SERVICES.contains(service) ? null : threads;
     }
   }
 
@@ -159,14 +159,14 @@ public final class ApiServer implements AutoCloseable {
    * Returns a client for calling the same services from within this process.
    */
   public InProcessApi inProcess() {
-    return new InProcessApi(access, server.getServices());
+    return new InProcessApi(auth, server.getServices());
   }
 
   /**
    * Starts accepting requests.
    */
-  public void serving() {
-    gate.open();
+  public void startServing() {
+    startup.open();
   }
 
   /**
@@ -174,7 +174,7 @@ public final class ApiServer implements AutoCloseable {
    */
   public void ready(boolean ready) {
     if (ready) {
-      access.caughtUp();
+      auth.caughtUp();
     }
     ServingStatus status = ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     for (ServerServiceDefinition service : server.getServices()) {

@@ -23,20 +23,20 @@ import java.util.concurrent.TimeUnit;
  * Implements the gRPC backup service. Each backup is streamed by its own thread, which blocks while the client is not reading. The number of concurrent backups is limited.
  */
 final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
-  private static final int AT_ONCE = 2;
-  private static final int PART_BYTES = 64 << 10;
-  private static final long STUCK_SECONDS = 60;
+  private static final int MAX_CONCURRENT_BACKUPS = 2;
+  private static final int CHUNK_BYTES = 64 << 10;
+  private static final long STALL_TIMEOUT_SECONDS = 60;
 
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final BackupSource backups;
-  private final Semaphore turns = new Semaphore(AT_ONCE);
+  private final Semaphore permits = new Semaphore(MAX_CONCURRENT_BACKUPS);
 
-  BackupEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor gate, BackupSource backups) {
+  BackupEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor auth, BackupSource backups) {
     this.api = api;
     this.core = core;
-    this.gate = gate;
+    this.auth = auth;
     this.backups = backups;
   }
 
@@ -44,7 +44,7 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   public void saveBackup(SaveBackupRequest request, StreamObserver<SaveBackupResponse> out) {
     Caller caller = AuthInterceptor.caller();
     Download download = new Download((ServerCallStreamObserver<SaveBackupResponse>) out);
-    if (gate.doubts(caller)) {
+    if (auth.mayHaveStaleAccounts(caller)) {
       out.onError(AuthInterceptor.notCaughtUp());
     } else if (!core.offer(
         () ->
@@ -59,10 +59,10 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   private void begin(BackupSource.Frozen frozen, Caller caller, Download download) {
     if (frozen.revision() == 0) {
       download.call.onError(GrpcErrors.of(new RequestFailure.NotLeader(LeaderHint.NONE)));
-    } else if (!turns.tryAcquire()) {
+    } else if (!permits.tryAcquire()) {
       download.call.onError(GrpcErrors.overloaded());
     } else {
-      gate.allowed(caller, "save a backup of revision " + frozen.revision());
+      auth.auditAllowed(caller, "save a backup of revision " + frozen.revision());
       Thread thread = new Thread(() -> download.send(frozen), "baton-backup-sender");
       thread.setDaemon(true);
       thread.start();
@@ -71,39 +71,39 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
 
   private final class Download extends OutputStream {
     private final ServerCallStreamObserver<SaveBackupResponse> call;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore readyOrCancelled = new Semaphore(0);
     private long revision;
 
     Download(ServerCallStreamObserver<SaveBackupResponse> call) {
       this.call = call;
-      call.setOnReadyHandler(news::release);
-      call.setOnCancelHandler(news::release);
+      call.setOnReadyHandler(readyOrCancelled::release);
+      call.setOnCancelHandler(readyOrCancelled::release);
     }
 
     void send(BackupSource.Frozen frozen) {
       revision = frozen.revision();
       try {
-        OutputStream parts = new BufferedOutputStream(this, PART_BYTES);
-        frozen.writeTo(parts);
-        parts.flush();
+        OutputStream chunks = new BufferedOutputStream(this, CHUNK_BYTES);
+        frozen.writeTo(chunks);
+        chunks.flush();
         call.onCompleted();
       } catch (IOException e) {
         call.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
       } finally {
-        turns.release();
+        permits.release();
       }
     }
 
     @Override
-    public void write(int one) throws IOException {
-      write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
       try {
         while (!call.isReady()) {
-          if (call.isCancelled() || !news.tryAcquire(STUCK_SECONDS, TimeUnit.SECONDS)) {
+          if (call.isCancelled() || !readyOrCancelled.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("the client cancelled the backup download or stopped reading it");
           }
         }

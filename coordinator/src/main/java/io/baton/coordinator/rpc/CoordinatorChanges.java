@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class CoordinatorChanges {
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final VoterChanges membership;
+  private final VoterChanges voterChanges;
   private final ClusterQueries cluster;
 
   CoordinatorChanges(
-      CoordinatorApi api, CoreQueue core, VoterChanges membership, ClusterQueries cluster) {
+      CoordinatorApi api, CoreQueue core, VoterChanges voterChanges, ClusterQueries cluster) {
     this.api = api;
     this.core = core;
-    this.membership = membership;
+    this.voterChanges = voterChanges;
     this.cluster = cluster;
   }
 
@@ -44,7 +44,7 @@ final class CoordinatorChanges {
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
-        now -> membership.add(coordinator, now.level(), now.guarded(), actor),
+        requirements -> voterChanges.add(coordinator, requirements.level(), requirements.accessEnforced(), actor),
         all ->
             UnaryResponse.send(
                 out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
@@ -55,7 +55,7 @@ final class CoordinatorChanges {
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
-        now -> membership.remove(id, request.getAllowShrink(), actor),
+        requirements -> voterChanges.remove(id, request.getAllowShrink(), actor),
         all ->
             UnaryResponse.send(
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
@@ -64,36 +64,36 @@ final class CoordinatorChanges {
   /**
    * The requirements that a new coordinator must meet.
    * @param level the cluster's feature level, which the coordinator must support
-   * @param guarded whether access control is on, in which case the coordinator must require TLS
+   * @param accessEnforced whether access control is on, in which case the coordinator must require TLS
    */
-  private record Demands(int level, boolean guarded) {
-    static Demands of(StateView view) {
-      return new Demands(view.state().cluster().featureLevel(), view.state().access().enforced());
+  private record Requirements(int level, boolean accessEnforced) {
+    static Requirements of(StateView view) {
+      return new Requirements(view.state().cluster().featureLevel(), view.state().access().enforced());
     }
   }
 
   private void change(
       StreamObserver<?> out,
-      Function<Demands, CompletableFuture<Void>> change,
-      Consumer<List<io.baton.proto.v1.Coordinator>> done) {
-    Consumer<Demands> whereItLeads =
-        now -> {
+      Function<Requirements, CompletableFuture<Void>> change,
+      Consumer<List<io.baton.proto.v1.Coordinator>> onSuccess) {
+    Consumer<Requirements> onLeader =
+        requirements -> {
           CompletableFuture<Void> unused =
-              change.apply(now).whenCompleteAsync((nothing, e) -> answer(out, e, done), core);
+              change.apply(requirements).whenCompleteAsync((nothing, e) -> respond(out, e, onSuccess), core);
         };
-    boolean taken =
-        core.offer(() -> api.read(true, Demands::of, UnaryResponse.then(out, whereItLeads)));
-    if (!taken) {
+    boolean queued =
+        core.offer(() -> api.read(true, Requirements::of, UnaryResponse.then(out, onLeader)));
+    if (!queued) {
       out.onError(GrpcErrors.overloaded());
     }
   }
 
-  private void answer(
+  private void respond(
       StreamObserver<?> out,
       @Nullable Throwable failure,
-      Consumer<List<io.baton.proto.v1.Coordinator>> done) {
+      Consumer<List<io.baton.proto.v1.Coordinator>> onSuccess) {
     if (failure == null) {
-      api.read(false, cluster::coordinators, UnaryResponse.then(out, done));
+      api.read(false, cluster::coordinators, UnaryResponse.then(out, onSuccess));
     } else {
       out.onError(error(failure));
     }

@@ -24,22 +24,22 @@ import java.util.concurrent.TimeUnit;
  * Implements the gRPC service behind {@code baton doctor}. It must work while the cluster is broken, so it needs neither the Raft log nor a leader, and waits only briefly for the core thread. A request cannot name an address or a file to probe.
  */
 public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBase {
-  private static final long CORE_MILLIS = 500;
+  private static final long CORE_TIMEOUT_MILLIS = 500;
 
   private final CoordinatorIdentity identity;
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final Diagnostics checkup;
+  private final Diagnostics diagnostics;
 
   /**
    * Creates the endpoint. No measurement runs until a request arrives.
    */
   public DoctorEndpoint(
-      CoordinatorIdentity identity, CoordinatorApi api, CoreQueue core, Diagnostics checkup) {
+      CoordinatorIdentity identity, CoordinatorApi api, CoreQueue core, Diagnostics diagnostics) {
     this.identity = identity;
     this.api = api;
     this.core = core;
-    this.checkup = checkup;
+    this.diagnostics = diagnostics;
   }
 
   @Override
@@ -55,9 +55,9 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   @Override
   public void examine(ExamineRequest request, StreamObserver<ExamineResponse> out) {
     var unused =
-        checkup
-            .disk()
-            .thenCombine(ways(), this::response)
+        diagnostics
+            .probeDisk()
+            .thenCombine(peerProbes(), this::response)
             .whenComplete(
                 (response, failure) -> {
                   if (failure == null) {
@@ -71,34 +71,34 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   /**
    * Probes the other coordinators. The result is empty if their list cannot be read from the state in time.
    */
-  private CompletableFuture<List<Diagnostics.Way>> ways() {
+  private CompletableFuture<List<Diagnostics.PeerProbe>> peerProbes() {
     CompletableFuture<List<CoordinatorInfo>> known = new CompletableFuture<>();
-    if (!core.offer(() -> api.read(false, DoctorEndpoint::present, ResponseHandler.into(known)))) {
+    if (!core.offer(() -> api.read(false, DoctorEndpoint::currentCoordinators, ResponseHandler.into(known)))) {
       return CompletableFuture.completedFuture(List.of());
     }
     return known
-        .orTimeout(CORE_MILLIS, TimeUnit.MILLISECONDS)
-        .thenCompose(checkup::ways)
+        .orTimeout(CORE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .thenCompose(diagnostics::probePeers)
         .exceptionally(busy -> List.of());
   }
 
-  private static List<CoordinatorInfo> present(StateView view) {
+  private static List<CoordinatorInfo> currentCoordinators(StateView view) {
     return view.state().coordinators().values().stream().filter(each -> !each.retired()).toList();
   }
 
-  private ExamineResponse response(Diagnostics.Disk disk, List<Diagnostics.Way> ways) {
-    Diagnostics.Setup setup = checkup.setup();
-    DiskExamination.Builder ofDisk =
+  private ExamineResponse response(Diagnostics.Disk disk, List<Diagnostics.PeerProbe> peerProbes) {
+    Diagnostics.Setup setup = diagnostics.setup();
+    DiskExamination.Builder diskResult =
         DiskExamination.newBuilder()
             .addAllFsyncMicros(disk.fsyncMicros())
             .setFailure(disk.failure())
             .setWatermarkBytes(setup.watermarkBytes());
-    disk.freeBytes().ifPresent(ofDisk::setFreeBytes);
+    disk.freeBytes().ifPresent(diskResult::setFreeBytes);
     return ExamineResponse.newBuilder()
         .setCoordinatorId(identity.coordinatorId())
         .setVersion(identity.version())
-        .setDisk(ofDisk)
-        .addAllWays(ways.stream().map(DoctorEndpoint::encode).toList())
+        .setDisk(diskResult)
+        .addAllWays(peerProbes.stream().map(DoctorEndpoint::encode).toList())
         .setElectionMinMillis(setup.electionMinMillis())
         .setElectionMaxMillis(setup.electionMaxMillis())
         .setTlsMode(setup.tlsMode())
@@ -108,14 +108,14 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
         .build();
   }
 
-  private static WayExamination encode(Diagnostics.Way way) {
+  private static WayExamination encode(Diagnostics.PeerProbe probe) {
     return WayExamination.newBuilder()
-        .setCoordinatorId(way.id())
-        .setApiAddress(way.apiAddress())
-        .setApiFailure(way.apiFailure())
-        .setRoundTripMicros(way.roundTripMicros())
-        .setRaftAddress(way.raftAddress())
-        .setRaftFailure(way.raftFailure())
+        .setCoordinatorId(probe.id())
+        .setApiAddress(probe.apiAddress())
+        .setApiFailure(probe.apiFailure())
+        .setRoundTripMicros(probe.roundTripMicros())
+        .setRaftAddress(probe.raftAddress())
+        .setRaftFailure(probe.raftFailure())
         .build();
   }
 

@@ -15,20 +15,20 @@ final class EventWatchCall extends SubscribedCall<WatchResponse>
   /**
    * Keeps each response far below the clients' maximum message size.
    */
-  static final int EVENTS_A_MESSAGE = 200;
+  static final int MAX_EVENTS_PER_MESSAGE = 200;
 
-  private final EncodedEventCache encoded;
+  private final EncodedEventCache eventCache;
   private final long fromRevision;
   private final String group;
 
   EventWatchCall(
       ServerCallStreamObserver<WatchResponse> call,
       CoreQueue core,
-      EncodedEventCache encoded,
+      EncodedEventCache eventCache,
       long fromRevision,
       String group) {
     super(call, core);
-    this.encoded = encoded;
+    this.eventCache = eventCache;
     this.fromRevision = fromRevision;
     this.group = group;
   }
@@ -41,17 +41,17 @@ final class EventWatchCall extends SubscribedCall<WatchResponse>
   @Override
   public void deliver(List<HistoryEvent> events, long revision) {
     int from = 0;
-    while (events.size() - from > EVENTS_A_MESSAGE) {
-      List<HistoryEvent> part = events.subList(from, from + EVENTS_A_MESSAGE);
-      send(part, part.get(EVENTS_A_MESSAGE - 1).revision());
-      from += EVENTS_A_MESSAGE;
+    while (events.size() - from > MAX_EVENTS_PER_MESSAGE) {
+      List<HistoryEvent> part = events.subList(from, from + MAX_EVENTS_PER_MESSAGE);
+      send(part, part.get(MAX_EVENTS_PER_MESSAGE - 1).revision());
+      from += MAX_EVENTS_PER_MESSAGE;
     }
     send(events.subList(from, events.size()), revision);
   }
 
   private void send(List<HistoryEvent> events, long revision) {
     WatchResponse.Builder response = WatchResponse.newBuilder().setRevision(revision);
-    events.forEach(e -> response.addEvents(encoded.of(e)));
+    events.forEach(e -> response.addEvents(eventCache.of(e)));
     send(response.build());
   }
 

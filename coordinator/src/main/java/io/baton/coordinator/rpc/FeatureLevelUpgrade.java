@@ -25,51 +25,51 @@ import java.util.stream.Collectors;
 final class FeatureLevelUpgrade {
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final VoterChanges membership;
+  private final VoterChanges voterChanges;
 
-  FeatureLevelUpgrade(CoordinatorApi api, CoreQueue core, VoterChanges membership) {
+  FeatureLevelUpgrade(CoordinatorApi api, CoreQueue core, VoterChanges voterChanges) {
     this.api = api;
     this.core = core;
-    this.membership = membership;
+    this.voterChanges = voterChanges;
   }
 
-  private record PresentLevel(int level, List<CoordinatorInfo> coordinators) {}
+  private record CurrentLevel(int level, List<CoordinatorInfo> coordinators) {}
 
   /**
    * Handles the request. It begins with a linearizable read, which fails unless this coordinator is the leader.
    */
   void raise(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
     Actor actor = RequestCodec.actor(request.getActor());
-    boolean taken =
+    boolean queued =
         core.offer(
             () ->
                 api.read(
                     true,
-                    FeatureLevelUpgrade::present,
+                    FeatureLevelUpgrade::current,
                     UnaryResponse.then(
-                        out, present -> ask(present, actor, request.getValidateOnly(), out))));
-    if (!taken) {
+                        out, current -> querySupportedLevels(current, actor, request.getValidateOnly(), out))));
+    if (!queued) {
       out.onError(GrpcErrors.overloaded());
     }
   }
 
-  private static PresentLevel present(StateView view) {
+  private static CurrentLevel current(StateView view) {
     List<CoordinatorInfo> coordinators =
         view.state().coordinators().values().stream().filter(c -> !c.retired()).toList();
-    return new PresentLevel(view.state().cluster().featureLevel(), coordinators);
+    return new CurrentLevel(view.state().cluster().featureLevel(), coordinators);
   }
 
-  private void ask(
-      PresentLevel present, Actor actor, boolean only, StreamObserver<RaiseLevelResponse> out) {
+  private void querySupportedLevels(
+      CurrentLevel current, Actor actor, boolean validateOnly, StreamObserver<RaiseLevelResponse> out) {
     CompletableFuture<Void> unused =
-        membership
-            .levels(present.coordinators())
+        voterChanges
+            .supportedLevels(current.coordinators())
             .thenAcceptAsync(
-                known -> {
-                  if (only || present.level() == FeatureLevel.LATEST) {
-                    UnaryResponse.send(out, response(present.level(), known));
+                supportedLevels -> {
+                  if (validateOnly || current.level() == FeatureLevel.LATEST) {
+                    UnaryResponse.send(out, response(current.level(), supportedLevels));
                   } else {
-                    raise(present.level(), known, actor, out);
+                    raise(current.level(), supportedLevels, actor, out);
                   }
                 },
                 core);
@@ -77,28 +77,28 @@ final class FeatureLevelUpgrade {
 
   private void raise(
       int level,
-      SortedMap<String, Integer> known,
+      SortedMap<String, Integer> supportedLevels,
       Actor actor,
       StreamObserver<RaiseLevelResponse> out) {
-    int possible = possible(known);
-    if (possible <= level) {
-      out.onError(GrpcErrors.of(behind(level, known)));
+    int highestCommonLevel = highestCommonLevel(supportedLevels);
+    if (highestCommonLevel <= level) {
+      out.onError(GrpcErrors.of(unsupportedLevel(level, supportedLevels)));
       return;
     }
     ClusterCommand.RaiseLevel command =
-        new ClusterCommand.RaiseLevel(possible, FeatureLevel.version(possible));
+        new ClusterCommand.RaiseLevel(highestCommonLevel, FeatureLevel.version(highestCommonLevel));
     api.submit(
         new CommandRequest(null, actor, command),
-        UnaryResponse.applied(out, applied -> UnaryResponse.send(out, response(possible, known))));
+        UnaryResponse.applied(out, applied -> UnaryResponse.send(out, response(highestCommonLevel, supportedLevels))));
   }
 
-  private static int possible(SortedMap<String, Integer> known) {
-    return known.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+  private static int highestCommonLevel(SortedMap<String, Integer> supportedLevels) {
+    return supportedLevels.values().stream().mapToInt(Integer::intValue).min().orElse(0);
   }
 
-  private static Outcome.Rejected behind(int level, SortedMap<String, Integer> known) {
-    String who =
-        known.entrySet().stream()
+  private static Outcome.Rejected unsupportedLevel(int level, SortedMap<String, Integer> supportedLevels) {
+    String blockers =
+        supportedLevels.entrySet().stream()
             .filter(each -> each.getValue() <= level)
             .map(
                 each ->
@@ -109,13 +109,13 @@ final class FeatureLevelUpgrade {
     return new Outcome.Rejected(
         Outcome.Code.PRECONDITION,
         "level",
-        "cannot raise the feature level above %d until every coordinator supports the next level: %s".formatted(level, who));
+        "cannot raise the feature level above %d until every coordinator supports the next level: %s".formatted(level, blockers));
   }
 
-  private static RaiseLevelResponse response(int level, SortedMap<String, Integer> known) {
+  private static RaiseLevelResponse response(int level, SortedMap<String, Integer> supportedLevels) {
     RaiseLevelResponse.Builder response =
-        RaiseLevelResponse.newBuilder().setLevel(level).setPossible(possible(known));
-    known.forEach(
+        RaiseLevelResponse.newBuilder().setLevel(level).setPossible(highestCommonLevel(supportedLevels));
+    supportedLevels.forEach(
         (id, highest) ->
             response.addCoordinators(
                 KnownLevel.newBuilder().setCoordinatorId(id).setLevel(highest)));

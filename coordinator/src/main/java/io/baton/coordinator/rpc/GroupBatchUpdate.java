@@ -34,7 +34,7 @@ final class GroupBatchUpdate {
   /**
    * The maximum number of groups per request. A larger read would delay other work on the core thread.
    */
-  private static final int MOST = 500;
+  private static final int MAX_GROUPS = 500;
 
   private final CoordinatorApi api;
   private final GroupLimit limit;
@@ -45,7 +45,7 @@ final class GroupBatchUpdate {
   private final StreamObserver<ApplyGroupsResponse> out;
   private final List<AppliedGroup> results = new ArrayList<>();
   private long revision;
-  private int waiting;
+  private int pendingResponses;
   private int submitted;
   private boolean ended;
 
@@ -65,9 +65,9 @@ final class GroupBatchUpdate {
     this.id = RequestCodec.id(request.getId());
     this.actor = RequestCodec.actor(request.getActor());
     this.out = out;
-    if (request.getGroupsCount() > MOST) {
+    if (request.getGroupsCount() > MAX_GROUPS) {
       throw InvalidRequestException.field(
-          "groups", "has " + request.getGroupsCount() + " entries; the maximum is " + MOST);
+          "groups", "has " + request.getGroupsCount() + " entries; the maximum is " + MAX_GROUPS);
     }
   }
 
@@ -89,22 +89,22 @@ final class GroupBatchUpdate {
     return request.getGroupsList().stream().map(group -> plan(view, group)).toList();
   }
 
-  private GroupStep plan(StateView view, GroupToApply wanted) {
+  private GroupStep plan(StateView view, GroupToApply requested) {
     AppliedGroup.Builder result = AppliedGroup.newBuilder();
-    Group present = view.state().group(wanted.getName());
-    GroupInfo before = present == null ? null : present.info();
+    Group existing = view.state().group(requested.getName());
+    GroupInfo before = existing == null ? null : existing.info();
     if (before != null) {
       result.setBefore(SpecCodec.encode(before.spec())).setSpecRevision(before.specRevision());
     }
     try {
-      GroupSpec after = decode(wanted, before);
-      List<String> warnings = SpecWarnings.of(view.state(), wanted.getName(), after, safeTtlMillis);
-      GroupCommand command = command(wanted, before, after);
-      Outcome.Rejected refused = view.state().refusal(command);
+      GroupSpec after = decode(requested, before);
+      List<String> warnings = SpecWarnings.of(view.state(), requested.getName(), after, safeTtlMillis);
+      GroupCommand command = command(requested, before, after);
+      Outcome.Rejected refused = view.state().rejectionOf(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
         return new GroupStep(stored(result, after, warnings), null);
       }
-      if (refused != null && (request.getValidateOnly() || !mayHaveBeenDone(refused))) {
+      if (refused != null && (request.getValidateOnly() || !mayBeCausedByEarlierAttempt(refused))) {
         return new GroupStep(refused(result, refused), null);
       }
       return new GroupStep(
@@ -114,29 +114,29 @@ final class GroupBatchUpdate {
     }
   }
 
-  private static GroupSpec decode(GroupToApply wanted, @Nullable GroupInfo before) {
-    FieldValidation.name("name", wanted.getName());
+  private static GroupSpec decode(GroupToApply requested, @Nullable GroupInfo before) {
+    FieldValidation.name("name", requested.getName());
     GroupSpec base =
         before == null
             ? GroupSpec.DEFAULT
             : GroupSpec.of(before.spec().mode(), before.spec().slots());
-    return SpecCodec.decode(wanted.getSpec(), base);
+    return SpecCodec.decode(requested.getSpec(), base);
   }
 
-  private GroupCommand command(GroupToApply wanted, @Nullable GroupInfo before, GroupSpec after) {
-    long given = FieldValidation.number("if_revision", wanted.getIfRevision());
+  private GroupCommand command(GroupToApply requested, @Nullable GroupInfo before, GroupSpec after) {
+    long given = FieldValidation.number("if_revision", requested.getIfRevision());
     boolean isFree = before == null || before.deleting();
     boolean creates = request.getValidateOnly() ? isFree : given == 0;
     return creates
-        ? new GroupCommand.CreateGroup(wanted.getName(), after)
+        ? new GroupCommand.CreateGroup(requested.getName(), after)
         : new GroupCommand.UpdateGroup(
-            wanted.getName(), after, request.getValidateOnly() ? 0 : given);
+            requested.getName(), after, request.getValidateOnly() ? 0 : given);
   }
 
   /**
    * Returns whether an earlier attempt of this same request could have caused the rejection. If so, the command is still submitted, and the cluster returns the stored response of that attempt.
    */
-  private static boolean mayHaveBeenDone(Outcome.Rejected refused) {
+  private static boolean mayBeCausedByEarlierAttempt(Outcome.Rejected refused) {
     return refused.code() == Outcome.Code.CONFLICT || refused.code() == Outcome.Code.ALREADY_EXISTS;
   }
 
@@ -158,28 +158,28 @@ final class GroupBatchUpdate {
 
   private void submit(List<GroupStep> steps) {
     steps.forEach(step -> results.add(step.result()));
-    waiting = 1;
+    pendingResponses = 1;
     for (int i = 0; i < steps.size(); i++) {
       GroupCommand command = steps.get(i).command();
       if (command != null) {
-        waiting++;
+        pendingResponses++;
         submitted++;
-        limit.submit(new CommandRequest(idOf(i), actor, command), new Reply(i));
+        limit.submit(new CommandRequest(requestIdFor(i), actor, command), new GroupResponseHandler(i));
       }
       if (ended) {
         return;
       }
     }
-    oneLess();
+    countDown();
   }
 
-  private RequestId idOf(int group) {
+  private RequestId requestIdFor(int group) {
     return new RequestId(id.client(), id.sequence() + group, id.baseRevision(), id.answeredBelow());
   }
 
-  private void oneLess() {
-    waiting--;
-    if (waiting == 0 && !ended) {
+  private void countDown() {
+    pendingResponses--;
+    if (pendingResponses == 0 && !ended) {
       UnaryResponse.send(
           out,
           ApplyGroupsResponse.newBuilder().setRevision(revision).addAllGroups(results).build());
@@ -189,15 +189,15 @@ final class GroupBatchUpdate {
   /**
    * Records the outcome of one group's command.
    */
-  private final class Reply implements ResponseHandler<Outcome> {
+  private final class GroupResponseHandler implements ResponseHandler<Outcome> {
     private final int group;
 
-    Reply(int group) {
+    GroupResponseHandler(int group) {
       this.group = group;
     }
 
     @Override
-    public void answer(Outcome outcome) {
+    public void onResponse(Outcome outcome) {
       AppliedGroup.Builder result = results.get(group).toBuilder();
       if (outcome instanceof Outcome.Applied applied) {
         revision = Math.max(revision, applied.revision());
@@ -205,14 +205,14 @@ final class GroupBatchUpdate {
       } else if (outcome instanceof Outcome.Rejected rejected) {
         results.set(group, refused(result, rejected));
       }
-      oneLess();
+      countDown();
     }
 
     /**
      * Fails the whole request. The client can retry it safely, because completed changes are not applied twice. If more than one command was submitted, the outcome is reported as unknown, since the others may have been applied.
      */
     @Override
-    public void refuse(RequestFailure why) {
+    public void onFailure(RequestFailure why) {
       if (!ended) {
         ended = true;
         out.onError(GrpcErrors.of(submitted > 1 ? new RequestFailure.OutcomeUnknown() : why));

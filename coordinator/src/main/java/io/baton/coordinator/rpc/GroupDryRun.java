@@ -30,21 +30,21 @@ final class GroupDryRun {
     api.read(
         true,
         view -> {
-          Outcome.Rejected why = view.state().refusal(command);
-          return new Trial(
+          Outcome.Rejected why = view.state().rejectionOf(command);
+          return new Result(
               why, why == null ? groups.preview(view, name, spec) : Group.getDefaultInstance());
         },
-        UnaryResponse.<Trial>then(
+        UnaryResponse.<Result>then(
             out,
-            trial -> {
-              Outcome.Rejected why = trial.refusal();
+            result -> {
+              Outcome.Rejected why = result.rejection();
               if (why == null) {
-                UnaryResponse.send(out, response.apply(trial.group()));
+                UnaryResponse.send(out, response.apply(result.group()));
               } else {
                 out.onError(GrpcErrors.of(why));
               }
             }));
   }
 
-  private record Trial(Outcome.@Nullable Rejected refusal, Group group) {}
+  private record Result(Outcome.@Nullable Rejected rejection, Group group) {}
 }

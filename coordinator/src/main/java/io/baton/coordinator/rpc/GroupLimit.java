@@ -11,7 +11,7 @@ import io.baton.coordinator.state.command.Outcome;
 /**
  * Rejects the creation of a group if the cluster already has the maximum number of groups. Owned by the core thread.
  */
-record GroupLimit(CoordinatorApi api, int most) {
+record GroupLimit(CoordinatorApi api, int maxGroups) {
   /**
    * Submits a command like {@link CoordinatorApi#submit}, unless it would exceed the limit. Groups whose creation is still in flight are not counted.
    */
@@ -20,9 +20,9 @@ record GroupLimit(CoordinatorApi api, int most) {
         && LocalRead.of(
             api,
             view ->
-                view.state().groups().size() >= most && view.state().group(create.group()) == null,
+                view.state().groups().size() >= maxGroups && view.state().group(create.group()) == null,
             false)) {
-      reply.answer(ClientQuotas.reached("groups", most, "groups"));
+      reply.onResponse(ClientQuotas.limitReached("groups", maxGroups, "groups"));
     } else {
       api.submit(request, reply);
     }

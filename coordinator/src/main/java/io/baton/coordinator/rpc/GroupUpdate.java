@@ -27,7 +27,7 @@ final class GroupUpdate {
   /**
    * A revision that no spec has. It makes the update conflict if the group is created concurrently, since that group's spec has not been read.
    */
-  private static final long NONE = Long.MAX_VALUE;
+  private static final long NO_REVISION = Long.MAX_VALUE;
 
   private final CoordinatorApi api;
   private final GroupQueries groups;
@@ -48,13 +48,13 @@ final class GroupUpdate {
     this.request = request;
     this.out = out;
     FieldValidation.number("if_revision", request.getIfRevision());
-    RequestCodec.update(withoutUnknown(request), GroupSpec.DEFAULT, 0);
+    RequestCodec.update(withoutUnknownFields(request), GroupSpec.DEFAULT, 0);
   }
 
   /**
    * Removes the spec fields that this version does not recognize. They may match fields that the group has stored, so they are validated later, in {@link #store}.
    */
-  private static UpdateGroupRequest withoutUnknown(UpdateGroupRequest request) {
+  private static UpdateGroupRequest withoutUnknownFields(UpdateGroupRequest request) {
     UnknownFieldSet none = UnknownFieldSet.getDefaultInstance();
     return request.toBuilder()
         .setSpec(request.getSpec().toBuilder().setUnknownFields(none))
@@ -63,29 +63,29 @@ final class GroupUpdate {
 
   void start() {
     // The client may specify a revision that this coordinator has not applied yet.
-    boolean named = request.getValidateOnly() || request.getIfRevision() != 0;
-    api.read(named, this::present, UnaryResponse.then(out, this::store));
+    boolean linearizable = request.getValidateOnly() || request.getIfRevision() != 0;
+    api.read(linearizable, this::current, UnaryResponse.then(out, this::store));
   }
 
-  private record PresentSpec(GroupSpec spec, long revision) {}
+  private record CurrentSpec(GroupSpec spec, long revision) {}
 
-  private PresentSpec present(StateView view) {
+  private CurrentSpec current(StateView view) {
     Group group = view.state().group(request.getName());
     if (group == null) {
-      return new PresentSpec(GroupSpec.DEFAULT, NONE);
+      return new CurrentSpec(GroupSpec.DEFAULT, NO_REVISION);
     }
     GroupInfo info = group.info();
     GroupSpec base =
         request.getReplace() ? GroupSpec.of(info.spec().mode(), info.spec().slots()) : info.spec();
-    return new PresentSpec(base, info.specRevision());
+    return new CurrentSpec(base, info.specRevision());
   }
 
-  private void store(PresentSpec present) {
-    long given = request.getIfRevision();
+  private void store(CurrentSpec current) {
+    long requestedRevision = request.getIfRevision();
     CommandRequest update;
     try {
       update =
-          RequestCodec.update(request, present.spec(), given == 0 ? present.revision() : given);
+          RequestCodec.update(request, current.spec(), requestedRevision == 0 ? current.revision() : requestedRevision);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
       return;
@@ -109,8 +109,8 @@ final class GroupUpdate {
     if (outcome instanceof Outcome.Applied applied) {
       UnaryResponse.send(out, response(applied));
     } else if (outcome instanceof Outcome.Rejected rejected) {
-      boolean overtaken = rejected.code() == Outcome.Code.CONFLICT && request.getIfRevision() == 0;
-      if (overtaken && !isCancelled()) {
+      boolean lostRace = rejected.code() == Outcome.Code.CONFLICT && request.getIfRevision() == 0;
+      if (lostRace && !isCancelled()) {
         start();
       } else {
         out.onError(GrpcErrors.of(rejected));

@@ -35,8 +35,8 @@ final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
   }
 
   @Override
-  public void deliver(GroupViewUpdate news) {
-    send(GroupViewCodec.encode(news));
+  public void deliver(GroupViewUpdate update) {
+    send(GroupViewCodec.encode(update));
   }
 
   @Override

@@ -28,9 +28,9 @@ public final class GrpcErrors {
   /**
    * Limits the message so that the Base64-encoded detail and the status description together fit into the 8 KB of headers that a client accepts.
    */
-  private static final int MOST_MESSAGE_BYTES = 3_600;
+  private static final int MAX_MESSAGE_BYTES = 3_600;
 
-  private static final int MOST_FIELD_BYTES = 300;
+  private static final int MAX_FIELD_BYTES = 300;
 
   private GrpcErrors() {}
 
@@ -55,18 +55,18 @@ public final class GrpcErrors {
     };
   }
 
-  public static StatusRuntimeException of(ErrorDetail whole) {
+  public static StatusRuntimeException of(ErrorDetail untruncated) {
     ErrorDetail detail =
-        whole.toBuilder()
-            .setField(StatusTruncator.cut(whole.getField(), MOST_FIELD_BYTES))
-            .setMessage(StatusTruncator.cut(whole.getMessage(), MOST_MESSAGE_BYTES))
+        untruncated.toBuilder()
+            .setField(StatusTruncator.truncate(untruncated.getField(), MAX_FIELD_BYTES))
+            .setMessage(StatusTruncator.truncate(untruncated.getMessage(), MAX_MESSAGE_BYTES))
             .build();
     Metadata trailers = new Metadata();
     trailers.put(DETAIL, detail);
-    String where = detail.getField().isEmpty() ? "" : detail.getField() + ": ";
+    String fieldPrefix = detail.getField().isEmpty() ? "" : detail.getField() + ": ";
     return status(detail.getCode())
         .toStatus()
-        .withDescription(where + detail.getMessage())
+        .withDescription(fieldPrefix + detail.getMessage())
         .asRuntimeException(trailers);
   }
 
@@ -86,8 +86,8 @@ public final class GrpcErrors {
     return detail(code(rejected.code()), rejected.field(), rejected.message());
   }
 
-  static StatusRuntimeException of(RequestFailure refusal) {
-    return of(detail(refusal));
+  static StatusRuntimeException of(RequestFailure failure) {
+    return of(detail(failure));
   }
 
   public static void close(ServerCall<?, ?> call, StatusRuntimeException error) {
@@ -95,12 +95,12 @@ public final class GrpcErrors {
     call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
   }
 
-  static StatusRuntimeException oldCopy(long seen) {
+  static StatusRuntimeException rolledBack(long seenRevision) {
     return of(
         detail(
             ErrorCode.ERROR_CODE_PRECONDITION,
             "open.seen_revision",
-            "the agent has seen revision " + seen + ", which the cluster has not reached, so the cluster is running on an older copy of its data; see baton recover --help"));
+            "the agent has seen revision " + seenRevision + ", which the cluster has not reached, so the cluster is running on an older copy of its data; see baton recover --help"));
   }
 
   static StatusRuntimeException overloaded() {
@@ -132,38 +132,38 @@ public final class GrpcErrors {
     return ErrorDetail.newBuilder().setCode(code).setField(field).setMessage(message).build();
   }
 
-  public static ErrorDetail detail(RequestFailure refusal) {
-    if (refusal instanceof RequestFailure.NotLeader notLeader) {
+  public static ErrorDetail detail(RequestFailure failure) {
+    if (failure instanceof RequestFailure.NotLeader notLeader) {
       return notLeader(notLeader.hint());
-    } else if (refusal instanceof RequestFailure.Overloaded) {
+    } else if (failure instanceof RequestFailure.Overloaded) {
       return detail(
           ErrorCode.ERROR_CODE_OVERLOADED,
           "",
           "the coordinator is overloaded and did not execute the request; retry with backoff");
-    } else if (refusal instanceof RequestFailure.ReadOnly) {
+    } else if (failure instanceof RequestFailure.ReadOnly) {
       return detail(
           ErrorCode.ERROR_CODE_READ_ONLY,
           "",
           "the coordinator leader is low on disk space and rejects all changes; free some space");
-    } else if (refusal instanceof RequestFailure.OutcomeUnknown) {
+    } else if (failure instanceof RequestFailure.OutcomeUnknown) {
       return detail(
           ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
           "",
           "the outcome is unknown: the request may have been applied, or may be applied later; retry with the same request id");
     }
-    return refusedStream(refusal);
+    return streamFailureDetail(failure);
   }
 
-  private static ErrorDetail refusedStream(RequestFailure refusal) {
-    if (refusal instanceof RequestFailure.WrongCluster other) {
+  private static ErrorDetail streamFailureDetail(RequestFailure failure) {
+    if (failure instanceof RequestFailure.WrongCluster other) {
       return detail(
           ErrorCode.ERROR_CODE_WRONG_CLUSTER,
           "open.cluster_id",
           "wrong cluster: this coordinator belongs to cluster " + other.clusterId() + "; check the endpoints");
-    } else if (refusal instanceof RequestFailure.Replaced replaced) {
-      return detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.why());
+    } else if (failure instanceof RequestFailure.Replaced replaced) {
+      return detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.reason());
     }
-    throw new IllegalArgumentException("no gRPC error is defined for " + refusal);
+    throw new IllegalArgumentException("no gRPC error is defined for " + failure);
   }
 
   private static ErrorDetail notLeader(LeaderHint hint) {

@@ -30,22 +30,22 @@ import javax.net.ssl.SSLSession;
  * Calls the gRPC services in-process on behalf of clients that connected to another port, such as the status page. These calls pass through the same {@link AuthInterceptor} as remote calls, so they are authenticated, counted against quotas, authorized, audited and stamped with the caller's name. Calls fail with gRPC statuses, and their futures may complete on the core thread. <p>Thread-safe. No method blocks.
  */
 public final class InProcessApi {
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final List<ServerServiceDefinition> services;
 
   /**
    * A client's connection details and credentials, before authentication.
    * @param authorization the value of the Authorization header, or an empty string if there is none
    */
-  public record Visitor(String address, Optional<SSLSession> tls, String authorization) {
+  public record Client(String address, Optional<SSLSession> tls, String authorization) {
     @Override
     public String toString() {
       return address;
     }
   }
 
-  InProcessApi(AuthInterceptor gate, List<ServerServiceDefinition> services) {
-    this.gate = gate;
+  InProcessApi(AuthInterceptor auth, List<ServerServiceDefinition> services) {
+    this.auth = auth;
     this.services = services;
   }
 
@@ -53,14 +53,14 @@ public final class InProcessApi {
    * Calls a method on behalf of a client.
    */
   public <Q, A> CompletableFuture<A> call(
-      Visitor visitor, MethodDescriptor<Q, A> method, Q request) {
-    return gated(visitor, method, request, handler(method));
+      Client client, MethodDescriptor<Q, A> method, Q request) {
+    return callThroughAuth(client, method, request, handler(method));
   }
 
   /**
    * Calls a method as this coordinator itself, without authentication or authorization.
    */
-  public <Q, A> CompletableFuture<A> own(MethodDescriptor<Q, A> method, Q request) {
+  public <Q, A> CompletableFuture<A> callAsCoordinator(MethodDescriptor<Q, A> method, Q request) {
     return new InProcessCall<>(method, Attributes.EMPTY)
         .start(handler(method), new Metadata(), request);
   }
@@ -69,51 +69,51 @@ public final class InProcessApi {
    * Authorizes a client's call without executing it.
    * @return the request as the service would receive it, with the authenticated actor filled in
    */
-  public <Q, A> CompletableFuture<Q> admit(
-      Visitor visitor, MethodDescriptor<Q, A> method, Q request) {
-    CompletableFuture<Q> signed = new CompletableFuture<>();
-    BiConsumer<ServerCall<Q, A>, Q> take =
+  public <Q, A> CompletableFuture<Q> authorize(
+      Client client, MethodDescriptor<Q, A> method, Q request) {
+    CompletableFuture<Q> authorized = new CompletableFuture<>();
+    BiConsumer<ServerCall<Q, A>, Q> onRequest =
         (call, admitted) -> {
-          signed.complete(admitted);
+          authorized.complete(admitted);
           call.close(Status.CANCELLED, new Metadata());
         };
     var unused =
-        gated(visitor, method, request, taking(take))
-            .whenComplete((none, refusal) -> signed.completeExceptionally(refusal));
-    return signed;
+        callThroughAuth(client, method, request, capturingHandler(onRequest))
+            .whenComplete((none, error) -> authorized.completeExceptionally(error));
+    return authorized;
   }
 
   /**
    * Authorizes a client to read all groups. The future fails unless the client may watch all events.
    */
-  public CompletableFuture<Pass> enter(Visitor visitor) {
-    CompletableFuture<Pass> pass = new CompletableFuture<>();
+  public CompletableFuture<ViewerPermit> authorizeViewer(Client client) {
+    CompletableFuture<ViewerPermit> permit = new CompletableFuture<>();
     CompletableFuture<Status> ended = new CompletableFuture<>();
-    BiConsumer<ServerCall<WatchRequest, WatchResponse>, WatchRequest> take =
-        (call, admitted) -> pass.complete(new Pass(call, AuthInterceptor.caller(), ended));
+    BiConsumer<ServerCall<WatchRequest, WatchResponse>, WatchRequest> onRequest =
+        (call, admitted) -> permit.complete(new ViewerPermit(call, AuthInterceptor.caller(), ended));
     var unused =
-        gated(
-                visitor,
+        callThroughAuth(
+                client,
                 WatchServiceGrpc.getWatchMethod(),
                 WatchRequest.getDefaultInstance(),
-                taking(take))
+                capturingHandler(onRequest))
             .whenComplete(
-                (none, refusal) -> {
-                  ended.complete(Status.fromThrowable(refusal));
-                  pass.completeExceptionally(refusal);
+                (none, error) -> {
+                  ended.complete(Status.fromThrowable(error));
+                  permit.completeExceptionally(error);
                 });
-    return pass;
+    return permit;
   }
 
   /**
    * A client's permission to read all groups. Until it is closed, the interceptor counts it as an open watch.
    */
-  public final class Pass implements AutoCloseable {
+  public final class ViewerPermit implements AutoCloseable {
     private final ServerCall<WatchRequest, WatchResponse> call;
     private final Caller caller;
     private final CompletableFuture<Status> ended;
 
-    private Pass(
+    private ViewerPermit(
         ServerCall<WatchRequest, WatchResponse> call,
         Caller caller,
         CompletableFuture<Status> ended) {
@@ -126,7 +126,7 @@ public final class InProcessApi {
      * Checks the permission against the current accounts.
      * @return the status with which the permission was revoked, or empty if it is still valid
      */
-    public Optional<Status> withdrawn() {
+    public Optional<Status> checkRevoked() {
       call.sendMessage(WatchResponse.getDefaultInstance());
       return Optional.ofNullable(ended.getNow(null));
     }
@@ -134,17 +134,17 @@ public final class InProcessApi {
     /**
      * Returns the client's name as it appears in the history, or an empty string if the client is not authenticated.
      */
-    public String who() {
-      return caller.words();
+    public String displayName() {
+      return caller.displayName();
     }
 
     /**
      * Returns whether the client is authenticated and may request a switchover.
      */
-    public boolean mayOperate() {
+    public boolean canOperate() {
       String method = AdminServiceGrpc.getSwitchoverMethod().getFullMethodName();
-      return Permissions.refusal(
-              gate.access(), true, caller, method, SwitchoverRequest.getDefaultInstance())
+      return Permissions.checkCall(
+              auth.access(), true, caller, method, SwitchoverRequest.getDefaultInstance())
           .isEmpty();
     }
 
@@ -154,23 +154,23 @@ public final class InProcessApi {
     }
   }
 
-  private <Q, A> CompletableFuture<A> gated(
-      Visitor visitor, MethodDescriptor<Q, A> method, Q request, ServerCallHandler<Q, A> next) {
-    Attributes.Builder arrived =
+  private <Q, A> CompletableFuture<A> callThroughAuth(
+      Client client, MethodDescriptor<Q, A> method, Q request, ServerCallHandler<Q, A> next) {
+    Attributes.Builder transport =
         Attributes.newBuilder()
             .set(
                 Grpc.TRANSPORT_ATTR_REMOTE_ADDR,
-                InetSocketAddress.createUnresolved(visitor.address(), 0));
-    visitor.tls().ifPresent(session -> arrived.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session));
+                InetSocketAddress.createUnresolved(client.address(), 0));
+    client.tls().ifPresent(session -> transport.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session));
     Metadata headers = new Metadata();
-    if (!visitor.authorization().isEmpty()) {
-      headers.put(Dialer.AUTHORIZATION, visitor.authorization());
+    if (!client.authorization().isEmpty()) {
+      headers.put(Dialer.AUTHORIZATION, client.authorization());
     }
     try {
-      Attributes connection = gate.transportReady(arrived.build());
+      Attributes connection = auth.transportReady(transport.build());
       return new InProcessCall<>(method, connection)
-          .start((call, sent) -> gate.interceptCall(call, sent, next), headers, request)
-          .whenComplete((answer, failure) -> gate.transportTerminated(connection));
+          .start((call, sent) -> auth.interceptCall(call, sent, next), headers, request)
+          .whenComplete((response, failure) -> auth.transportTerminated(connection));
     } catch (StatusRuntimeException tooManyConnections) {
       return CompletableFuture.failedFuture(tooManyConnections);
     }
@@ -179,12 +179,12 @@ public final class InProcessApi {
   /**
    * Returns a handler that stands in for the service and passes the request to the given callback.
    */
-  private static <Q, A> ServerCallHandler<Q, A> taking(BiConsumer<ServerCall<Q, A>, Q> take) {
+  private static <Q, A> ServerCallHandler<Q, A> capturingHandler(BiConsumer<ServerCall<Q, A>, Q> onRequest) {
     return (call, headers) ->
         new ServerCall.Listener<>() {
           @Override
           public void onMessage(Q request) {
-            take.accept(call, request);
+            onRequest.accept(call, request);
           }
         };
   }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   private final MethodDescriptor<Q, A> method;
   private final Attributes connection;
-  private final CompletableFuture<A> answer = new CompletableFuture<>();
-  private volatile @Nullable A last;
+  private final CompletableFuture<A> response = new CompletableFuture<>();
+  private volatile @Nullable A lastMessage;
 
   InProcessCall(MethodDescriptor<Q, A> method, Attributes connection) {
     this.method = method;
@@ -29,28 +29,28 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   CompletableFuture<A> start(ServerCallHandler<Q, A> handler, Metadata headers, Q request) {
     Listener<Q> listener = handler.startCall(this, headers);
     try {
-      if (!answer.isDone()) {
+      if (!response.isDone()) {
         listener.onMessage(request);
         listener.onHalfClose();
       }
     } catch (RuntimeException e) {
       close(Status.fromThrowable(e), new Metadata());
     }
-    return answer.whenComplete((message, failure) -> listener.onComplete());
+    return response.whenComplete((message, failure) -> listener.onComplete());
   }
 
   @Override
   public void sendMessage(A message) {
-    last = message;
+    lastMessage = message;
   }
 
   @Override
   public void close(Status status, Metadata trailers) {
-    A message = last;
+    A message = lastMessage;
     if (status.isOk() && message != null) {
-      answer.complete(message);
+      response.complete(message);
     } else {
-      answer.completeExceptionally(status.asRuntimeException(trailers));
+      response.completeExceptionally(status.asRuntimeException(trailers));
     }
   }
 

@@ -39,11 +39,11 @@ final class LeaderWatchCall {
 
   private void subscribe(CoordinatorApi api) {
     if (!ended) {
-      subscription = api.leaders(this::changed);
+      subscription = api.watchLeader(this::onLeaderChanged);
     }
   }
 
-  private void changed(LeaderHint hint) {
+  private void onLeaderChanged(LeaderHint hint) {
     unsent = hint;
     sendUnsent();
   }

@@ -19,43 +19,43 @@ import java.time.Duration;
  * Implements the gRPC service that gets and sets this coordinator's log levels. It needs neither the core thread nor a leader.
  */
 public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImplBase {
-  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final Duration MAX_DURATION = Duration.ofDays(365);
 
   private final String id;
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final LogLevelController levels;
 
   /**
    * Creates the endpoint for the coordinator with the given id.
    */
-  public LoggingEndpoint(String id, AuthInterceptor gate, LogLevelController levels) {
+  public LoggingEndpoint(String id, AuthInterceptor auth, LogLevelController levels) {
     this.id = id;
-    this.gate = gate;
+    this.auth = auth;
     this.levels = levels;
   }
 
   @Override
   public void getLogLevels(GetLogLevelsRequest request, StreamObserver<LogLevelsResponse> out) {
-    answer(levels.inForce(), out);
+    respond(levels.effectiveLevels(), out);
   }
 
   @Override
   public void setLogLevels(SetLogLevelsRequest request, StreamObserver<LogLevelsResponse> out) {
     Caller caller = AuthInterceptor.caller();
-    if (gate.doubts(caller)) {
+    if (auth.mayHaveStaleAccounts(caller)) {
       out.onError(AuthInterceptor.notCaughtUp());
       return;
     }
     try {
-      LogLevelController.InForce now = levels.set(wanted(request), lasting(request));
-      gate.allowed(caller, "set the log levels to " + now.levels().text());
-      answer(now, out);
+      LogLevelController.EffectiveLevels current = levels.set(parseLevels(request), duration(request));
+      auth.auditAllowed(caller, "set the log levels to " + current.levels().text());
+      respond(current, out);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }
   }
 
-  private static LogLevels wanted(SetLogLevelsRequest request) {
+  private static LogLevels parseLevels(SetLogLevelsRequest request) {
     try {
       return LogLevels.parse(
           FieldValidation.text("levels", request.getLevels(), StateLimits.MAX_TEXT_CHARS));
@@ -64,23 +64,23 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
     }
   }
 
-  private static Duration lasting(SetLogLevelsRequest request) {
-    Duration lasting =
+  private static Duration duration(SetLogLevelsRequest request) {
+    Duration duration =
         Duration.ofMillis(FieldValidation.number("for_millis", request.getForMillis()));
-    if (lasting.compareTo(LONGEST) > 0) {
+    if (duration.compareTo(MAX_DURATION) > 0) {
       throw InvalidRequestException.field("for_millis", "must not exceed one year");
     }
-    return lasting;
+    return duration;
   }
 
-  private void answer(LogLevelController.InForce now, StreamObserver<LogLevelsResponse> out) {
+  private void respond(LogLevelController.EffectiveLevels current, StreamObserver<LogLevelsResponse> out) {
     out.onNext(
         LogLevelsResponse.newBuilder()
             .setCoordinatorId(id)
-            .setBaton(now.levels().of(LogComponent.BATON))
-            .setRaft(now.levels().of(LogComponent.RAFT))
-            .setGrpc(now.levels().of(LogComponent.GRPC))
-            .setLeftMillis(now.left().toMillis())
+            .setBaton(current.levels().levelName(LogComponent.BATON))
+            .setRaft(current.levels().levelName(LogComponent.RAFT))
+            .setGrpc(current.levels().levelName(LogComponent.GRPC))
+            .setLeftMillis(current.remaining().toMillis())
             .build());
     out.onCompleted();
   }

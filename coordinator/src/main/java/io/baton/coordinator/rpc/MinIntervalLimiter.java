@@ -8,19 +8,19 @@ import java.util.concurrent.atomic.AtomicLong;
  * Allows an operation at most once per interval. It protects the core thread from expensive requests. Thread-safe.
  */
 final class MinIntervalLimiter {
-  private final long pauseNanos;
+  private final long intervalNanos;
   private final Ticker ticker;
-  private final AtomicLong next;
+  private final AtomicLong nextAllowedNanos;
 
-  MinIntervalLimiter(Duration pause, Ticker ticker) {
-    this.pauseNanos = pause.toNanos();
+  MinIntervalLimiter(Duration interval, Ticker ticker) {
+    this.intervalNanos = interval.toNanos();
     this.ticker = ticker;
-    this.next = new AtomicLong(ticker.nanos());
+    this.nextAllowedNanos = new AtomicLong(ticker.nanos());
   }
 
-  boolean allowed() {
+  boolean tryAcquire() {
     long now = ticker.nanos();
-    long due = next.get();
-    return now - due >= 0 && next.compareAndSet(due, now + pauseNanos);
+    long due = nextAllowedNanos.get();
+    return now - due >= 0 && nextAllowedNanos.compareAndSet(due, now + intervalNanos);
   }
 }

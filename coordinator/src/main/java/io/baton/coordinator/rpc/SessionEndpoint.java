@@ -18,11 +18,11 @@ import io.grpc.stub.StreamObserver;
 final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final CoordinatorMessageCodec codec;
 
-  SessionEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor gate, boolean devCluster) {
-    this.gate = gate;
+  SessionEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor auth, boolean devCluster) {
+    this.auth = auth;
     this.api = api;
     this.core = core;
     this.codec = new CoordinatorMessageCodec(api, devCluster);
@@ -35,9 +35,9 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     AgentStreamWriter outbound = new AgentStreamWriter(call, codec);
     AgentStreamReader inbound =
         new AgentStreamReader(
-            api, core, call, outbound, new SessionAuthorizer(api, gate, AuthInterceptor.caller()));
+            api, core, call, outbound, new SessionAuthorizer(api, auth, AuthInterceptor.caller()));
     call.disableAutoRequest();
-    call.setOnReadyHandler(outbound::ready);
+    call.setOnReadyHandler(outbound::onReady);
     call.setOnCancelHandler(inbound::end);
     call.setOnCloseHandler(inbound::end);
     call.request(1);

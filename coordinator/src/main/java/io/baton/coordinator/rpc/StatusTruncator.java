@@ -19,7 +19,7 @@ final class StatusTruncator implements ServerInterceptor {
   /**
    * Clients accept 8 KB of headers, and percent-encoding can triple the size of the description. The remaining space is reserved for the trailer from {@link GrpcErrors}.
    */
-  private static final int MOST_BYTES = 600;
+  private static final int MAX_DESCRIPTION_BYTES = 600;
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -28,27 +28,27 @@ final class StatusTruncator implements ServerInterceptor {
         new SimpleForwardingServerCall<>(call) {
           @Override
           public void close(Status status, Metadata trailers) {
-            super.close(cut(status), trailers);
+            super.close(truncate(status), trailers);
           }
         },
         headers);
   }
 
-  private static Status cut(Status status) {
+  private static Status truncate(Status status) {
     String text = status.getDescription();
-    return text == null ? status : status.withDescription(cut(text, MOST_BYTES));
+    return text == null ? status : status.withDescription(truncate(text, MAX_DESCRIPTION_BYTES));
   }
 
   /**
    * Truncates the text at a character boundary to at most the given number of UTF-8 bytes, and appends "..." if anything was removed.
    */
-  static String cut(String text, int mostBytes) {
+  static String truncate(String text, int maxBytes) {
     CharBuffer rest = CharBuffer.wrap(text);
     CoderResult result =
         StandardCharsets.UTF_8
             .newEncoder()
             .onMalformedInput(CodingErrorAction.REPLACE)
-            .encode(rest, ByteBuffer.allocate(mostBytes), true);
+            .encode(rest, ByteBuffer.allocate(maxBytes), true);
     return result.isOverflow() ? text.substring(0, rest.position()) + "..." : text;
   }
 }

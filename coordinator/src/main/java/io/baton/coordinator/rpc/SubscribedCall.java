@@ -62,7 +62,7 @@ abstract class SubscribedCall<T> {
   /**
    * Returns whether the client can accept another message.
    */
-  public final boolean ready() {
+  public final boolean isReady() {
     return !ended && call.isReady();
   }
 

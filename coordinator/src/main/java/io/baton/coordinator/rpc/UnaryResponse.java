@@ -12,18 +12,18 @@ import java.util.function.Consumer;
  */
 public final class UnaryResponse<T> implements ResponseHandler<T> {
   private final StreamObserver<?> out;
-  private final Consumer<T> answered;
+  private final Consumer<T> callback;
 
-  private UnaryResponse(StreamObserver<?> out, Consumer<T> answered) {
+  private UnaryResponse(StreamObserver<?> out, Consumer<T> callback) {
     this.out = out;
-    this.answered = answered;
+    this.callback = callback;
   }
 
   /**
    * Returns a handler that passes the result to a callback, which must complete the call or start the next step.
    */
-  static <T> ResponseHandler<T> then(StreamObserver<?> out, Consumer<T> answered) {
-    return new UnaryResponse<>(out, answered);
+  static <T> ResponseHandler<T> then(StreamObserver<?> out, Consumer<T> callback) {
+    return new UnaryResponse<>(out, callback);
   }
 
   /**
@@ -47,12 +47,12 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
   /**
    * Returns a handler that passes the outcome of an applied command to a callback, and fails the call if the command was rejected.
    */
-  static ResponseHandler<Outcome> applied(StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
+  static ResponseHandler<Outcome> applied(StreamObserver<?> out, Consumer<Outcome.Applied> onApplied) {
     return then(
         out,
         outcome -> {
           if (outcome instanceof Outcome.Applied applied) {
-            taken.accept(applied);
+            onApplied.accept(applied);
           } else if (outcome instanceof Outcome.Rejected rejected) {
             out.onError(GrpcErrors.of(rejected));
           }
@@ -69,12 +69,12 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
   }
 
   @Override
-  public void answer(T value) {
-    answered.accept(value);
+  public void onResponse(T value) {
+    callback.accept(value);
   }
 
   @Override
-  public void refuse(RequestFailure why) {
+  public void onFailure(RequestFailure why) {
     out.onError(GrpcErrors.of(why));
   }
 }

@@ -19,7 +19,7 @@ import io.grpc.stub.StreamObserver;
 final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
-  private final EncodedEventCache encoded = new EncodedEventCache();
+  private final EncodedEventCache eventCache = new EncodedEventCache();
 
   WatchEndpoint(CoordinatorApi api, CoreQueue core) {
     this.api = api;
@@ -31,7 +31,7 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
     try {
       long from = FieldValidation.number("from_revision", request.getFromRevision());
       String group = FieldValidation.nameOrEmpty("group", request.getGroup());
-      new EventWatchCall((ServerCallStreamObserver<WatchResponse>) out, core, encoded, from, group)
+      new EventWatchCall((ServerCallStreamObserver<WatchResponse>) out, core, eventCache, from, group)
           .start(api);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));

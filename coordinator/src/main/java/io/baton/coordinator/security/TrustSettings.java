@@ -22,7 +22,7 @@ public record TrustSettings(Credentials credentials, TlsMode mode, List<String> 
   /**
    * Returns whether unauthenticated clients are rejected.
    */
-  public boolean requiresProof() {
+  public boolean requiresAuthentication() {
     return mode == TlsMode.REQUIRE;
   }
 
@@ -36,7 +36,7 @@ public record TrustSettings(Credentials credentials, TlsMode mode, List<String> 
   /**
    * Returns the credentials for connecting to other coordinators.
    */
-  public Credentials outward() {
+  public Credentials outboundCredentials() {
     return mode == TlsMode.ACCEPT ? Credentials.NONE : credentials;
   }
 }

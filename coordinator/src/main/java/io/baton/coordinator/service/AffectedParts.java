@@ -21,7 +21,7 @@ final class AffectedParts {
   private final @Nullable Group group;
   private final TreeSet<Integer> slots = new TreeSet<>();
   private final TreeSet<String> members = new TreeSet<>();
-  private boolean outline;
+  private boolean outlineChanged;
 
   AffectedParts(ClusterState state, String groupName, List<HistoryEvent> events) {
     this.state = state;
@@ -34,8 +34,8 @@ final class AffectedParts {
   }
 
   private void add(HistoryEvent event) {
-    switch (event.type().picture()) {
-      case OUTLINE -> outline = true;
+    switch (event.type().viewPart()) {
+      case OUTLINE -> outlineChanged = true;
       case SLOT -> slots.add(event.slot());
       case MEMBER -> members.add(event.member());
       case MEMBERS_OF_HOST -> addMembersOf(event.details().get("host"));
@@ -52,27 +52,27 @@ final class AffectedParts {
    * Returns the current values of everything that was touched, split into chunks. The list is empty if nothing was touched.
    * @param more whether more updates must follow these before the watcher's view is complete
    */
-  List<GroupViewUpdate.Update> news(boolean more) {
+  List<GroupViewUpdate.Update> toUpdates(boolean more) {
     if (group == null) {
-      return outline ? List.of(deleted(more)) : List.of();
+      return outlineChanged ? List.of(deleted(more)) : List.of();
     }
-    List<GroupViewUpdate.Update> parts = new ArrayList<>();
+    List<GroupViewUpdate.Update> chunks = new ArrayList<>();
     Iterator<Integer> nextSlot = slots.iterator();
     Iterator<String> nextMember = members.iterator();
-    boolean untold = outline;
-    while (untold || nextSlot.hasNext() || nextMember.hasNext()) {
-      Part part = new Part(group);
-      while (!part.room.isFull() && nextSlot.hasNext()) {
-        part.add(nextSlot.next());
+    boolean outlinePending = outlineChanged;
+    while (outlinePending || nextSlot.hasNext() || nextMember.hasNext()) {
+      Chunk chunk = new Chunk(group);
+      while (!chunk.budget.isFull() && nextSlot.hasNext()) {
+        chunk.add(nextSlot.next());
       }
-      while (!part.room.isFull() && nextMember.hasNext()) {
-        part.add(nextMember.next());
+      while (!chunk.budget.isFull() && nextMember.hasNext()) {
+        chunk.add(nextMember.next());
       }
       boolean last = !nextSlot.hasNext() && !nextMember.hasNext();
-      parts.add(part.news(untold, more || !last));
-      untold = false;
+      chunks.add(chunk.toUpdates(outlinePending, more || !last));
+      outlinePending = false;
     }
-    return parts;
+    return chunks;
   }
 
   /**
@@ -83,26 +83,26 @@ final class AffectedParts {
         state.revision(),
         more,
         true,
-        new GroupViewUpdate.Things(null, List.of(), List.of()),
+        new GroupViewUpdate.Contents(null, List.of(), List.of()),
         List.of(),
         List.of());
   }
 
-  private final class Part {
+  private final class Chunk {
     private final Group from;
-    private final ViewChunkBudget room = new ViewChunkBudget();
+    private final ViewChunkBudget budget = new ViewChunkBudget();
     private final List<Lease> actives = new ArrayList<>();
     private final List<Integer> free = new ArrayList<>();
-    private final List<GroupViewUpdate.Present> present = new ArrayList<>();
+    private final List<GroupViewUpdate.MemberEntry> present = new ArrayList<>();
     private final List<String> gone = new ArrayList<>();
 
-    Part(Group from) {
+    Chunk(Group from) {
       this.from = from;
     }
 
     void add(int slot) {
       Lease lease = from.lease(slot);
-      room.takeSmall();
+      budget.takeFixedSizeItem();
       if (lease == null) {
         free.add(slot);
       } else {
@@ -114,20 +114,20 @@ final class AffectedParts {
       Member member = from.member(id);
       if (member == null) {
         gone.add(id);
-        room.takeSmall();
+        budget.takeFixedSizeItem();
       } else {
-        room.take(member);
+        budget.take(member);
         present.add(
-            new GroupViewUpdate.Present(member, PlacementExplanation.drained(state, from, member)));
+            new GroupViewUpdate.MemberEntry(member, PlacementExplanation.isDrained(state, from, member)));
       }
     }
 
-    GroupViewUpdate.Update news(boolean withOutline, boolean more) {
+    GroupViewUpdate.Update toUpdates(boolean withOutline, boolean more) {
       return new GroupViewUpdate.Update(
           state.revision(),
           more,
           false,
-          new GroupViewUpdate.Things(withOutline ? from.info() : null, actives, present),
+          new GroupViewUpdate.Contents(withOutline ? from.info() : null, actives, present),
           free,
           gone);
     }

@@ -46,54 +46,54 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   private static final int DEFAULT_SHARDS = 16;
 
-  private static final Outcome.Rejected NO_LOCKS_YET =
+  private static final Outcome.Rejected LOCKS_NOT_ENABLED =
       new Outcome.Rejected(
           Outcome.Code.PRECONDITION, "", "locks require feature level 2; run baton cluster raise-level");
 
   private final String agentId;
-  private final long number;
+  private final long streamNumber;
   private final AgentStream stream;
   private final AgentStreamRegistry.Core core;
   private final PendingTakeovers takeovers;
-  private final Consumer<AgentConnection> ended;
+  private final Consumer<AgentConnection> onEnded;
 
   /**
    * The join revision of the last assignment that was sent to the agent, by group.
    */
-  private final Map<String, Long> told = new HashMap<>();
+  private final Map<String, Long> sentJoinRevisions = new HashMap<>();
 
   private final ArrayDeque<CommandRequest> backlog = new ArrayDeque<>();
 
   private long session;
   private boolean closed;
   private int unanswered;
-  private @Nullable Runnable takeNext;
+  private @Nullable Runnable requestNext;
 
   /**
    * Creates the connection for a newly opened stream.
-   * @param ended called once, when either side has ended the stream
+   * @param onEnded called once, when either side has ended the stream
    */
   AgentConnection(
       OpenRequest open,
       AgentStream stream,
       AgentStreamRegistry.Core core,
       PendingTakeovers takeovers,
-      Consumer<AgentConnection> ended) {
+      Consumer<AgentConnection> onEnded) {
     this.agentId = open.agentId();
-    this.number = open.streamNumber();
+    this.streamNumber = open.streamNumber();
     this.session = open.session();
     this.stream = stream;
     this.core = core;
     this.takeovers = takeovers;
-    this.ended = ended;
+    this.onEnded = onEnded;
   }
 
   String agentId() {
     return agentId;
   }
 
-  long number() {
-    return number;
+  long streamNumber() {
+    return streamNumber;
   }
 
   /**
@@ -122,15 +122,15 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
             state.cluster().defaultTtlMillis(),
             core.hint()));
     ToAgent.CompleteSet set = AssignmentBuilder.completeSet(state, welcomed);
-    set.assignments().forEach(a -> told.put(a.group(), a.joinRevision()));
+    set.assignments().forEach(a -> sentJoinRevisions.put(a.group(), a.joinRevision()));
     stream.send(set);
-    welcomed.memberships().keySet().forEach(this::view);
+    welcomed.memberships().keySet().forEach(this::sendView);
   }
 
   /**
    * Sends the current view of a group's active members.
    */
-  void view(String group) {
+  void sendView(String group) {
     stream.send(core.view(session, group));
   }
 
@@ -146,47 +146,47 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   @Override
   public void received(FromAgent message) {
-    if (closed || !speaksForItself()) {
+    if (closed || !ownsSession()) {
       return;
     }
     if (message instanceof FromAgent.KeepAlive keepAlive) {
-      core.renew(new Renewal(session, keepAlive.number(), ofMembers(keepAlive.progress())));
+      core.renew(new Renewal(session, keepAlive.number(), filterToMemberships(keepAlive.progress())));
     } else if (message instanceof FromAgent.Join join) {
       join(join);
     } else if (message instanceof FromAgent.Leave leave) {
-      send(List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
+      enqueueCommands(List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
     } else if (message instanceof FromAgent.Report report) {
-      send(ReportedCommands.of(core.state(), session, report));
+      enqueueCommands(ReportedCommands.of(core.state(), session, report));
     } else if (message instanceof FromAgent.Acquire acquire) {
       proposeLockCommand(new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
     } else if (message instanceof FromAgent.Release release) {
       proposeLockCommand(new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.Close) {
-      send(List.of(new AgentCommand.CloseSession(session)));
+      enqueueCommands(List.of(new AgentCommand.CloseSession(session)));
     }
   }
 
   @Override
   public void whenReady(Runnable next) {
-    if (wantsMore()) {
+    if (canAcceptMessage()) {
       next.run();
     } else {
-      takeNext = next;
+      requestNext = next;
     }
   }
 
-  private boolean wantsMore() {
+  private boolean canAcceptMessage() {
     return backlog.isEmpty() && unanswered < MAX_UNANSWERED;
   }
 
-  private void answered() {
+  private void onCommandCompleted() {
     unanswered--;
     if (unanswered == 0 && !closed) {
       proposeSlice();
     }
-    Runnable next = takeNext;
-    if (next != null && !closed && wantsMore()) {
-      takeNext = null;
+    Runnable next = requestNext;
+    if (next != null && !closed && canAcceptMessage()) {
+      requestNext = null;
       next.run();
     }
   }
@@ -194,25 +194,25 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /**
    * Returns whether the stream's session exists and was opened by this agent. Messages are accepted before the welcome message only under this condition.
    */
-  private boolean speaksForItself() {
-    Session own = core.state().session(session);
-    return own != null && own.agent().equals(agentId);
+  private boolean ownsSession() {
+    Session current = core.state().session(session);
+    return current != null && current.agent().equals(agentId);
   }
 
   /**
    * Drops the progress reported for groups that the session is not a member of. It would have no effect, so it is kept out of the Raft log.
    */
-  private Map<String, ReplicationProgress> ofMembers(Map<String, ReplicationProgress> said) {
-    Session own = core.state().session(session);
-    if (own == null || said.isEmpty()) {
+  private Map<String, ReplicationProgress> filterToMemberships(Map<String, ReplicationProgress> reported) {
+    Session current = core.state().session(session);
+    if (current == null || reported.isEmpty()) {
       return Map.of();
     }
-    Map<String, ReplicationProgress> known = new TreeMap<>(said);
-    known.keySet().retainAll(own.memberships().keySet());
+    Map<String, ReplicationProgress> known = new TreeMap<>(reported);
+    known.keySet().retainAll(current.memberships().keySet());
     return known;
   }
 
-  private void send(List<Command> commands) {
+  private void enqueueCommands(List<Command> commands) {
     commands.forEach(command -> backlog.add(CommandRequest.of(command)));
     proposeSlice();
   }
@@ -234,18 +234,18 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    */
   private void proposeLockCommand(ClaimRef ref, LockCommand command) {
     if (command.neededLevel() > core.state().cluster().featureLevel()) {
-      tell(ref, NO_LOCKS_YET);
+      sendClaimState(ref, LOCKS_NOT_ENABLED);
       return;
     }
     ResponseHandler<Outcome> reply =
-        reply(outcome -> tell(ref, outcome instanceof Outcome.Rejected why ? why : null));
+        reply(outcome -> sendClaimState(ref, outcome instanceof Outcome.Rejected why ? why : null));
     core.propose(List.of(CommandRequest.of(command)), List.of(reply));
   }
 
   /**
    * Sends the state of a lock claim as of the end of the round.
    */
-  void tell(ClaimRef ref, Outcome.@Nullable Rejected refused) {
+  void sendClaimState(ClaimRef ref, Outcome.@Nullable Rejected refused) {
     if (!closed) {
       LockClaimState claim = core.state().claim(ref);
       stream.send(new ToAgent.ClaimState(ref, claim, claim == null ? refused : null));
@@ -253,8 +253,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   private void join(FromAgent.Join join) {
-    AgentCommand.Join command = join.command(session, core.state().cluster().hasReleases());
-    takeovers.consider(
+    AgentCommand.Join command = join.command(session, core.state().cluster().supportsGracefulReleases());
+    takeovers.proposeOrHold(
         command, core.state(), takeover -> proposeJoin(join.joinId(), command, takeover));
   }
 
@@ -276,7 +276,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     Actor actor = new Actor(command.member(), "");
     requests.add(new CommandRequest(null, actor, command));
-    replies.add(reply(outcome -> answerJoin(joinId, command, outcome)));
+    replies.add(reply(outcome -> sendJoinResponse(joinId, command, outcome)));
     core.propose(requests, replies);
   }
 
@@ -286,7 +286,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
         && InputValidation.join(join) == null;
   }
 
-  private void answerJoin(long joinId, AgentCommand.Join join, Outcome outcome) {
+  private void sendJoinResponse(long joinId, AgentCommand.Join join, Outcome outcome) {
     if (closed) {
       return;
     }
@@ -294,12 +294,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     ToAgent.Coverage covered = covered(join, outcome);
     Outcome.Rejected refused = covered != null ? null : refused(join, outcome);
     if (covered != null) {
-      assign(join.group());
+      sendAssignment(join.group());
     }
     stream.send(
         new ToAgent.JoinAnswer(session, state.revision(), joinId, join.group(), covered, refused));
     if (covered != null) {
-      view(join.group());
+      sendView(join.group());
     }
   }
 
@@ -311,8 +311,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
         && applied.result() instanceof Outcome.Joined joined) {
       ToAgent.Coverage covered =
           AssignmentBuilder.coverage(core.state(), join.group(), join.member());
-      boolean stands = covered != null && covered.joinRevision() == joined.joinRevision();
-      return stands ? covered : null;
+      boolean stillMember = covered != null && covered.joinRevision() == joined.joinRevision();
+      return stillMember ? covered : null;
     }
     return null;
   }
@@ -329,11 +329,11 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /**
    * Sends the agent's current assignment for a group.
    */
-  void assign(String group) {
-    long toldBefore = told.getOrDefault(group, 0L);
+  void sendAssignment(String group) {
+    long sentJoinRevision = sentJoinRevisions.getOrDefault(group, 0L);
     ToAgent.Assignment assignment =
-        AssignmentBuilder.assignment(core.state(), session, group, toldBefore);
-    told.put(group, assignment.joinRevision());
+        AssignmentBuilder.assignment(core.state(), session, group, sentJoinRevision);
+    sentJoinRevisions.put(group, assignment.joinRevision());
     stream.send(assignment);
   }
 
@@ -344,13 +344,13 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
     closed = true;
     backlog.clear();
-    ended.accept(this);
+    onEnded.accept(this);
   }
 
   /**
    * Closes a stream that was never registered.
    */
-  void ignore(RequestFailure why) {
+  void reject(RequestFailure why) {
     closed = true;
     stream.close(why);
   }
@@ -358,7 +358,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   /**
    * Notifies the agent that its session has ended, and closes the stream.
    */
-  void gone(Cause cause) {
+  void closeWithSessionGone(Cause cause) {
     if (!closed) {
       stream.send(new ToAgent.SessionGone(session, core.state().revision(), cause));
       close(new RequestFailure.Replaced("the session has ended"));
@@ -382,13 +382,13 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     unanswered++;
     return new ResponseHandler<>() {
       @Override
-      public void answer(Outcome outcome) {
+      public void onResponse(Outcome outcome) {
         answer.accept(outcome);
-        answered();
+        onCommandCompleted();
       }
 
       @Override
-      public void refuse(RequestFailure why) {
+      public void onFailure(RequestFailure why) {
         close(why);
       }
     };

@@ -33,7 +33,7 @@ final class AgentStreamRegistry {
   /**
    * The highest stream number seen from each agent. An entry is kept as long as the agent's session exists.
    */
-  private final Map<String, Long> highestNumber = new HashMap<>();
+  private final Map<String, Long> highestStreamNumbers = new HashMap<>();
 
   private final Map<Long, String> agentBySession = new HashMap<>();
 
@@ -80,15 +80,15 @@ final class AgentStreamRegistry {
    * Accepts a new stream. The welcome message is sent after a round has opened or confirmed its session.
    */
   CoordinatorApi.AgentConnection open(OpenRequest open, AgentStream stream) {
-    AgentConnection connection = new AgentConnection(open, stream, core, takeovers, this::ended);
-    long highest = highestNumber.getOrDefault(open.agentId(), 0L);
+    AgentConnection connection = new AgentConnection(open, stream, core, takeovers, this::onStreamEnded);
+    long highest = highestStreamNumbers.getOrDefault(open.agentId(), 0L);
     if (open.streamNumber() <= highest) {
-      connection.ignore(
+      connection.reject(
           new RequestFailure.Replaced(
               "stream " + open.streamNumber() + " is not newer than stream " + highest));
       return connection;
     }
-    highestNumber.put(open.agentId(), open.streamNumber());
+    highestStreamNumbers.put(open.agentId(), open.streamNumber());
     if (open.session() == 0) {
       openSession(connection);
     } else {
@@ -119,9 +119,9 @@ final class AgentStreamRegistry {
         () -> {
           Session session = core.state().session(connection.session());
           if (session == null || !session.agent().equals(connection.agentId())) {
-            gone(connection, Cause.SESSION_EXPIRED);
+            closeWithSessionGone(connection, Cause.SESSION_EXPIRED);
           } else if (session.superseded()) {
-            gone(connection, Cause.SUPERSEDED);
+            closeWithSessionGone(connection, Cause.SUPERSEDED);
           } else {
             welcome(connection, session.id());
           }
@@ -146,17 +146,17 @@ final class AgentStreamRegistry {
   /**
    * Sends the assignments, claim states and views that a round changed. Must be called before anything from that round is acknowledged.
    */
-  void sendOrders(RoundResult result, long nowNanos) {
+  void sendAssignments(RoundResult result, long nowNanos) {
     for (MembershipRef ref : result.orders()) {
       AgentConnection connection = bySession.get(ref.session());
       if (connection != null) {
-        connection.assign(ref.group());
+        connection.sendAssignment(ref.group());
       }
     }
     for (ClaimRef ref : result.claims()) {
       AgentConnection connection = bySession.get(ref.session());
       if (connection != null) {
-        connection.tell(ref, null);
+        connection.sendClaimState(ref, null);
       }
     }
     views.changed(result.views());
@@ -178,18 +178,18 @@ final class AgentStreamRegistry {
   private void sendView(Member member) {
     AgentConnection connection = bySession.get(member.session());
     if (connection != null) {
-      connection.view(member.group());
+      connection.sendView(member.group());
     }
   }
 
   /**
-   * Acknowledges the renewals of a round. Sessions that ended in the round are skipped; {@link #forgetEnded} notifies their agents and includes the cause.
+   * Acknowledges the renewals of a round. Sessions that ended in the round are skipped; {@link #closeEndedSessions} notifies their agents and includes the cause.
    */
   void acknowledge(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
       AgentConnection connection = bySession.get(renewal.session());
       Session session = core.state().session(renewal.session());
-      if (connection != null && session != null && !renewal.gone()) {
+      if (connection != null && session != null && !renewal.isSessionGone()) {
         connection.acknowledge(session, renewal.keepalive());
       }
     }
@@ -198,33 +198,33 @@ final class AgentStreamRegistry {
   /**
    * Closes the streams of sessions that ended or were superseded in a round, and removes their entries.
    */
-  void forgetEnded(RoundResult result) {
+  void closeEndedSessions(RoundResult result) {
     for (HistoryEvent event : result.events()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
           || event.type() == HistoryEvent.Type.SESSION_SUPERSEDED) {
         String agent = agentBySession.remove(event.session());
         if (agent != null) {
-          highestNumber.remove(agent);
+          highestStreamNumbers.remove(agent);
         }
         AgentConnection connection = bySession.get(event.session());
         if (connection != null) {
           Cause cause = event.cause();
-          gone(connection, cause == null ? Cause.SESSION_EXPIRED : cause);
+          closeWithSessionGone(connection, cause == null ? Cause.SESSION_EXPIRED : cause);
         }
       }
     }
   }
 
-  private void gone(AgentConnection connection, Cause cause) {
-    connection.gone(cause);
-    highestNumber.remove(connection.agentId(), connection.number());
+  private void closeWithSessionGone(AgentConnection connection, Cause cause) {
+    connection.closeWithSessionGone(cause);
+    highestStreamNumbers.remove(connection.agentId(), connection.streamNumber());
   }
 
-  private void ended(AgentConnection connection) {
+  private void onStreamEnded(AgentConnection connection) {
     if (connection.session() == 0) {
-      highestNumber.remove(connection.agentId(), connection.number());
+      highestStreamNumbers.remove(connection.agentId(), connection.streamNumber());
     } else if (bySession.remove(connection.session(), connection)) {
-      takeovers.forget(connection.session());
+      takeovers.dropSession(connection.session());
       if (core.state().session(connection.session()) != null) {
         core.connected(connection.session(), false);
       }
@@ -238,7 +238,7 @@ final class AgentStreamRegistry {
     List<AgentConnection> all = new ArrayList<>(bySession.values());
     bySession.clear();
     views.clear();
-    highestNumber.clear();
+    highestStreamNumbers.clear();
     agentBySession.clear();
     all.forEach(c -> c.close(why));
   }

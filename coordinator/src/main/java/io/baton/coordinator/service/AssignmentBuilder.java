@@ -43,15 +43,15 @@ final class AssignmentBuilder {
 
   /**
    * Returns the current assignment of one membership. If the membership has ended, the assignment includes the cause.
-   * @param toldJoinRevision the join revision that was last sent to the agent; it identifies the membership if the state no longer has it
+   * @param sentJoinRevision the join revision that was last sent to the agent; it identifies the membership if the state no longer has it
    */
   static ToAgent.Assignment assignment(
-      ClusterState state, long sessionId, String groupName, long toldJoinRevision) {
+      ClusterState state, long sessionId, String groupName, long sentJoinRevision) {
     Group group = state.group(groupName);
     Session session = state.session(sessionId);
     Member member = group == null || session == null ? null : memberOf(group, session);
     List<ToAgent.Order> orders = new ArrayList<>();
-    long joinRevision = member != null ? member.joinRevision() : toldJoinRevision;
+    long joinRevision = member != null ? member.joinRevision() : sentJoinRevision;
     if (group != null && session != null) {
       for (int slot : session.slotsIn(groupName)) {
         Lease lease = group.lease(slot);
@@ -76,7 +76,7 @@ final class AssignmentBuilder {
         orders,
         member != null ? null : endedCause(group, sessionId),
         member != null ? spec.checks() : List.of(),
-        state.cluster().hasReleases());
+        state.cluster().supportsGracefulReleases());
   }
 
   private static ToAgent.PeerLists peers(
@@ -84,7 +84,7 @@ final class AssignmentBuilder {
     if (agreement == null || group == null) {
       return ToAgent.PeerLists.NONE;
     }
-    if (agreement.isOpen(group)) {
+    if (agreement.mayBeRunningWithoutLease(group)) {
       return new ToAgent.PeerLists(PeerList.NONE, PeerList.NONE, true);
     }
     return agreement.session() == sessionId
@@ -101,10 +101,10 @@ final class AssignmentBuilder {
     if (group == null || group.info().deleting()) {
       return Cause.GROUP_DELETED;
     }
-    for (Member gone : group.gone()) {
-      Member.Gone how = gone.gone();
-      if (gone.session() == sessionId && how != null) {
-        return how.cause();
+    for (Member gone : group.formerMembers()) {
+      Member.Gone departure = gone.gone();
+      if (gone.session() == sessionId && departure != null) {
+        return departure.cause();
       }
     }
     return Cause.SESSION_EXPIRED;
@@ -117,7 +117,7 @@ final class AssignmentBuilder {
     Lease.Revocation revocation = lease.revocation();
     GracefulRelease release = lease.release();
     GracefulRelease ordered =
-        release != null && (release.isRequest() || lease.revoked()) ? release : null;
+        release != null && (release.isRequest() || lease.isRevoked()) ? release : null;
     return new ToAgent.Order(
         lease.slot(),
         lease.epoch(),
@@ -133,9 +133,9 @@ final class AssignmentBuilder {
   static List<ToAgent.Coverage> coverage(ClusterState state, Session session) {
     List<ToAgent.Coverage> covered = new ArrayList<>(session.memberships().size());
     for (Map.Entry<String, String> membership : session.memberships().entrySet()) {
-      ToAgent.Coverage one = coverage(state, membership.getKey(), membership.getValue());
-      if (one != null) {
-        covered.add(one);
+      ToAgent.Coverage entry = coverage(state, membership.getKey(), membership.getValue());
+      if (entry != null) {
+        covered.add(entry);
       }
     }
     return covered;
@@ -150,7 +150,7 @@ final class AssignmentBuilder {
             groupName,
             member.joinRevision(),
             group.info().spec().ttlMillis(),
-            PlacementExplanation.drained(state, group, member));
+            PlacementExplanation.isDrained(state, group, member));
   }
 
   /**
@@ -165,7 +165,7 @@ final class AssignmentBuilder {
       for (Slot slot : group.slots().values()) {
         Lease lease = slot.lease();
         Member member = lease == null ? null : group.member(lease.member());
-        if (lease != null && member != null && !lease.leaving()) {
+        if (lease != null && member != null && !lease.isLeaving()) {
           active.add(
               new ToAgent.Active(
                   lease.slot(),

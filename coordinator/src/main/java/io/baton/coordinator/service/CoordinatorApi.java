@@ -41,7 +41,7 @@ public interface CoordinatorApi {
   /**
    * Reports the current leader to the listener, immediately and after every change.
    */
-  Subscription leaders(Consumer<LeaderHint> listener);
+  Subscription watchLeader(Consumer<LeaderHint> listener);
 
   /**
    * Rejects new commands, linearizable reads and agent streams from now on. Called when this coordinator is shutting down.
@@ -60,8 +60,8 @@ public interface CoordinatorApi {
     /**
      * Runs the callback, immediately or later, when the connection can accept another message. It is delayed while many of the stream's commands are outstanding, which applies backpressure to the agent.
      */
-    default void whenReady(Runnable takeNext) {
-      takeNext.run();
+    default void whenReady(Runnable requestNext) {
+      requestNext.run();
     }
 
     /**
@@ -92,7 +92,7 @@ public interface CoordinatorApi {
     /**
      * Returns whether the sink can accept another batch. After returning false, the sink must call {@link Subscription#resume} when it is ready again.
      */
-    boolean ready();
+    boolean isReady();
 
     /**
      * Receives a batch of events.
@@ -115,12 +115,12 @@ public interface CoordinatorApi {
     /**
      * Returns whether the sink can accept another update. After returning false, the sink must call {@link Subscription#resume} when it is ready again.
      */
-    boolean ready();
+    boolean isReady();
 
     /**
      * Receives the next update. The update shares objects with the cluster state, but they are immutable, so the sink may keep it.
      */
-    void deliver(GroupViewUpdate news);
+    void deliver(GroupViewUpdate update);
 
     /**
      * Reports that the watch needs events that have been compacted, like {@link WatchSink#compacted}. No further calls follow.

@@ -28,17 +28,17 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final Ports ports;
   private final LeaseTiming timing;
   private final LeaseClock clock;
-  private final RenewalTimes notes = new RenewalTimes();
-  private final LockHoldTimes rests;
+  private final RenewalTimes renewalTimes = new RenewalTimes();
+  private final LockHoldTimes lockHoldTimes;
   private final RoundBatcher rounds;
-  private final PendingTakeovers takeovers = new PendingTakeovers(notes);
-  private final LeaderTasks duties;
+  private final PendingTakeovers takeovers = new PendingTakeovers(renewalTimes);
+  private final LeaderTasks leaderTasks;
   private final StepDownPolicy stepDown;
   private final GroupViewPublisher views = new GroupViewPublisher();
   private final AgentStreamRegistry streams;
   private final WatchRegistry watches;
   private final LeaderTracker leadership = new LeaderTracker();
-  private final JournalPublisher news;
+  private final JournalPublisher journalPublisher;
   private ClusterState state;
   private volatile AccessControl access;
   private ShortestTtl shortestTtl;
@@ -47,13 +47,13 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private long readyLeaseNanos;
   private long steppedDownNanos;
   private boolean draining;
-  private boolean founding;
-  private String waitedFor = "";
+  private boolean bootstrapping;
+  private String awaitedPeers = "";
 
   /**
    * The external dependencies of the core.
    * @param proposer an id that is unique to this start of the process
-   * @param founding supplies the commands that bootstrap a new cluster, which all go into one round; called only on the cluster's first leader
+   * @param bootstrapCommands supplies the commands that bootstrap a new cluster, which all go into one round; called only on the cluster's first leader
    * @param readOnly returns whether free disk space is below the watermark
    */
   public record Ports(
@@ -62,7 +62,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       LongSupplier wallMillis,
       ReplicatedLog log,
       EventStore store,
-      Supplier<List<Command>> founding,
+      Supplier<List<Command>> bootstrapCommands,
       BooleanSupplier readOnly,
       EventJournal journal) {}
 
@@ -76,7 +76,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     this.access = loaded.access();
     this.shortestTtl = new ShortestTtl(loaded);
     this.timing = new LeaseTiming(settings.driftPermille());
-    this.rests = new LockHoldTimes(ports.wallMillis());
+    this.lockHoldTimes = new LockHoldTimes(ports.wallMillis());
     this.clock = new LeaseClock(ports.ticker().nanos());
     this.rounds =
         new RoundBatcher(
@@ -85,21 +85,21 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             ports.wallMillis(),
             settings.rounds(),
             () -> state.cluster().featureLevel());
-    this.news = new JournalPublisher(ports.log(), ports.journal());
+    this.journalPublisher = new JournalPublisher(ports.log(), ports.journal());
     this.stepDown = new StepDownPolicy(settings.electionMillisMax());
-    this.duties =
+    this.leaderTasks =
         new LeaderTasks(
             settings,
-            new ExpiryScanner(timing, notes, () -> shortestTtl.millis()),
+            new ExpiryScanner(timing, renewalTimes, () -> shortestTtl.millis()),
             new HistoryRetentionScanner(ports.wallMillis()),
-            rests,
+            lockHoldTimes,
             (command, reply) -> rounds.submit(CommandRequest.of(command), reply),
             () -> ports.log().transferLeadership("the leader lost contact with most of its sessions at once"),
             ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.watches = new WatchRegistry(ports.store());
-    notes.adopt(loaded, clock.nanos());
-    rests.adopt(loaded, clock.nanos());
+    renewalTimes.adopt(loaded, clock.nanos());
+    lockHoldTimes.adopt(loaded, clock.nanos());
   }
 
   // ------------------------------------------------------------------ time
@@ -109,13 +109,13 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    */
   public void tick() {
     long now = ports.ticker().nanos();
-    advance(now);
-    news.listen();
-    if (leading()) {
+    advanceLeaseClock(now);
+    journalPublisher.detectReplayEnd();
+    if (isLeader()) {
       checkStepDown(now);
       streams.sendViews(now);
-      turn(now);
-      if (!state.sessions().isEmpty() || notes.anyHold()) {
+      runLeaderStep(now);
+      if (!state.sessions().isEmpty() || renewalTimes.hasPendingTtlReduction()) {
         rounds.proposeIfIdle(now, LeaseClock.TICK_NANOS);
       }
     }
@@ -128,71 +128,71 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   public long nextTickNanos() {
     long now = ports.ticker().nanos();
     long idle = now + LeaseClock.TICK_NANOS;
-    return leading() ? Math.min(idle, rounds.nextProposeNanos(now, gatherNanos())) : idle;
+    return isLeader() ? Math.min(idle, rounds.nextProposeNanos(now, batchDelayNanos())) : idle;
   }
 
-  private long advance(long now) {
+  private long advanceLeaseClock(long now) {
     return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS);
   }
 
-  private long gatherNanos() {
-    return LeaseTiming.gather(shortestTtl.millis());
+  private long batchDelayNanos() {
+    return LeaseTiming.batchDelayNanos(shortestTtl.millis());
   }
 
   /**
    * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that are due, releases held joins, and proposes the next rounds.
    */
-  private void turn(long now) {
-    if (state.cluster().id().isEmpty() && !founding && everyLogHasBegun()) {
-      found();
+  private void runLeaderStep(long now) {
+    if (state.cluster().id().isEmpty() && !bootstrapping && allVotersHaveEntries()) {
+      bootstrap();
     }
     if (!state.cluster().id().isEmpty()) {
-      duties.run(state, now, clock.nanos(), readyLeaseNanos);
+      leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos);
     }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
-    rounds.propose(now, gatherNanos());
+    rounds.propose(now, batchDelayNanos());
   }
 
   /**
    * Returns whether every voter has at least one log entry. Ratis ignores the vote of a peer with an empty log if the candidate's log is not empty (Ratis pitfall 28). A cluster that was bootstrapped any earlier might therefore not survive the loss of a coordinator that has entries.
    */
-  private boolean everyLogHasBegun() {
-    String without =
+  private boolean allVotersHaveEntries() {
+    String peersWithEmptyLog =
         ports.log().status().peers().stream()
             .filter(peer -> peer.voter() && peer.matchIndex() < 0)
-            .map(LogStatus.LogCopy::id)
+            .map(LogStatus.PeerStatus::id)
             .collect(Collectors.joining(", "));
-    if (!without.isEmpty() && !without.equals(waitedFor)) {
-      waitedFor = without;
-      ports.journal().said("Waiting for these coordinators to respond before bootstrapping the cluster: " + without);
+    if (!peersWithEmptyLog.isEmpty() && !peersWithEmptyLog.equals(awaitedPeers)) {
+      awaitedPeers = peersWithEmptyLog;
+      ports.journal().logMessage("Waiting for these coordinators to respond before bootstrapping the cluster: " + peersWithEmptyLog);
     }
-    return without.isEmpty();
+    return peersWithEmptyLog.isEmpty();
   }
 
   /**
    * Submits the bootstrap commands. If they do not take effect, the next leader step submits them again.
    */
-  private void found() {
-    founding = true;
-    ResponseHandler<Outcome> tried =
+  private void bootstrap() {
+    bootstrapping = true;
+    ResponseHandler<Outcome> onCompletion =
         new ResponseHandler<>() {
           @Override
-          public void answer(Outcome value) {
-            founding = false;
+          public void onResponse(Outcome value) {
+            bootstrapping = false;
           }
 
           @Override
-          public void refuse(RequestFailure why) {
-            founding = false;
+          public void onFailure(RequestFailure why) {
+            bootstrapping = false;
           }
         };
-    ports.founding().get().forEach(command -> rounds.submit(CommandRequest.of(command), tried));
+    ports.bootstrapCommands().get().forEach(command -> rounds.submit(CommandRequest.of(command), onCompletion));
   }
 
   private void checkStepDown(long now) {
     boolean recently =
         now - steppedDownNanos < TimeUnit.SECONDS.toNanos(1) && steppedDownNanos != 0;
-    if (recently || !stepDown.suspicious(rounds.oldestUnappliedNanos(now))) {
+    if (recently || !stepDown.isStalled(rounds.oldestUnappliedNanos(now))) {
       return;
     }
     stepDown
@@ -200,7 +200,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         .ifPresent(
             why -> {
               steppedDownNanos = now;
-              ports.journal().said("Stepping down as leader: " + why);
+              ports.journal().logMessage("Stepping down as leader: " + why);
               ports.log().stepDown(why);
             });
   }
@@ -208,11 +208,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   /**
    * Returns whether this coordinator may serve requests: it is the leader, it has applied all entries of earlier terms, it is not shutting down, and the cluster is bootstrapped.
    */
-  private boolean serving() {
-    return leading() && !draining && !state.cluster().id().isEmpty();
+  private boolean isServing() {
+    return isLeader() && !draining && !state.cluster().id().isEmpty();
   }
 
-  private boolean leading() {
+  private boolean isLeader() {
     return readyTerm != 0;
   }
 
@@ -221,7 +221,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   @Override
   public void applied(long term, long index, Round round) {
     long now = ports.ticker().nanos();
-    long lease = advance(now);
+    long lease = advanceLeaseClock(now);
     RoundResult result = state.apply(round);
     roundAtMillis = round.atMillis();
     access = state.access();
@@ -234,17 +234,17 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             result.events(),
             result.lasting(),
             state.cluster().compactedRevision());
-    notes.observe(result, state, lease);
-    rests.observe(result.touched(), lease);
-    news.applied(term, index, result.events());
+    renewalTimes.observe(result, state, lease);
+    lockHoldTimes.observe(result.touched(), lease);
+    journalPublisher.applied(term, index, result.events());
     if (!result.events().isEmpty()) {
       shortestTtl.changed(state, result.touched());
       watches.add(result.events());
     }
     answer(result, now);
-    if (leading()) {
-      duties.observe(result);
-      turn(now);
+    if (isLeader()) {
+      leaderTasks.observe(result);
+      runLeaderStep(now);
     }
     if (!result.events().isEmpty()) {
       leadership.refresh(state);
@@ -256,22 +256,22 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    * Sends everything that results from an applied round. Assignments must be sent before the round's acknowledgements and command responses (protocol rule 13).
    */
   private void answer(RoundResult result, long now) {
-    RoundBatcher.AppliedRound answers = rounds.applied(result);
-    if (answers != null) {
-      answers.answerReads();
+    RoundBatcher.AppliedRound responses = rounds.applied(result);
+    if (responses != null) {
+      responses.respondToReads();
     }
-    streams.sendOrders(result, now);
+    streams.sendAssignments(result, now);
     streams.acknowledge(result);
-    if (answers != null) {
-      answers.answerRequests();
+    if (responses != null) {
+      responses.respondToCommands();
     }
-    streams.forgetEnded(result);
+    streams.closeEndedSessions(result);
   }
 
   @Override
-  public void appliedOwn(long term, long index) {
-    ports.store().mark(term, index);
-    news.applied(term, index, List.of());
+  public void appliedInternalEntry(long term, long index) {
+    ports.store().markApplied(term, index);
+    journalPublisher.applied(term, index, List.of());
   }
 
   @Override
@@ -283,26 +283,26 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   public void ready(long term) {
     leaderChanged(term, settings.coordinatorId());
     readyTerm = term;
-    readyLeaseNanos = advance(ports.ticker().nanos());
+    readyLeaseNanos = advanceLeaseClock(ports.ticker().nanos());
     long suspected = state.cluster().suspectedTerm();
-    duties.begin(term, suspected != 0 && suspected >= term - 2);
-    news.listen();
-    ports.journal().said("This coordinator now leads: term=" + term + " revision=" + state.revision());
-    turn(ports.ticker().nanos());
+    leaderTasks.begin(term, suspected != 0 && suspected >= term - 2);
+    journalPublisher.detectReplayEnd();
+    ports.journal().logMessage("This coordinator now leads: term=" + term + " revision=" + state.revision());
+    runLeaderStep(ports.ticker().nanos());
   }
 
   @Override
   public void notLeader() {
-    if (leading()) {
-      ports.journal().said("This coordinator leads no more: term=" + readyTerm);
+    if (isLeader()) {
+      ports.journal().logMessage("This coordinator leads no more: term=" + readyTerm);
     }
     readyTerm = 0;
-    leadership.lostBy(settings.coordinatorId(), state);
+    leadership.leadershipLost(settings.coordinatorId(), state);
     rounds.abandon(leadership.hint());
     takeovers.clear();
-    duties.end();
+    leaderTasks.end();
     streams.closeAll(new RequestFailure.NotLeader(leadership.hint()));
-    notes.forgetConnections();
+    renewalTimes.forgetConnections();
   }
 
   @Override
@@ -316,9 +316,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     access = replaced.access();
     roundAtMillis = 0;
     shortestTtl = new ShortestTtl(replaced);
-    notes.adopt(replaced, advance(ports.ticker().nanos()));
-    rests.adopt(replaced, clock.nanos());
-    watches.forgetRecent();
+    renewalTimes.adopt(replaced, advanceLeaseClock(ports.ticker().nanos()));
+    lockHoldTimes.adopt(replaced, clock.nanos());
+    watches.clearRecentEvents();
     leadership.refresh(state);
     watches.pump(state, ports.ticker().nanos());
   }
@@ -327,9 +327,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
   @Override
   public AgentConnection open(OpenRequest open, AgentStream stream) {
-    RequestFailure refusal = refusal(open);
-    if (refusal != null) {
-      stream.close(refusal);
+    RequestFailure openFailure = openFailure(open);
+    if (openFailure != null) {
+      stream.close(openFailure);
       return CLOSED;
     }
     AgentConnection connection = streams.open(open, stream);
@@ -337,13 +337,13 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     return connection;
   }
 
-  private @Nullable RequestFailure refusal(OpenRequest open) {
-    if (!serving()) {
+  private @Nullable RequestFailure openFailure(OpenRequest open) {
+    if (!isServing()) {
       return notServing();
     }
-    String own = state.cluster().id();
-    if (!open.clusterId().isEmpty() && !open.clusterId().equals(own)) {
-      return new RequestFailure.WrongCluster(own);
+    String ownClusterId = state.cluster().id();
+    if (!open.clusterId().isEmpty() && !open.clusterId().equals(ownClusterId)) {
+      return new RequestFailure.WrongCluster(ownClusterId);
     }
     return open.session() == 0 && ports.readOnly().getAsBoolean()
         ? new RequestFailure.ReadOnly()
@@ -352,26 +352,26 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
   @Override
   public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-    if (!serving()) {
-      reply.refuse(notServing());
+    if (!isServing()) {
+      reply.onFailure(notServing());
     } else if (ports.readOnly().getAsBoolean()) {
-      reply.refuse(new RequestFailure.ReadOnly());
+      reply.onFailure(new RequestFailure.ReadOnly());
     } else {
-      submitKnown(request, reply);
+      submitIfSupported(request, reply);
     }
   }
 
   /**
    * Submits a command if the cluster's feature level supports it, and rejects it otherwise. An older coordinator would exit on reading such a command from the log.
    */
-  private void submitKnown(CommandRequest request, ResponseHandler<Outcome> reply) {
+  private void submitIfSupported(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command().neededLevel() <= state.cluster().featureLevel()) {
       rounds.submit(request, reply);
       proposeNow();
       return;
     }
-    Outcome.Rejected why = state.refusal(request.command());
-    reply.answer(
+    Outcome.Rejected why = state.rejectionOf(request.command());
+    reply.onResponse(
         why != null
             ? why
             : new Outcome.Rejected(
@@ -384,11 +384,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   public <T> void read(
       boolean linearizable, Function<StateView, T> query, ResponseHandler<T> reply) {
     if (!linearizable) {
-      reply.answer(query.apply(view()));
-    } else if (!serving()) {
-      reply.refuse(notServing());
+      reply.onResponse(query.apply(view()));
+    } else if (!isServing()) {
+      reply.onFailure(notServing());
     } else {
-      rounds.read(() -> reply.answer(query.apply(view())), reply::refuse);
+      rounds.read(() -> reply.onResponse(query.apply(view())), reply::onFailure);
       proposeNow();
     }
   }
@@ -404,7 +404,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     return new CoreStateView(
         state,
         ports,
-        notes,
+        renewalTimes,
         clock,
         leadership.hint(),
         roundAtMillis,
@@ -420,7 +420,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   private void proposeNow() {
-    rounds.propose(ports.ticker().nanos(), gatherNanos());
+    rounds.propose(ports.ticker().nanos(), batchDelayNanos());
   }
 
   @Override
@@ -431,9 +431,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   @Override
   public Subscription watchGroup(
       String group, long fromRevision, String clusterId, GroupSink sink) {
-    String own = state.cluster().id();
-    if (!clusterId.isEmpty() && !own.isEmpty() && !clusterId.equals(own)) {
-      sink.refuse(new RequestFailure.WrongCluster(own));
+    String ownClusterId = state.cluster().id();
+    if (!clusterId.isEmpty() && !ownClusterId.isEmpty() && !clusterId.equals(ownClusterId)) {
+      sink.refuse(new RequestFailure.WrongCluster(ownClusterId));
       return () -> {};
     }
     BooleanSupplier leaderKnown = () -> !leadership.hint().leaderId().isEmpty();
@@ -442,7 +442,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   @Override
-  public Subscription leaders(Consumer<LeaderHint> listener) {
+  public Subscription watchLeader(Consumer<LeaderHint> listener) {
     return leadership.subscribe(listener);
   }
 
@@ -496,7 +496,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
     @Override
     public void connected(long session, boolean connected) {
-      notes.connected(session, connected, clock.nanos());
+      renewalTimes.connected(session, connected, clock.nanos());
     }
 
     @Override

@@ -37,7 +37,7 @@ public record CoreSettings(
    */
   public CoreSettings(
       String clusterName, String coordinatorId, long electionMillisMax, int driftPermille) {
-    this(clusterName, coordinatorId, electionMillisMax, driftPermille, InFlightLimit.USUAL);
+    this(clusterName, coordinatorId, electionMillisMax, driftPermille, InFlightLimit.DEFAULT);
   }
 
   /**

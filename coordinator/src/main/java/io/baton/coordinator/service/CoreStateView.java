@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 record CoreStateView(
     ClusterState state,
     CoordinatorCore.Ports ports,
-    RenewalTimes notes,
+    RenewalTimes renewalTimes,
     LeaseClock clock,
     LeaderHint leader,
     long roundAtMillis,
@@ -31,17 +31,17 @@ record CoreStateView(
 
   @Override
   public OptionalLong silentMillis(long session) {
-    RenewalTimes.Renewed note = notes.renewed(session);
-    return note == null
+    RenewalTimes.LastRenewal renewal = renewalTimes.renewed(session);
+    return renewal == null
         ? OptionalLong.empty()
-        : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - note.atNanos));
+        : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - renewal.atNanos));
   }
 
   @Override
   public long remainingMillis(PendingDelay wait) {
     long now = clock.nanos();
     return Math.max(
-        0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - notes.waited(wait, now)));
+        0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - renewalTimes.delayStartNanos(wait, now)));
   }
 
   /**

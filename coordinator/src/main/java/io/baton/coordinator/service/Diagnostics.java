@@ -13,13 +13,13 @@ public interface Diagnostics {
   /**
    * Tests the disk that holds the data directory.
    */
-  CompletableFuture<Disk> disk();
+  CompletableFuture<Disk> probeDisk();
 
   /**
    * Tests the connections to the other coordinators.
    * @param coordinators the coordinators that are registered in the state; if the list is empty, those in the configuration are tested
    */
-  CompletableFuture<List<Way>> ways(List<CoordinatorInfo> coordinators);
+  CompletableFuture<List<PeerProbe>> probePeers(List<CoordinatorInfo> coordinators);
 
   /**
    * Returns the settings that this coordinator is currently running with.
@@ -45,7 +45,7 @@ public interface Diagnostics {
   /**
    * The result of testing another coordinator's API and Raft ports. A failure is an empty string if that port's test succeeded.
    */
-  record Way(
+  record PeerProbe(
       String id,
       String apiAddress,
       String apiFailure,

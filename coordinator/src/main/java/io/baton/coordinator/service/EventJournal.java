@@ -10,28 +10,28 @@ public interface EventJournal {
   /**
    * Logs a change that was applied to the state.
    */
-  void changed(HistoryEvent event);
+  void logChange(HistoryEvent event);
 
   /**
    * Logs a message about this coordinator itself, such as a change of leadership.
    */
-  void said(String line);
+  void logMessage(String line);
 
   /**
    * Returns a journal that writes to this one, and also passes each change to the listener.
    */
-  default EventJournal and(Consumer<HistoryEvent> listener) {
+  default EventJournal withListener(Consumer<HistoryEvent> listener) {
     EventJournal first = this;
     return new EventJournal() {
       @Override
-      public void changed(HistoryEvent event) {
-        first.changed(event);
+      public void logChange(HistoryEvent event) {
+        first.logChange(event);
         listener.accept(event);
       }
 
       @Override
-      public void said(String line) {
-        first.said(line);
+      public void logMessage(String line) {
+        first.logMessage(line);
       }
     };
   }
@@ -42,9 +42,9 @@ public interface EventJournal {
   EventJournal SILENT =
       new EventJournal() {
         @Override
-        public void changed(HistoryEvent event) {}
+        public void logChange(HistoryEvent event) {}
 
         @Override
-        public void said(String line) {}
+        public void logMessage(String line) {}
       };
 }

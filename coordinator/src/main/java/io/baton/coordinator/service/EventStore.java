@@ -14,7 +14,7 @@ public interface EventStore {
   /**
    * Writes the changes of one log entry.
    * @param touched the new value of each entity that the entry changed, or empty if the entity was removed
-   * @param lasting the events that also go into the retained history, where they survive compaction until their {@link HistoryRetention} drops their page
+   * @param retained the events that also go into the retained history, where they survive compaction until their {@link HistoryRetention} drops their page
    * @param compactedRevision the revision at or below which all other events are to be deleted
    */
   void write(
@@ -22,13 +22,13 @@ public interface EventStore {
       long index,
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> events,
-      List<HistoryEvent> lasting,
+      List<HistoryEvent> retained,
       long compactedRevision);
 
   /**
    * Records the index of a log entry that did not change the state.
    */
-  void mark(long term, long index);
+  void markApplied(long term, long index);
 
   /**
    * Returns at most {@code limit} events with {@code revision >= from}, in ascending order.
@@ -44,11 +44,11 @@ public interface EventStore {
    * Returns at most {@code limit} retained events with {@code revision >= from}, in ascending order.
    * @param group the group whose events to return, or an empty string for all events
    */
-  List<HistoryEvent> lastingFrom(String group, long from, int limit);
+  List<HistoryEvent> retainedFrom(String group, long from, int limit);
 
   /**
    * Returns at most {@code limit} retained events with {@code revision <= from}, in descending order.
    * @param group the group whose events to return, or an empty string for all events
    */
-  List<HistoryEvent> lastingBackFrom(String group, long from, int limit);
+  List<HistoryEvent> retainedBackFrom(String group, long from, int limit);
 }

@@ -22,17 +22,17 @@ import java.util.function.LongSupplier;
  */
 final class ExpiryScanner {
   private final LeaseTiming timing;
-  private final RenewalTimes notes;
+  private final RenewalTimes renewalTimes;
 
   /**
    * Supplies the shortest TTL by which any session can expire.
    */
   private final LongSupplier shortestTtlMillis;
 
-  ExpiryScanner(LeaseTiming timing, RenewalTimes notes, LongSupplier shortestTtlMillis) {
+  ExpiryScanner(LeaseTiming timing, RenewalTimes renewalTimes, LongSupplier shortestTtlMillis) {
     this.shortestTtlMillis = shortestTtlMillis;
     this.timing = timing;
-    this.notes = notes;
+    this.renewalTimes = renewalTimes;
   }
 
   /**
@@ -42,17 +42,17 @@ final class ExpiryScanner {
    */
   List<Command> due(ClusterState state, long leaseNanos, long readyNanos) {
     List<Command> due = new ArrayList<>();
-    expiries(state, leaseNanos, readyNanos, due);
-    forced(state, leaseNanos, due);
-    settled(state, leaseNanos, due);
-    waits(state, leaseNanos, due);
-    disconnects(state, leaseNanos, due);
+    addExpiries(state, leaseNanos, readyNanos, due);
+    addForcedReleases(state, leaseNanos, due);
+    addTtlSettlements(state, leaseNanos, due);
+    addElapsedDelays(state, leaseNanos, due);
+    addDisconnects(state, leaseNanos, due);
     return due;
   }
 
-  private void waits(ClusterState state, long leaseNanos, List<Command> due) {
-    for (PendingDelay wait : state.waits()) {
-      if (leaseNanos - notes.waited(wait, leaseNanos) > wait.millis() * 1_000_000) {
+  private void addElapsedDelays(ClusterState state, long leaseNanos, List<Command> due) {
+    for (PendingDelay wait : state.pendingDelays()) {
+      if (leaseNanos - renewalTimes.delayStartNanos(wait, leaseNanos) > wait.millis() * 1_000_000) {
         due.add(elapsedDelayCommand(state, wait));
       }
     }
@@ -69,23 +69,23 @@ final class ExpiryScanner {
   /**
    * Adds commands for sessions that have been disconnected for too long. A broken connection ends a lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
    */
-  private void disconnects(ClusterState state, long leaseNanos, List<Command> due) {
-    notes
+  private void addDisconnects(ClusterState state, long leaseNanos, List<Command> due) {
+    renewalTimes
         .disconnected()
         .forEach(
             (id, sinceNanos) -> {
               Session session = state.session(id);
-              RenewalTimes.Renewed note = notes.renewed(id);
-              if (session != null && note != null) {
-                disconnected(state, session, note, sinceNanos, leaseNanos, due);
+              RenewalTimes.LastRenewal entry = renewalTimes.renewed(id);
+              if (session != null && entry != null) {
+                addDisconnectsOfSession(state, session, entry, sinceNanos, leaseNanos, due);
               }
             });
   }
 
-  private static void disconnected(
+  private static void addDisconnectsOfSession(
       ClusterState state,
       Session session,
-      RenewalTimes.Renewed note,
+      RenewalTimes.LastRenewal entry,
       long sinceNanos,
       long leaseNanos,
       List<Command> due) {
@@ -97,39 +97,39 @@ final class ExpiryScanner {
             new LeaderCommand.Disconnected(
                 session.id(),
                 name,
-                note.renewalNumber,
+                entry.renewalNumber,
                 group.info().specRevision(),
-                silentMillis(note, leaseNanos)));
+                silentMillis(entry, leaseNanos)));
       }
     }
   }
 
-  private void expiries(ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
-    long shortest = timing.expiry(shortestTtlMillis.getAsLong());
-    for (Iterator<RenewalTimes.Renewed> i = notes.bySilence(); i.hasNext(); ) {
-      RenewalTimes.Renewed note = i.next();
-      if (leaseNanos - note.atNanos <= shortest) {
+  private void addExpiries(ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
+    long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong());
+    for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
+      RenewalTimes.LastRenewal entry = i.next();
+      if (leaseNanos - entry.atNanos <= shortest) {
         return;
       }
-      Session session = state.session(note.session);
+      Session session = state.session(entry.session);
       if (session != null) {
-        expiries(state, session, note, leaseNanos, readyNanos, due);
+        addExpiries(state, session, entry, leaseNanos, readyNanos, due);
       }
     }
   }
 
-  private void expiries(
+  private void addExpiries(
       ClusterState state,
       Session session,
-      RenewalTimes.Renewed note,
+      RenewalTimes.LastRenewal entry,
       long leaseNanos,
       long readyNanos,
       List<Command> due) {
     if (session.memberships().isEmpty() && session.holdsNothing()) {
       long ttl = state.cluster().defaultTtlMillis();
       GroupSpec spec = GroupSpec.DEFAULT.withTtlMillis(ttl);
-      if (leaseNanos > deadline(note.atNanos, spec, false, readyNanos)) {
-        due.add(new LeaderCommand.ExpireSession(session.id(), note.renewalNumber));
+      if (leaseNanos > deadline(entry.atNanos, spec, false, readyNanos)) {
+        due.add(new LeaderCommand.ExpireSession(session.id(), entry.renewalNumber));
       }
       return;
     }
@@ -138,21 +138,21 @@ final class ExpiryScanner {
       if (group != null
           && leaseNanos
               > deadline(
-                  note.atNanos, group.info().spec(), !session.slotsIn(name).isEmpty(), readyNanos)
-          && holdsPassed(group.info(), leaseNanos)) {
+                  entry.atNanos, group.info().spec(), !session.slotsIn(name).isEmpty(), readyNanos)
+          && haveOldTtlsElapsed(group.info(), leaseNanos)) {
         due.add(
             new LeaderCommand.Expire(
                 session.id(),
                 name,
-                note.renewalNumber,
+                entry.renewalNumber,
                 group.info().specRevision(),
-                silentMillis(note, leaseNanos)));
+                silentMillis(entry, leaseNanos)));
       }
     }
   }
 
-  private static long silentMillis(RenewalTimes.Renewed note, long leaseNanos) {
-    return (leaseNanos - note.atNanos) / 1_000_000;
+  private static long silentMillis(RenewalTimes.LastRenewal entry, long leaseNanos) {
+    return (leaseNanos - entry.atNanos) / 1_000_000;
   }
 
   /**
@@ -160,37 +160,37 @@ final class ExpiryScanner {
    */
   private long deadline(long renewedNanos, GroupSpec spec, boolean holdsLeases, long readyNanos) {
     return Math.max(
-        renewedNanos + timing.expiry(spec.ttlMillis()),
-        readyNanos + LeaseTiming.grace(spec, holdsLeases));
+        renewedNanos + timing.expiryNanos(spec.ttlMillis()),
+        readyNanos + LeaseTiming.reconnectGraceNanos(spec, holdsLeases));
   }
 
   /**
    * Returns the sessions that are likely to expire soon. These are the sessions that have not renewed for more than half of their shortest TTL, and the disconnected sessions in a group that sets {@code disconnect-grace}.
    */
-  Set<Long> silent(ClusterState state, long leaseNanos) {
-    Set<Long> silent = new TreeSet<>();
-    for (long id : notes.disconnected().keySet()) {
+  Set<Long> atRiskSessions(ClusterState state, long leaseNanos) {
+    Set<Long> atRiskSessions = new TreeSet<>();
+    for (long id : renewalTimes.disconnected().keySet()) {
       Session session = state.session(id);
-      if (session != null && livesByItsConnection(state, session)) {
-        silent.add(id);
+      if (session != null && hasDisconnectGrace(state, session)) {
+        atRiskSessions.add(id);
       }
     }
-    long shortest = timing.expiry(shortestTtlMillis.getAsLong()) / 2;
-    for (Iterator<RenewalTimes.Renewed> i = notes.bySilence(); i.hasNext(); ) {
-      RenewalTimes.Renewed note = i.next();
-      long age = leaseNanos - note.atNanos;
+    long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong()) / 2;
+    for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
+      RenewalTimes.LastRenewal entry = i.next();
+      long age = leaseNanos - entry.atNanos;
       if (age <= shortest) {
-        return silent;
+        return atRiskSessions;
       }
-      Session session = state.session(note.session);
-      if (session != null && age > timing.expiry(shortestTtl(state, session)) / 2) {
-        silent.add(note.session);
+      Session session = state.session(entry.session);
+      if (session != null && age > timing.expiryNanos(shortestTtl(state, session)) / 2) {
+        atRiskSessions.add(entry.session);
       }
     }
-    return silent;
+    return atRiskSessions;
   }
 
-  private static boolean livesByItsConnection(ClusterState state, Session session) {
+  private static boolean hasDisconnectGrace(ClusterState state, Session session) {
     return session.groups().stream()
         .map(state::group)
         .filter(Objects::nonNull)
@@ -206,19 +206,19 @@ final class ExpiryScanner {
         .orElse(state.cluster().defaultTtlMillis());
   }
 
-  private void forced(ClusterState state, long leaseNanos, List<Command> due) {
-    for (RenewalTimes.Revoked note : notes.revocations()) {
-      Group group = state.group(note.group());
-      Lease lease = group == null ? null : group.lease(note.slot());
+  private void addForcedReleases(ClusterState state, long leaseNanos, List<Command> due) {
+    for (RenewalTimes.Revocation entry : renewalTimes.revocations()) {
+      Group group = state.group(entry.group());
+      Lease lease = group == null ? null : group.lease(entry.slot());
       if (group == null
           || lease == null
-          || lease.epoch() != note.epoch()
+          || lease.epoch() != entry.epoch()
           || lease.revocation() == null) {
         continue;
       }
       GroupInfo info = group.info();
-      if (leaseNanos - note.atNanos() > timing.expiry(info.spec().ttlMillis())
-          && holdsPassed(info, leaseNanos)) {
+      if (leaseNanos - entry.atNanos() > timing.expiryNanos(info.spec().ttlMillis())
+          && haveOldTtlsElapsed(info, leaseNanos)) {
         due.add(
             new LeaderCommand.ForceFree(
                 info.name(),
@@ -230,13 +230,13 @@ final class ExpiryScanner {
     }
   }
 
-  private void settled(ClusterState state, long leaseNanos, List<Command> due) {
-    if (!notes.anyHold()) {
+  private void addTtlSettlements(ClusterState state, long leaseNanos, List<Command> due) {
+    if (!renewalTimes.hasPendingTtlReduction()) {
       return;
     }
     for (Group group : state.groups().values()) {
       for (GroupInfo.Hold hold : group.info().holds()) {
-        if (passed(group.info(), hold, leaseNanos)) {
+        if (hasOldTtlElapsed(group.info(), hold, leaseNanos)) {
           due.add(new LeaderCommand.Settle(group.info().name(), hold.specRevision()));
         }
       }
@@ -246,17 +246,17 @@ final class ExpiryScanner {
   /**
    * Returns whether the old TTL of every TTL reduction has elapsed. No lease may expire before then, because an agent may still be using the old TTL (protocol rule 8).
    */
-  private boolean holdsPassed(GroupInfo info, long leaseNanos) {
+  private boolean haveOldTtlsElapsed(GroupInfo info, long leaseNanos) {
     for (GroupInfo.Hold hold : info.holds()) {
-      if (!passed(info, hold, leaseNanos)) {
+      if (!hasOldTtlElapsed(info, hold, leaseNanos)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean passed(GroupInfo info, GroupInfo.Hold hold, long leaseNanos) {
-    long noted = notes.hold(info.name(), hold.specRevision(), leaseNanos);
-    return leaseNanos - noted > timing.expiry(hold.oldTtlMillis());
+  private boolean hasOldTtlElapsed(GroupInfo info, GroupInfo.Hold hold, long leaseNanos) {
+    long appliedNanos = renewalTimes.hold(info.name(), hold.specRevision(), leaseNanos);
+    return leaseNanos - appliedNanos > timing.expiryNanos(hold.oldTtlMillis());
   }
 }

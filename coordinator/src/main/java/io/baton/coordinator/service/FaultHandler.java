@@ -11,5 +11,5 @@ public interface FaultHandler {
    * Stops the process. Any thread may call this method.
    * @return the exception that the caller must throw; only test implementations return
    */
-  IllegalStateException fatal(String what, @Nullable Throwable cause);
+  IllegalStateException fatal(String message, @Nullable Throwable cause);
 }

@@ -14,29 +14,29 @@ final class GroupFeed implements WatchRegistry.Cursor {
   /**
    * Limits the work per call of {@link #pump}, so that one watch cannot monopolize the core thread.
    */
-  private static final int STEPS_A_PUMP = 10;
+  private static final int MAX_STEPS_PER_PUMP = 10;
 
-  private static final long BOOKMARK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long BOOKMARK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final String group;
   private final CoordinatorApi.GroupSink sink;
   private final LongFunction<List<HistoryEvent>> historyFrom;
   private final BooleanSupplier leaderKnown;
-  private final GroupViewCursor walk;
-  private boolean walking;
-  private boolean begun;
+  private final GroupViewCursor snapshotCursor;
+  private boolean sendingSnapshot;
+  private boolean snapshotStarted;
 
   /**
    * Whether the updates delivered so far do not yet form a complete view.
    */
-  private boolean unfinished;
+  private boolean incomplete;
 
   /**
    * The revision of the first event that has not been processed.
    */
-  private long next;
+  private long nextRevision;
 
-  private long lastNanos;
+  private long lastDeliveryNanos;
   private boolean ended;
 
   /**
@@ -52,83 +52,83 @@ final class GroupFeed implements WatchRegistry.Cursor {
       BooleanSupplier leaderKnown,
       long nowNanos) {
     this.group = group;
-    this.next = from;
+    this.nextRevision = from;
     this.sink = sink;
     this.historyFrom = historyFrom;
     this.leaderKnown = leaderKnown;
-    this.walk = new GroupViewCursor(group);
-    this.walking = from == 0;
-    this.lastNanos = nowNanos - BOOKMARK_NANOS;
+    this.snapshotCursor = new GroupViewCursor(group);
+    this.sendingSnapshot = from == 0;
+    this.lastDeliveryNanos = nowNanos - BOOKMARK_INTERVAL_NANOS;
   }
 
   @Override
   public boolean pump(ClusterState state, long nowNanos) {
-    for (int step = 0; step < STEPS_A_PUMP && isBehind(state) && isWanted(); step++) {
-      if (isTooLate(state)) {
+    for (int step = 0; step < MAX_STEPS_PER_PUMP && isBehind(state) && canDeliver(); step++) {
+      if (isCompacted(state)) {
         end();
         sink.compacted(state.cluster().compactedRevision());
         return false;
       }
-      if (walking) {
-        walkOn(state, nowNanos);
+      if (sendingSnapshot) {
+        deliverSnapshotChunk(state, nowNanos);
       } else {
-        goOn(state, nowNanos);
+        deliverChanges(state, nowNanos);
       }
     }
-    boolean due = unfinished || nowNanos - lastNanos >= BOOKMARK_NANOS;
-    if (due && !isBehind(state) && isWanted()) {
+    boolean due = incomplete || nowNanos - lastDeliveryNanos >= BOOKMARK_INTERVAL_NANOS;
+    if (due && !isBehind(state) && canDeliver()) {
       deliver(new GroupViewUpdate.Bookmark(state.revision(), leaderKnown.getAsBoolean()), nowNanos);
-      unfinished = false;
+      incomplete = false;
     }
     return !ended;
   }
 
-  private boolean isWanted() {
-    return !ended && sink.ready();
+  private boolean canDeliver() {
+    return !ended && sink.isReady();
   }
 
   /**
    * Returns whether there is anything to deliver. A snapshot is not delivered until the cluster is bootstrapped.
    */
   private boolean isBehind(ClusterState state) {
-    return walking ? !state.cluster().id().isEmpty() : next <= state.revision();
+    return sendingSnapshot ? !state.cluster().id().isEmpty() : nextRevision <= state.revision();
   }
 
-  private boolean isTooLate(ClusterState state) {
-    return (begun || !walking) && next <= state.cluster().compactedRevision();
+  private boolean isCompacted(ClusterState state) {
+    return (snapshotStarted || !sendingSnapshot) && nextRevision <= state.cluster().compactedRevision();
   }
 
-  private void walkOn(ClusterState state, long nowNanos) {
-    boolean begins = !begun;
+  private void deliverSnapshotChunk(ClusterState state, long nowNanos) {
+    boolean begins = !snapshotStarted;
     if (begins) {
-      begun = true;
-      next = state.revision() + 1;
+      snapshotStarted = true;
+      nextRevision = state.revision() + 1;
     }
-    GroupViewUpdate.Things part = walk.next(state);
-    walking = !walk.ended();
-    unfinished = isBehind(state);
+    GroupViewUpdate.Contents part = snapshotCursor.next(state);
+    sendingSnapshot = !snapshotCursor.ended();
+    incomplete = isBehind(state);
     String cluster = begins ? state.cluster().id() : "";
     deliver(
-        new GroupViewUpdate.Snapshot(state.revision(), unfinished, begins, cluster, part),
+        new GroupViewUpdate.Snapshot(state.revision(), incomplete, begins, cluster, part),
         nowNanos);
   }
 
-  private void goOn(ClusterState state, long nowNanos) {
-    List<HistoryEvent> events = historyFrom.apply(next);
+  private void deliverChanges(ClusterState state, long nowNanos) {
+    List<HistoryEvent> events = historyFrom.apply(nextRevision);
     long reached = events.isEmpty() ? state.revision() : events.get(events.size() - 1).revision();
-    next = reached + 1;
+    nextRevision = reached + 1;
     boolean more = isBehind(state);
-    List<GroupViewUpdate.Update> parts = new AffectedParts(state, group, events).news(more);
+    List<GroupViewUpdate.Update> parts = new AffectedParts(state, group, events).toUpdates(more);
     for (GroupViewUpdate.Update part : parts) {
-      unfinished = part.more();
+      incomplete = part.more();
       deliver(part, nowNanos);
     }
   }
 
-  private void deliver(GroupViewUpdate news, long nowNanos) {
+  private void deliver(GroupViewUpdate update, long nowNanos) {
     if (!ended) {
-      lastNanos = nowNanos;
-      sink.deliver(news);
+      lastDeliveryNanos = nowNanos;
+      sink.deliver(update);
     }
   }
 

@@ -29,49 +29,49 @@ final class GroupViewCursor {
   /**
    * Returns the next chunk. The chunks contain the group's outline, then its held slots in order, and then its members in order.
    */
-  GroupViewUpdate.Things next(ClusterState state) {
+  GroupViewUpdate.Contents next(ClusterState state) {
     Group group = state.group(groupName);
     if (group == null) {
       ended = true;
-      return new GroupViewUpdate.Things(null, List.of(), List.of());
+      return new GroupViewUpdate.Contents(null, List.of(), List.of());
     }
     boolean first = nextSlot == 0 && afterMember.isEmpty();
-    ViewChunkBudget room = new ViewChunkBudget();
-    List<Lease> actives = actives(group, room);
-    List<GroupViewUpdate.Present> members = members(state, group, room);
-    ended = !room.isFull();
-    return new GroupViewUpdate.Things(first ? group.info() : null, actives, members);
+    ViewChunkBudget budget = new ViewChunkBudget();
+    List<Lease> actives = actives(group, budget);
+    List<GroupViewUpdate.MemberEntry> members = members(state, group, budget);
+    ended = !budget.isFull();
+    return new GroupViewUpdate.Contents(first ? group.info() : null, actives, members);
   }
 
-  private List<Lease> actives(Group group, ViewChunkBudget room) {
+  private List<Lease> actives(Group group, ViewChunkBudget budget) {
     List<Lease> actives = new ArrayList<>();
     for (Slot slot : group.slots().tailMap(nextSlot).values()) {
-      if (room.isFull()) {
+      if (budget.isFull()) {
         break;
       }
       nextSlot = slot.index() + 1;
       Lease lease = slot.lease();
       if (lease != null) {
         actives.add(lease);
-        room.takeSmall();
+        budget.takeFixedSizeItem();
       }
     }
     return actives;
   }
 
-  private List<GroupViewUpdate.Present> members(
-      ClusterState state, Group group, ViewChunkBudget room) {
-    List<GroupViewUpdate.Present> members = new ArrayList<>();
+  private List<GroupViewUpdate.MemberEntry> members(
+      ClusterState state, Group group, ViewChunkBudget budget) {
+    List<GroupViewUpdate.MemberEntry> members = new ArrayList<>();
     for (Member member : group.members().tailMap(afterMember).values()) {
-      if (room.isFull()) {
+      if (budget.isFull()) {
         break;
       }
       if (!member.id().equals(afterMember)) {
         members.add(
-            new GroupViewUpdate.Present(
-                member, PlacementExplanation.drained(state, group, member)));
+            new GroupViewUpdate.MemberEntry(
+                member, PlacementExplanation.isDrained(state, group, member)));
         afterMember = member.id();
-        room.take(member);
+        budget.take(member);
       }
     }
     return members;

@@ -15,8 +15,8 @@ import java.util.Set;
 final class GroupViewPublisher {
   private final Set<String> changed = new LinkedHashSet<>();
   private final Map<String, Long> sentNanos = new HashMap<>();
-  private final Map<String, ToAgent.GroupView> built = new HashMap<>();
-  private long builtRevision = -1;
+  private final Map<String, ToAgent.GroupView> cachedViews = new HashMap<>();
+  private long cachedRevision = -1;
 
   /**
    * Marks groups whose active members have changed or started.
@@ -41,13 +41,13 @@ final class GroupViewPublisher {
    * Returns a group's view for one session. The part that all sessions share is built once per revision.
    */
   ToAgent.GroupView view(ClusterState state, long session, String group) {
-    if (state.revision() != builtRevision) {
-      built.clear();
-      builtRevision = state.revision();
+    if (state.revision() != cachedRevision) {
+      cachedViews.clear();
+      cachedRevision = state.revision();
     }
-    return built
+    return cachedViews
         .computeIfAbsent(group, name -> AssignmentBuilder.view(state, session, name))
-        .to(session);
+        .forSession(session);
   }
 
   /**
@@ -56,7 +56,7 @@ final class GroupViewPublisher {
   void clear() {
     changed.clear();
     sentNanos.clear();
-    built.clear();
-    builtRevision = -1;
+    cachedViews.clear();
+    cachedRevision = -1;
   }
 }

@@ -20,7 +20,7 @@ public sealed interface GroupViewUpdate {
    * @param more whether more messages must follow before the view is complete
    * @param begins whether this is the first chunk, which invalidates everything delivered earlier
    */
-  record Snapshot(long revision, boolean more, boolean begins, String clusterId, Things present)
+  record Snapshot(long revision, boolean more, boolean begins, String clusterId, Contents contents)
       implements GroupViewUpdate {}
 
   /**
@@ -32,7 +32,7 @@ public sealed interface GroupViewUpdate {
       long revision,
       boolean more,
       boolean deleted,
-      Things present,
+      Contents contents,
       List<Integer> freeSlots,
       List<String> goneMembers)
       implements GroupViewUpdate {
@@ -51,8 +51,8 @@ public sealed interface GroupViewUpdate {
    * The group information, leases and members that one message carries.
    * @param group the group's information, or null if this message does not include it
    */
-  record Things(@Nullable GroupInfo group, List<Lease> actives, List<Present> members) {
-    public Things {
+  record Contents(@Nullable GroupInfo group, List<Lease> actives, List<MemberEntry> members) {
+    public Contents {
       actives = List.copyOf(actives);
       members = List.copyOf(members);
     }
@@ -62,5 +62,5 @@ public sealed interface GroupViewUpdate {
    * A member that is present in the group.
    * @param drained whether the member or its host is drained
    */
-  record Present(Member member, boolean drained) {}
+  record MemberEntry(Member member, boolean drained) {}
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Finds retained events that are older than their group's retention period. The state machine has no clock, so the leader checks its own wall clock once a minute and proposes commands that delete them.
  */
 final class HistoryRetentionScanner {
-  private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long SCAN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final LongSupplier wallMillis;
-  private long lookedNanos = -EVERY_NANOS;
+  private long lastScanNanos = -SCAN_INTERVAL_NANOS;
 
   HistoryRetentionScanner(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
@@ -29,16 +29,16 @@ final class HistoryRetentionScanner {
    * Returns a command to delete the oldest page of each group in which even that page's newest event is past the retention period.
    */
   List<Command> due(ClusterState state, long leaseNanos) {
-    if (leaseNanos - lookedNanos < EVERY_NANOS) {
+    if (leaseNanos - lastScanNanos < SCAN_INTERVAL_NANOS) {
       return List.of();
     }
-    lookedNanos = leaseNanos;
+    lastScanNanos = leaseNanos;
     long now = wallMillis.getAsLong();
     List<Command> due = new ArrayList<>();
-    for (HistoryRetention chronicle : state.chronicles().values()) {
-      HistoryRetention.Page oldest = chronicle.oldest();
-      if (now - oldest.lastMillis() > keptMillis(state.group(chronicle.group()))) {
-        due.add(new LeaderCommand.Forget(chronicle.group(), oldest.revision()));
+    for (HistoryRetention retention : state.historyRetentions().values()) {
+      HistoryRetention.Page oldest = retention.oldest();
+      if (now - oldest.lastMillis() > retentionMillis(state.group(retention.group()))) {
+        due.add(new LeaderCommand.Forget(retention.group(), oldest.revision()));
       }
     }
     return due;
@@ -47,9 +47,9 @@ final class HistoryRetentionScanner {
   /**
    * Returns the retention period. The default applies to the cluster's own history and to deleted groups.
    */
-  private static long keptMillis(@Nullable Group group) {
+  private static long retentionMillis(@Nullable Group group) {
     return group == null
-        ? GroupSetting.HISTORY.otherwise()
+        ? GroupSetting.HISTORY.defaultValue()
         : group.info().spec().setting(GroupSetting.HISTORY);
   }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 final class JournalPublisher {
   private final ReplicatedLog log;
   private final EventJournal journal;
-  private boolean heard;
+  private boolean replayEndKnown;
   private long firstTerm;
-  private long pastIndex;
+  private long replayEndIndex;
   private long replayed;
   private long revision;
 
@@ -23,14 +23,14 @@ final class JournalPublisher {
   /**
    * Records the index at which the replay ends, as soon as a leader has reported its commit index.
    */
-  void listen() {
-    if (!heard) {
+  void detectReplayEnd() {
+    if (!replayEndKnown) {
       log.committedByLeader()
           .ifPresent(
               index -> {
-                heard = true;
+                replayEndKnown = true;
                 firstTerm = log.status().term();
-                pastIndex = index;
+                replayEndIndex = index;
               });
     }
   }
@@ -39,10 +39,10 @@ final class JournalPublisher {
    * Logs the events of an applied entry if they are new, and counts them if they are replayed.
    */
   void applied(long term, long index, List<HistoryEvent> events) {
-    listen();
-    if (heard && term >= firstTerm && index > pastIndex) {
-      tellReplayed();
-      events.forEach(journal::changed);
+    detectReplayEnd();
+    if (replayEndKnown && term >= firstTerm && index > replayEndIndex) {
+      logReplaySummary();
+      events.forEach(journal::logChange);
       return;
     }
     for (HistoryEvent event : events) {
@@ -50,14 +50,14 @@ final class JournalPublisher {
       revision = event.revision();
     }
     // Entries from earlier terms may only be committed now, by the current leader's first entry.
-    if (heard && term >= firstTerm && index == pastIndex) {
-      tellReplayed();
+    if (replayEndKnown && term >= firstTerm && index == replayEndIndex) {
+      logReplaySummary();
     }
   }
 
-  private void tellReplayed() {
+  private void logReplaySummary() {
     if (replayed > 0) {
-      journal.said("Caught up with the Raft log: replayed events=" + replayed + " up to revision=" + revision);
+      journal.logMessage("Caught up with the Raft log: replayed events=" + replayed + " up to revision=" + revision);
       replayed = 0;
     }
   }

@@ -23,42 +23,42 @@ final class LeaderTasks {
   private static final int MAX_PENDING = 1_000;
 
   private final CoreSettings settings;
-  private final ExpiryScanner deadlines;
-  private final HistoryRetentionScanner oldHistory;
-  private final LockHoldTimes rests;
+  private final ExpiryScanner expiryScanner;
+  private final HistoryRetentionScanner retentionScanner;
+  private final LockHoldTimes lockHoldTimes;
   private final BiConsumer<Command, ResponseHandler<Outcome>> submit;
   private final Runnable transferLeadership;
   private final EventJournal journal;
-  private final MassExpiryDetector suspicion;
+  private final MassExpiryDetector massExpiryDetector;
   private final Set<Command> pending = new HashSet<>();
   private long term;
 
   LeaderTasks(
       CoreSettings settings,
-      ExpiryScanner deadlines,
-      HistoryRetentionScanner oldHistory,
-      LockHoldTimes rests,
+      ExpiryScanner expiryScanner,
+      HistoryRetentionScanner retentionScanner,
+      LockHoldTimes lockHoldTimes,
       BiConsumer<Command, ResponseHandler<Outcome>> submit,
       Runnable transferLeadership,
       EventJournal journal) {
     this.settings = settings;
-    this.deadlines = deadlines;
-    this.oldHistory = oldHistory;
-    this.rests = rests;
+    this.expiryScanner = expiryScanner;
+    this.retentionScanner = retentionScanner;
+    this.lockHoldTimes = lockHoldTimes;
     this.submit = submit;
     this.transferLeadership = transferLeadership;
     this.journal = journal;
-    this.suspicion = new MassExpiryDetector(settings.electionMillisMax());
+    this.massExpiryDetector = new MassExpiryDetector(settings.electionMillisMax());
   }
 
   /**
    * Resets the tasks for a new term as leader.
-   * @param handedOn whether the previous leader transferred leadership because it lost most of its sessions
+   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it lost most of its sessions
    */
-  void begin(long newTerm, boolean handedOn) {
+  void begin(long newTerm, boolean afterMassExpiryTransfer) {
     term = newTerm;
     pending.clear();
-    suspicion.begin(handedOn);
+    massExpiryDetector.begin(afterMassExpiryTransfer);
   }
 
   /**
@@ -73,13 +73,13 @@ final class LeaderTasks {
    */
   void observe(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
-      if (!renewal.gone()) {
-        suspicion.renewed(renewal.session());
+      if (!renewal.isSessionGone()) {
+        massExpiryDetector.renewed(renewal.session());
       }
     }
     for (HistoryEvent event : result.events()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED) {
-        suspicion.ended(event.session(), event.cause() == Cause.SESSION_EXPIRED);
+        massExpiryDetector.ended(event.session(), event.cause() == Cause.SESSION_EXPIRED);
       }
     }
   }
@@ -88,10 +88,10 @@ final class LeaderTasks {
    * Proposes the commands that are due.
    */
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
-    List<Command> due = deadlines.due(state, leaseNanos, readyNanos);
-    due.addAll(oldHistory.due(state, leaseNanos));
+    List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
+    due.addAll(retentionScanner.due(state, leaseNanos));
     // Use only half of the limit, so that there is always room for expiry commands.
-    due.addAll(rests.due(leaseNanos, MAX_PENDING / 2));
+    due.addAll(lockHoldTimes.due(leaseNanos, MAX_PENDING / 2));
     if (due.isEmpty()) {
       return;
     }
@@ -102,8 +102,8 @@ final class LeaderTasks {
       if (pending.size() >= MAX_PENDING) {
         return;
       }
-      if ((expire || !isExpiry(command)) && pending.add(timeless(command))) {
-        submit.accept(command, new VerdictReply(command));
+      if ((expire || !isExpiry(command)) && pending.add(withoutElapsedTime(command))) {
+        submit.accept(command, new PendingCommandHandler(command));
       }
     }
   }
@@ -112,34 +112,34 @@ final class LeaderTasks {
    * Returns whether sessions may be expired now, or the leader should suspect a fault of its own first (protocol rule 10). The check counts all sessions that have stopped renewing, not only those that are due. Otherwise half of them would expire one by one before the mass expiry was detected.
    */
   private boolean mayExpire(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
-    Set<Long> silent = deadlines.silent(state, leaseNanos);
+    Set<Long> atRisk = expiryScanner.atRiskSessions(state, leaseNanos);
     long ttlNanos = state.cluster().defaultTtlMillis() * 1_000_000;
-    return switch (suspicion.judge(silent, nowNanos, ttlNanos, leaseNanos - readyNanos)) {
+    return switch (massExpiryDetector.evaluate(atRisk, nowNanos, ttlNanos, leaseNanos - readyNanos)) {
       case EXPIRE -> true;
       case WAIT -> false;
       case SUSPECT -> {
-        suspect();
+        suspectSelf();
         yield false;
       }
     };
   }
 
-  private void suspect() {
-    journal.said(
-        "Lost contact with " + suspicion.lost() + " of " + suspicion.renewed() + " sessions at once; transferring leadership before expiring them, in case this coordinator is at fault");
+  private void suspectSelf() {
+    journal.logMessage(
+        "Lost contact with " + massExpiryDetector.lost() + " of " + massExpiryDetector.renewed() + " sessions at once; transferring leadership before expiring them, in case this coordinator is at fault");
     Command command =
         new LeaderCommand.SuspectSelf(
-            settings.coordinatorId(), term, suspicion.lost(), suspicion.renewed());
+            settings.coordinatorId(), term, massExpiryDetector.lost(), massExpiryDetector.renewed());
     submit.accept(
         command,
         new ResponseHandler<>() {
           @Override
-          public void answer(Outcome outcome) {
+          public void onResponse(Outcome outcome) {
             transferLeadership.run();
           }
 
           @Override
-          public void refuse(RequestFailure why) {}
+          public void onFailure(RequestFailure why) {}
         });
   }
 
@@ -152,30 +152,30 @@ final class LeaderTasks {
   /**
    * Removes the elapsed time from a command, so that the same deadline yields an equal command in a later scan.
    */
-  private static Command timeless(Command command) {
+  private static Command withoutElapsedTime(Command command) {
     if (command instanceof LeaderCommand.Expire expire) {
-      return expire.timeless();
+      return expire.withoutSilentMillis();
     }
-    return command instanceof LeaderCommand.Disconnected broken ? broken.timeless() : command;
+    return command instanceof LeaderCommand.Disconnected disconnected ? disconnected.withoutSilentMillis() : command;
   }
 
   /**
    * Allows a command to be proposed again once it has completed or failed.
    */
-  private final class VerdictReply implements ResponseHandler<Outcome> {
+  private final class PendingCommandHandler implements ResponseHandler<Outcome> {
     private final Command command;
 
-    VerdictReply(Command command) {
-      this.command = timeless(command);
+    PendingCommandHandler(Command command) {
+      this.command = withoutElapsedTime(command);
     }
 
     @Override
-    public void answer(Outcome outcome) {
+    public void onResponse(Outcome outcome) {
       pending.remove(command);
     }
 
     @Override
-    public void refuse(RequestFailure why) {
+    public void onFailure(RequestFailure why) {
       pending.remove(command);
     }
   }

@@ -36,7 +36,7 @@ final class LeaderTracker {
   /**
    * Records that this coordinator has lost leadership and that the new leader is not known yet.
    */
-  void lostBy(String self, ClusterState state) {
+  void leadershipLost(String self, ClusterState state) {
     if (leaderId.equals(self)) {
       leaderId = "";
       refresh(state);

@@ -19,14 +19,14 @@ final class LeaseTiming {
   /**
    * Returns the TTL plus the drift bound. After this much time on the coordinator's clock, the TTL has also elapsed on the agent's clock.
    */
-  long expiry(long ttlMillis) {
+  long expiryNanos(long ttlMillis) {
     return TimeUnit.MICROSECONDS.toNanos(ttlMillis * (1000 + driftPermille));
   }
 
   /**
    * Returns the keepalive interval of a lease holder: the value from the spec if it has one, and otherwise a fifth of the TTL, up to two seconds.
    */
-  static long keepalive(GroupSpec spec) {
+  static long keepaliveNanos(GroupSpec spec) {
     return TimeUnit.MILLISECONDS.toNanos(
         spec.keepaliveMillis() == 0
             ? Math.min(spec.ttlMillis() / 5, MAX_KEEPALIVE_MILLIS)
@@ -36,24 +36,24 @@ final class LeaseTiming {
   /**
    * Returns the longest keepalive interval that a member may be using. A member without a lease renews only every third of the TTL, and an older agent may ignore the interval in the spec.
    */
-  static long slowestKeepalive(GroupSpec spec, boolean holdsLeases) {
-    long byItself = Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
-    return Math.max(keepalive(spec), TimeUnit.MILLISECONDS.toNanos(byItself));
+  static long maxKeepaliveNanos(GroupSpec spec, boolean holdsLeases) {
+    long agentDefaultMillis = Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
+    return Math.max(keepaliveNanos(spec), TimeUnit.MILLISECONDS.toNanos(agentDefaultMillis));
   }
 
   /**
    * Returns how long a new leader waits for agents to reconnect before it expires their sessions (protocol rule 9).
    */
-  static long grace(GroupSpec spec, boolean holdsLeases) {
-    long keepalive = holdsLeases ? keepalive(spec) : slowestKeepalive(spec, false);
-    long reconnect = 2 * keepalive + TimeUnit.MILLISECONDS.toNanos(GRACE_SLACK_MILLIS);
+  static long reconnectGraceNanos(GroupSpec spec, boolean holdsLeases) {
+    long keepaliveNanos = holdsLeases ? keepaliveNanos(spec) : maxKeepaliveNanos(spec, false);
+    long reconnect = 2 * keepaliveNanos + TimeUnit.MILLISECONDS.toNanos(GRACE_SLACK_MILLIS);
     return Math.min(TimeUnit.MILLISECONDS.toNanos(spec.ttlMillis()), reconnect);
   }
 
   /**
    * Returns how long renewals may wait to be batched if nothing else is queued (protocol rule 1). The delay is at most one tick, after which a round is proposed anyway (protocol rule 3).
    */
-  static long gather(long ttlMillis) {
+  static long batchDelayNanos(long ttlMillis) {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 25), LeaseClock.TICK_NANOS);
   }
 }

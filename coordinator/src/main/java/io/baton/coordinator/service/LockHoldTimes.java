@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
  * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease time. The time is counted from when this coordinator applied the end of the claim. Like {@link RenewalTimes}, this state is local and not replicated. <p>A coordinator restart would start every hold time again, which could make a daily job miss its run. A hold time therefore also ends once it is a minute overdue by the wall clock. This is safe even if the wall clock is wrong: no member holds the lock during that time, so ending it early cannot create two holders.
  */
 final class LockHoldTimes {
-  private record Rest(long untilNanos, long epoch) {}
+  private record HoldTime(long untilNanos, long epoch) {}
 
   private static final long SKEW_MILLIS = 60_000;
 
   private final LongSupplier wallMillis;
-  private final Map<Long, Rest> byEpoch = new HashMap<>();
-  private final TreeSet<Rest> byEnd =
-      new TreeSet<>(Comparator.comparingLong(Rest::untilNanos).thenComparingLong(Rest::epoch));
+  private final Map<Long, HoldTime> byEpoch = new HashMap<>();
+  private final TreeSet<HoldTime> byEnd =
+      new TreeSet<>(Comparator.comparingLong(HoldTime::untilNanos).thenComparingLong(HoldTime::epoch));
 
   LockHoldTimes(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
@@ -39,9 +39,9 @@ final class LockHoldTimes {
     touched.forEach(
         (key, value) -> {
           if (value.orElse(null) instanceof LockClaimState claim) {
-            note(claim, leaseNanos);
+            track(claim, leaseNanos);
           } else if (key.kind() == Entity.Kind.CLAIM) {
-            forget(key.number());
+            untrack(key.number());
           }
         });
   }
@@ -52,37 +52,37 @@ final class LockHoldTimes {
   void adopt(ClusterState state, long leaseNanos) {
     List.copyOf(byEpoch.keySet()).stream()
         .filter(epoch -> state.locks().claim(epoch) == null)
-        .forEach(this::forget);
-    state.locks().claims().forEach(claim -> note(claim, leaseNanos));
+        .forEach(this::untrack);
+    state.locks().claims().forEach(claim -> track(claim, leaseNanos));
   }
 
-  private void note(LockClaimState claim, long leaseNanos) {
+  private void track(LockClaimState claim, long leaseNanos) {
     if (claim.phase() == LockClaimState.Phase.RESTING && !byEpoch.containsKey(claim.epoch())) {
-      long byWall = Math.max(0, claim.restEndMillis() + SKEW_MILLIS - wallMillis.getAsLong());
-      long left = TimeUnit.MILLISECONDS.toNanos(Math.min(claim.restMillis(), byWall));
-      Rest rest = new Rest(leaseNanos + left, claim.epoch());
-      byEpoch.put(claim.epoch(), rest);
-      byEnd.add(rest);
+      long remainingWallMillis = Math.max(0, claim.restEndMillis() + SKEW_MILLIS - wallMillis.getAsLong());
+      long remainingNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(claim.restMillis(), remainingWallMillis));
+      HoldTime holdTime = new HoldTime(leaseNanos + remainingNanos, claim.epoch());
+      byEpoch.put(claim.epoch(), holdTime);
+      byEnd.add(holdTime);
     }
   }
 
-  private void forget(long epoch) {
-    Rest rest = byEpoch.remove(epoch);
-    if (rest != null) {
-      byEnd.remove(rest);
+  private void untrack(long epoch) {
+    HoldTime holdTime = byEpoch.remove(epoch);
+    if (holdTime != null) {
+      byEnd.remove(holdTime);
     }
   }
 
   /**
    * Returns the commands that end the elapsed hold times, oldest first, up to the given number.
    */
-  List<Command> due(long leaseNanos, int most) {
+  List<Command> due(long leaseNanos, int limit) {
     List<Command> due = new ArrayList<>();
-    for (Rest rest : byEnd) {
-      if (rest.untilNanos() >= leaseNanos || due.size() == most) {
+    for (HoldTime holdTime : byEnd) {
+      if (holdTime.untilNanos() >= leaseNanos || due.size() == limit) {
         break;
       }
-      due.add(new LockCommand.Rested(rest.epoch()));
+      due.add(new LockCommand.Rested(holdTime.epoch()));
     }
     return due;
   }

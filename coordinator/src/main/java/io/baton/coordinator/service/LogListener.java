@@ -16,7 +16,7 @@ public interface LogListener {
   /**
    * Called when an internal Raft entry, such as a configuration or metadata entry, is committed. The listener must record its index.
    */
-  void appliedOwn(long term, long index);
+  void appliedInternalEntry(long term, long index);
 
   /**
    * Called when a proposal from this process was rejected, or its outcome is unknown.

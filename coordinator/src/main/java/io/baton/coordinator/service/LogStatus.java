@@ -16,7 +16,7 @@ public record LogStatus(
     long appliedIndex,
     long committedIndex,
     long flushedIndex,
-    List<LogCopy> peers) {
+    List<PeerStatus> peers) {
   public LogStatus {
     peers = List.copyOf(peers);
   }
@@ -37,6 +37,6 @@ public record LogStatus(
    * @param matchIndex the last entry known to be on its disk, or -1 if this coordinator is not the leader
    * @param silentMillis the time since it last responded to the leader, or -1 if this coordinator is not the leader
    */
-  public record LogCopy(
+  public record PeerStatus(
       String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {}
 }

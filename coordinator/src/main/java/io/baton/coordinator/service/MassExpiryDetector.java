@@ -9,15 +9,15 @@ import java.util.concurrent.TimeUnit;
  * Detects when so many sessions stop renewing that the leader is more likely at fault than the agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten sessions and more than half of those that renewed with it in this term. <p>The leader then tries to transfer leadership before it expires the sessions, but only once per incident. It does expire them if the transfer has not succeeded within an election timeout, or if it became leader through such a transfer itself.
  */
 final class MassExpiryDetector {
-  private static final int AT_LEAST = 10;
+  private static final int MIN_LOST_SESSIONS = 10;
 
-  private final long patienceNanos;
+  private final long transferTimeoutNanos;
   private final Set<Long> renewed = new HashSet<>();
   private final LinkedHashMap<Long, Long> lost = new LinkedHashMap<>();
-  private boolean inherited;
-  private boolean exempt;
+  private boolean inheritedIncident;
+  private boolean transferFailed;
   private boolean suspecting;
-  private long suspectingSince;
+  private long suspectingSinceNanos;
 
   /**
    * The action to take on the expiry commands that are due.
@@ -38,19 +38,19 @@ final class MassExpiryDetector {
   }
 
   MassExpiryDetector(long electionMillisMax) {
-    patienceNanos = TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
+    transferTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
   }
 
   /**
    * Resets the detector for a new term.
-   * @param handedOn whether the previous leader transferred leadership because it lost most of its sessions
+   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it lost most of its sessions
    */
-  void begin(boolean handedOn) {
+  void begin(boolean afterMassExpiryTransfer) {
     renewed.clear();
     lost.clear();
     suspecting = false;
-    exempt = false;
-    inherited = handedOn;
+    transferFailed = false;
+    inheritedIncident = afterMassExpiryTransfer;
   }
 
   /**
@@ -73,38 +73,38 @@ final class MassExpiryDetector {
 
   /**
    * Decides what to do about sessions that have stopped renewing.
-   * @param silent the sessions that are due to expire, or soon will be
+   * @param atRisk the sessions that are due to expire, or soon will be
    * @param ttlNanos the window within which losses belong to one incident
-   * @param ledForNanos the time since this leader became ready; an incident that it inherited ends within the reconnect grace period plus one TTL
+   * @param leaderForNanos the time since this leader became ready; an incident that it inherited ends within the reconnect grace period plus one TTL
    */
-  Advice judge(Set<Long> silent, long nowNanos, long ttlNanos, long ledForNanos) {
-    forgetOld(nowNanos, ttlNanos);
+  Advice evaluate(Set<Long> atRisk, long nowNanos, long ttlNanos, long leaderForNanos) {
+    removeOldLosses(nowNanos, ttlNanos);
     if (lost.isEmpty()) {
-      incidentIsOver();
+      resetIncident();
     }
-    for (long session : silent) {
+    for (long session : atRisk) {
       if (renewed.contains(session)) {
         lost.putIfAbsent(session, nowNanos);
       }
     }
     boolean incident =
-        !silent.isEmpty() && lost.size() >= AT_LEAST && lost.size() * 2 > renewed.size();
+        !atRisk.isEmpty() && lost.size() >= MIN_LOST_SESSIONS && lost.size() * 2 > renewed.size();
     if (!incident) {
       suspecting = false;
       return Advice.EXPIRE;
     }
-    if (exempt || (inherited && ledForNanos <= 2 * ttlNanos)) {
+    if (transferFailed || (inheritedIncident && leaderForNanos <= 2 * ttlNanos)) {
       return Advice.EXPIRE;
     }
     return suspect(nowNanos);
   }
 
-  private void incidentIsOver() {
+  private void resetIncident() {
     suspecting = false;
-    exempt = false;
+    transferFailed = false;
   }
 
-  private void forgetOld(long nowNanos, long ttlNanos) {
+  private void removeOldLosses(long nowNanos, long ttlNanos) {
     lost.entrySet()
         .removeIf(
             entry -> {
@@ -119,12 +119,12 @@ final class MassExpiryDetector {
   private Advice suspect(long nowNanos) {
     if (!suspecting) {
       suspecting = true;
-      suspectingSince = nowNanos;
+      suspectingSinceNanos = nowNanos;
       return Advice.SUSPECT;
     }
-    if (nowNanos - suspectingSince > patienceNanos) {
+    if (nowNanos - suspectingSinceNanos > transferTimeoutNanos) {
       suspecting = false;
-      exempt = true;
+      transferFailed = true;
       return Advice.EXPIRE;
     }
     return Advice.WAIT;

@@ -15,28 +15,28 @@ import org.jspecify.annotations.Nullable;
  * Tracks the replication progress that rounds in flight are carrying. An agent reports each progress value only once per stream. If a round fails, its values are therefore attached to the session's next renewal, unless newer values have been reported since. The failed renewal itself is never repeated, because its agent may have died in the meantime.
  */
 final class PendingProgress {
-  private final Map<RoundId, Map<Long, Map<String, ReplicationProgress>>> onTheWay =
+  private final Map<RoundId, Map<Long, Map<String, ReplicationProgress>>> inFlight =
       new HashMap<>();
   private final Map<Long, Map<String, ReplicationProgress>> lost = new HashMap<>();
 
   /**
    * Returns the renewal with any progress added that was lost for its session.
    */
-  Renewal complete(Renewal renewal) {
+  Renewal withLostProgress(Renewal renewal) {
     Map<String, ReplicationProgress> before = lost.remove(renewal.session());
-    return before == null ? renewal : later(before, renewal);
+    return before == null ? renewal : merge(before, renewal);
   }
 
   /**
    * Returns the later renewal, extended by the earlier progress of the groups that it does not mention.
    */
-  static Renewal later(Map<String, ReplicationProgress> before, Renewal after) {
+  static Renewal merge(Map<String, ReplicationProgress> before, Renewal after) {
     if (before.isEmpty()) {
       return after;
     }
-    Map<String, ReplicationProgress> said = new TreeMap<>(before);
-    said.putAll(after.progress());
-    return after.with(said);
+    Map<String, ReplicationProgress> values = new TreeMap<>(before);
+    values.putAll(after.progress());
+    return after.with(values);
   }
 
   /**
@@ -46,26 +46,26 @@ final class PendingProgress {
     Map<Long, Map<String, ReplicationProgress>> carried = new HashMap<>();
     for (Renewal renewal : renewals) {
       if (!renewal.progress().isEmpty()) {
-        onTheWay.values().forEach(earlier -> outdate(earlier.get(renewal.session()), renewal));
+        inFlight.values().forEach(earlier -> removeSuperseded(earlier.get(renewal.session()), renewal));
         carried.put(renewal.session(), new TreeMap<>(renewal.progress()));
       }
     }
     if (!carried.isEmpty()) {
-      onTheWay.put(round, carried);
+      inFlight.put(round, carried);
     }
   }
 
-  private static void outdate(@Nullable Map<String, ReplicationProgress> said, Renewal by) {
-    if (said != null) {
-      said.keySet().removeAll(by.progress().keySet());
+  private static void removeSuperseded(@Nullable Map<String, ReplicationProgress> values, Renewal newer) {
+    if (values != null) {
+      values.keySet().removeAll(newer.progress().keySet());
     }
   }
 
   /**
    * Stops tracking an applied round, and discards the lost progress of sessions that ended in it.
    */
-  void arrived(RoundResult result) {
-    onTheWay.remove(result.round().id());
+  void applied(RoundResult result) {
+    inFlight.remove(result.round().id());
     if (!lost.isEmpty()) {
       for (HistoryEvent event : result.events()) {
         if (event.type() == HistoryEvent.Type.SESSION_ENDED) {
@@ -79,10 +79,10 @@ final class PendingProgress {
    * Marks a round's progress as lost, because the round failed or its outcome is unknown.
    */
   void failed(RoundId round) {
-    Map<Long, Map<String, ReplicationProgress>> carried = onTheWay.remove(round);
+    Map<Long, Map<String, ReplicationProgress>> carried = inFlight.remove(round);
     if (carried != null) {
       carried.forEach(
-          (session, said) -> lost.computeIfAbsent(session, s -> new TreeMap<>()).putAll(said));
+          (session, values) -> lost.computeIfAbsent(session, s -> new TreeMap<>()).putAll(values));
     }
   }
 
@@ -90,7 +90,7 @@ final class PendingProgress {
    * Discards everything when leadership is lost. The agents report their progress again to the new leader.
    */
   void clear() {
-    onTheWay.clear();
+    inFlight.clear();
     lost.clear();
   }
 }

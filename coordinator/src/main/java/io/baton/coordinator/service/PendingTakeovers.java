@@ -16,46 +16,46 @@ import org.jspecify.annotations.Nullable;
  * Holds back the join of a restarted member until it is clear whether the old session is still alive (protocol rule 18). If the old session renews, two processes are using the same member id. If it does not renew for two keepalive intervals, the new incarnation takes its place. That time is counted from the last renewal that this leader applied, or from when the leader became ready, whichever is later.
  */
 final class PendingTakeovers {
-  private final RenewalTimes notes;
-  private final LinkedHashMap<MembershipRef, Held> held = new LinkedHashMap<>();
+  private final RenewalTimes renewalTimes;
+  private final LinkedHashMap<MembershipRef, HeldJoin> held = new LinkedHashMap<>();
 
   /**
    * A join that is being held back, and the callback that proposes it.
    */
-  private record Held(AgentCommand.Join join, long oldSession, long renewalNumber, Go go) {}
+  private record HeldJoin(AgentCommand.Join join, long oldSession, long renewalNumber, JoinProposer proposer) {}
 
   /**
    * Proposes a join once it no longer has to wait.
    */
   @FunctionalInterface
-  interface Go {
+  interface JoinProposer {
     /**
      * Proposes the join. If {@code takeover} is not null, it is proposed first, in the same round.
      */
     void propose(LeaderCommand.@Nullable Takeover takeover);
   }
 
-  PendingTakeovers(RenewalTimes notes) {
-    this.notes = notes;
+  PendingTakeovers(RenewalTimes renewalTimes) {
+    this.renewalTimes = renewalTimes;
   }
 
   /**
    * Proposes the join immediately, or holds it back if another session that may be alive has the same member id.
    */
-  void consider(AgentCommand.Join join, ClusterState state, Go go) {
+  void proposeOrHold(AgentCommand.Join join, ClusterState state, JoinProposer proposer) {
     MembershipRef ref = new MembershipRef(join.session(), join.group());
     held.remove(ref);
     Group group = state.group(join.group());
     Member registered = group == null ? null : group.member(join.member());
-    RenewalTimes.Renewed old = registered == null ? null : notes.renewed(registered.session());
+    RenewalTimes.LastRenewal old = registered == null ? null : renewalTimes.renewed(registered.session());
     if (registered == null
         || old == null
         || registered.session() == join.session()
         || join.provesDeathOf(registered)) {
-      go.propose(null);
+      proposer.propose(null);
       return;
     }
-    held.put(ref, new Held(join, old.session, old.renewalNumber, go));
+    held.put(ref, new HeldJoin(join, old.session, old.renewalNumber, proposer));
   }
 
   /**
@@ -68,8 +68,8 @@ final class PendingTakeovers {
     List<Runnable> ready = new ArrayList<>();
     held.values()
         .removeIf(
-            h -> {
-              Runnable next = verdict(h, state, leaseNanos, readyNanos);
+            heldJoin -> {
+              Runnable next = nextAction(heldJoin, state, leaseNanos, readyNanos);
               if (next == null) {
                 return false;
               }
@@ -79,29 +79,29 @@ final class PendingTakeovers {
     ready.forEach(Runnable::run);
   }
 
-  private @Nullable Runnable verdict(Held h, ClusterState state, long leaseNanos, long readyNanos) {
-    RenewalTimes.Renewed old = notes.renewed(h.oldSession);
-    Group group = state.group(h.join.group());
-    if (old == null || group == null || old.renewalNumber != h.renewalNumber) {
-      return () -> h.go.propose(null);
+  private @Nullable Runnable nextAction(HeldJoin heldJoin, ClusterState state, long leaseNanos, long readyNanos) {
+    RenewalTimes.LastRenewal old = renewalTimes.renewed(heldJoin.oldSession);
+    Group group = state.group(heldJoin.join.group());
+    if (old == null || group == null || old.renewalNumber != heldJoin.renewalNumber) {
+      return () -> heldJoin.proposer.propose(null);
     }
-    long silent = leaseNanos - Math.max(old.atNanos, readyNanos);
-    if (silent < 2 * LeaseTiming.slowestKeepalive(group.info().spec(), holdsLease(h, state))) {
+    long silentNanos = leaseNanos - Math.max(old.atNanos, readyNanos);
+    if (silentNanos < 2 * LeaseTiming.maxKeepaliveNanos(group.info().spec(), holdsLease(heldJoin, state))) {
       return null;
     }
-    LeaderCommand.Takeover takeover = new LeaderCommand.Takeover(h.oldSession, h.renewalNumber);
-    return () -> h.go.propose(takeover);
+    LeaderCommand.Takeover takeover = new LeaderCommand.Takeover(heldJoin.oldSession, heldJoin.renewalNumber);
+    return () -> heldJoin.proposer.propose(takeover);
   }
 
-  private static boolean holdsLease(Held h, ClusterState state) {
-    Session old = state.session(h.oldSession);
-    return old != null && !old.slotsIn(h.join.group()).isEmpty();
+  private static boolean holdsLease(HeldJoin heldJoin, ClusterState state) {
+    Session old = state.session(heldJoin.oldSession);
+    return old != null && !old.slotsIn(heldJoin.join.group()).isEmpty();
   }
 
   /**
    * Drops the held joins of a session whose stream has closed. Its agent will send them again.
    */
-  void forget(long session) {
+  void dropSession(long session) {
     held.keySet().removeIf(ref -> ref.session() == session);
   }
 

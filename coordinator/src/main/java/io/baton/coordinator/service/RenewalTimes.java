@@ -28,12 +28,12 @@ final class RenewalTimes {
   /**
    * The last renewal of a session.
    */
-  static final class Renewed {
+  static final class LastRenewal {
     final long session;
     long renewalNumber;
     long atNanos;
 
-    Renewed(long session, long renewalNumber, long atNanos) {
+    LastRenewal(long session, long renewalNumber, long atNanos) {
       this.session = session;
       this.renewalNumber = renewalNumber;
       this.atNanos = atNanos;
@@ -43,23 +43,23 @@ final class RenewalTimes {
   /**
    * A revoked lease, identified by its epoch, and the time at which the revocation was applied.
    */
-  record Revoked(String group, int slot, long epoch, long atNanos) {}
+  record Revocation(String group, int slot, long epoch, long atNanos) {}
 
   private record HoldKey(String group, long specRevision) {}
 
   /**
    * The start of a pending delay. The revision distinguishes it from other delays with the same key.
    */
-  private record Waited(long revision, long atNanos) {}
+  private record DelayStart(long revision, long atNanos) {}
 
   /**
    * The last renewal of each session, oldest first.
    */
-  private final LinkedHashMap<Long, Renewed> renewed = new LinkedHashMap<>();
+  private final LinkedHashMap<Long, LastRenewal> renewed = new LinkedHashMap<>();
 
-  private final LinkedHashMap<Long, Revoked> revoked = new LinkedHashMap<>();
+  private final LinkedHashMap<Long, Revocation> revoked = new LinkedHashMap<>();
   private final Map<HoldKey, Long> holds = new HashMap<>();
-  private final Map<Entity.Key, Waited> waits = new HashMap<>();
+  private final Map<Entity.Key, DelayStart> waits = new HashMap<>();
   private final Map<Long, Long> disconnected = new HashMap<>();
 
   /**
@@ -67,14 +67,14 @@ final class RenewalTimes {
    */
   void observe(RoundResult result, ClusterState state, long leaseNanos) {
     for (RenewalResult renewal : result.renewals()) {
-      if (!renewal.gone()) {
+      if (!renewal.isSessionGone()) {
         recordRenewal(renewal.session(), renewal.renewalNumber(), leaseNanos);
       }
     }
     for (HistoryEvent event : result.events()) {
       observe(event, state, leaseNanos);
     }
-    result.touched().forEach((key, value) -> noteWait(key, state, leaseNanos));
+    result.touched().forEach((key, value) -> trackDelay(key, state, leaseNanos));
     List<CommandRequest> requests = result.round().requests();
     for (int i = 0; i < requests.size(); i++) {
       if (requests.get(i).command() instanceof AgentCommand.Join join
@@ -100,39 +100,39 @@ final class RenewalTimes {
       }
       case LEASE_REVOKED ->
           revoked.put(
-              event.epoch(), new Revoked(event.group(), event.slot(), event.epoch(), leaseNanos));
+              event.epoch(), new Revocation(event.group(), event.slot(), event.epoch(), leaseNanos));
       case LEASE_ENDED -> revoked.remove(event.epoch());
       case GROUP_CHANGED, TTL_SETTLED, GROUP_REMOVED ->
-          noteHolds(event.group(), state.group(event.group()), leaseNanos);
+          trackTtlReductions(event.group(), state.group(event.group()), leaseNanos);
       default -> {}
     }
   }
 
-  private void noteWait(Entity.Key key, ClusterState state, long leaseNanos) {
+  private void trackDelay(Entity.Key key, ClusterState state, long leaseNanos) {
     if (key.kind() != Entity.Kind.WAIT) {
       return;
     }
-    PendingDelay wait = state.waitOf(key);
-    Waited noted = waits.get(key);
+    PendingDelay wait = state.pendingDelay(key);
+    DelayStart start = waits.get(key);
     if (wait == null) {
       waits.remove(key);
-    } else if (noted == null || noted.revision() != wait.revision()) {
-      waits.put(key, new Waited(wait.revision(), leaseNanos));
+    } else if (start == null || start.revision() != wait.revision()) {
+      waits.put(key, new DelayStart(wait.revision(), leaseNanos));
     }
   }
 
   private void recordRenewal(long session, long renewalNumber, long leaseNanos) {
-    Renewed note = renewed.remove(session);
-    if (note == null) {
-      note = new Renewed(session, renewalNumber, leaseNanos);
+    LastRenewal entry = renewed.remove(session);
+    if (entry == null) {
+      entry = new LastRenewal(session, renewalNumber, leaseNanos);
     }
-    note.renewalNumber = renewalNumber;
-    note.atNanos = leaseNanos;
-    renewed.put(session, note);
+    entry.renewalNumber = renewalNumber;
+    entry.atNanos = leaseNanos;
+    renewed.put(session, entry);
   }
 
-  private void noteHolds(String name, @Nullable Group group, long leaseNanos) {
-    holds.keySet().removeIf(k -> k.group().equals(name) && !stands(k, group));
+  private void trackTtlReductions(String name, @Nullable Group group, long leaseNanos) {
+    holds.keySet().removeIf(k -> k.group().equals(name) && !isStillPending(k, group));
     if (group != null) {
       for (GroupInfo.Hold hold : group.info().holds()) {
         holds.putIfAbsent(new HoldKey(name, hold.specRevision()), leaseNanos);
@@ -140,7 +140,7 @@ final class RenewalTimes {
     }
   }
 
-  private static boolean stands(HoldKey key, @Nullable Group group) {
+  private static boolean isStillPending(HoldKey key, @Nullable Group group) {
     return group != null
         && group.info().holds().stream().anyMatch(h -> h.specRevision() == key.specRevision());
   }
@@ -151,27 +151,27 @@ final class RenewalTimes {
   void adopt(ClusterState state, long leaseNanos) {
     renewed.keySet().removeIf(id -> state.session(id) == null);
     for (Session session : state.sessions()) {
-      Renewed note = renewed.get(session.id());
-      if (note == null || note.renewalNumber != session.renewalNumber()) {
+      LastRenewal entry = renewed.get(session.id());
+      if (entry == null || entry.renewalNumber != session.renewalNumber()) {
         recordRenewal(session.id(), session.renewalNumber(), leaseNanos);
       }
     }
     adoptRevocations(state, leaseNanos);
-    waits.keySet().removeIf(k -> state.waitOf(k) == null);
-    state.waits().forEach(w -> noteWait(w.key(), state, leaseNanos));
-    holds.keySet().removeIf(k -> !stands(k, state.group(k.group())));
-    state.groups().forEach((name, group) -> noteHolds(name, group, leaseNanos));
+    waits.keySet().removeIf(k -> state.pendingDelay(k) == null);
+    state.pendingDelays().forEach(w -> trackDelay(w.key(), state, leaseNanos));
+    holds.keySet().removeIf(k -> !isStillPending(k, state.group(k.group())));
+    state.groups().forEach((name, group) -> trackTtlReductions(name, group, leaseNanos));
   }
 
   private void adoptRevocations(ClusterState state, long leaseNanos) {
-    Map<Long, Revoked> before = new HashMap<>(revoked);
+    Map<Long, Revocation> before = new HashMap<>(revoked);
     revoked.clear();
     for (Group group : state.groups().values()) {
       for (Slot slot : group.slots().values()) {
         Lease lease = slot.lease();
-        if (lease != null && lease.revoked()) {
-          Revoked note = new Revoked(lease.group(), lease.slot(), lease.epoch(), leaseNanos);
-          revoked.put(lease.epoch(), before.getOrDefault(lease.epoch(), note));
+        if (lease != null && lease.isRevoked()) {
+          Revocation entry = new Revocation(lease.group(), lease.slot(), lease.epoch(), leaseNanos);
+          revoked.put(lease.epoch(), before.getOrDefault(lease.epoch(), entry));
         }
       }
     }
@@ -180,44 +180,44 @@ final class RenewalTimes {
   /**
    * Returns the last renewal of each session, oldest first.
    */
-  Iterator<Renewed> bySilence() {
+  Iterator<LastRenewal> oldestRenewalsFirst() {
     return renewed.values().iterator();
   }
 
   /**
    * Returns the last renewal of a session, or null if the session is unknown.
    */
-  @Nullable Renewed renewed(long session) {
+  @Nullable LastRenewal renewed(long session) {
     return renewed.get(session);
   }
 
   /**
    * Returns the revoked leases, oldest revocation first.
    */
-  Iterable<Revoked> revocations() {
+  Iterable<Revocation> revocations() {
     return revoked.values();
   }
 
   /**
    * Returns the lease time at which this coordinator applied a TTL reduction, or the fallback value if it has no record of it.
    */
-  long hold(String group, long specRevision, long otherwise) {
-    return holds.getOrDefault(new HoldKey(group, specRevision), otherwise);
+  long hold(String group, long specRevision, long fallback) {
+    return holds.getOrDefault(new HoldKey(group, specRevision), fallback);
   }
 
   /**
    * Returns whether any TTL reduction is still waiting for the old TTL to elapse.
    */
-  boolean anyHold() {
+  boolean hasPendingTtlReduction() {
     return !holds.isEmpty();
   }
 
   /**
    * Returns the lease time at which this coordinator applied the start of a delay, or the fallback value if it has no record of it.
    */
-  long waited(PendingDelay wait, long otherwise) {
-    Waited noted = waits.get(wait.key());
-    return noted == null || noted.revision() != wait.revision() ? otherwise : noted.atNanos();
+  long delayStartNanos(PendingDelay wait, long fallback) {
+    DelayStart start = waits.get(wait.key());
+    return start == null || start.revision() != wait.revision() ? fallback : start.atNanos();
   }
 
   /**

@@ -30,10 +30,10 @@ public interface ReplicatedLog {
   /**
    * Gives up leadership without choosing a successor.
    */
-  void stepDown(String why);
+  void stepDown(String reason);
 
   /**
    * Transfers leadership to the most up-to-date follower. If the transfer fails, nothing changes.
    */
-  void transferLeadership(String why);
+  void transferLeadership(String reason);
 }

@@ -51,16 +51,16 @@ final class ReportedCommands {
   private List<Command> of(FromAgent.Report report) {
     List<Command> commands = new ArrayList<>();
     String name = report.group();
-    if (report.returns() && isNews(name)) {
+    if (report.returns() && isNewReturn(name)) {
       commands.add(new AgentCommand.Returns(session, name, report.joinRevision()));
     }
-    boolean graceful = state.cluster().hasReleases();
+    boolean graceful = state.cluster().supportsGracefulReleases();
     FromAgent.Releases releases = graceful ? report.releases() : FromAgent.Releases.NONE;
     if (releases.handlesRequests() && member != null && !member.handlesReleaseRequests()) {
       commands.add(new AgentCommand.EnableReleaseRequests(session, name, report.joinRevision()));
     }
     for (FromAgent.SlotEpoch started : report.started()) {
-      Lease lease = held(started.slot(), started.epoch());
+      Lease lease = heldLease(started.slot(), started.epoch());
       if (lease != null && !lease.started() && lease.release() == null) {
         commands.add(new AgentCommand.Started(session, name, started.slot(), started.epoch()));
       }
@@ -70,17 +70,17 @@ final class ReportedCommands {
           new AgentCommand.AcknowledgePeers(
               session, name, agreement.epoch(), report.peersRevision()));
     }
-    for (FromAgent.Lapse own : releases.releasing()) {
-      Lease lease = held(own.slot(), own.epoch());
-      if (lease != null && lease.acceptsRelease(own.cause())) {
+    for (FromAgent.Lapse release : releases.releasing()) {
+      Lease lease = heldLease(release.slot(), release.epoch());
+      if (lease != null && lease.acceptsRelease(release.cause())) {
         commands.add(
             new AgentCommand.Releasing(
-                session, name, own.slot(), own.epoch(), own.cause(), own.detail()));
+                session, name, release.slot(), release.epoch(), release.cause(), release.detail()));
       }
     }
     for (FromAgent.Lapse lapse : report.lapsed()) {
-      Lease lease = held(lapse.slot(), lapse.epoch());
-      if (lease != null && !lease.revoked()) {
+      Lease lease = heldLease(lapse.slot(), lapse.epoch());
+      if (lease != null && !lease.isRevoked()) {
         Cause cause =
             lapse.cause() == Cause.SERVICE_FAILED && !graceful ? Cause.LAPSED : lapse.cause();
         commands.add(
@@ -92,7 +92,7 @@ final class ReportedCommands {
         new AgentCommand.SetReadiness(
             session, name, report.joinRevision(), report.readiness(), report.readinessDetail()));
     for (FromAgent.SlotEpoch stopped : report.stopped()) {
-      if (held(stopped.slot(), stopped.epoch()) != null) {
+      if (heldLease(stopped.slot(), stopped.epoch()) != null) {
         commands.add(
             new AgentCommand.Stopped(
                 session, name, stopped.slot(), stopped.epoch(), stop(releases, stopped)));
@@ -118,11 +118,11 @@ final class ReportedCommands {
   /**
    * Returns whether the announcement that a member will return affects this group and has not been recorded yet.
    */
-  private boolean isNews(String name) {
+  private boolean isNewReturn(String name) {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND
         && group != null
-        && group.info().spec().mode().sharesOut()
-        && state.waitOf(PendingDelay.keyOf(name, PendingDelay.Kind.RETURN, session)) == null;
+        && group.info().spec().mode().isSharded()
+        && state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RETURN, session)) == null;
   }
 
   /**
@@ -132,8 +132,8 @@ final class ReportedCommands {
     return agreement != null
         && group != null
         && member != null
-        && agreement.isOf(member)
-        && agreement.isOpen(group)
+        && agreement.belongsTo(member)
+        && agreement.mayBeRunningWithoutLease(group)
         && agreement.epoch() <= stoppedEpoch;
   }
 
@@ -147,7 +147,7 @@ final class ReportedCommands {
   /**
    * Returns the slot's lease if this session holds it with the given epoch, and null otherwise. The membership may already have ended.
    */
-  private @Nullable Lease held(int slot, long epoch) {
+  private @Nullable Lease heldLease(int slot, long epoch) {
     Lease lease = group == null ? null : group.lease(slot);
     return lease != null && lease.session() == session && lease.epoch() == epoch ? lease : null;
   }

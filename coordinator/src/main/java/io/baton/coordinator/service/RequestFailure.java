@@ -32,5 +32,5 @@ public sealed interface RequestFailure {
   /**
    * The stream is obsolete, because a newer stream has replaced it or its session has ended.
    */
-  record Replaced(String why) implements RequestFailure {}
+  record Replaced(String reason) implements RequestFailure {}
 }

@@ -14,24 +14,24 @@ import io.baton.coordinator.state.spec.GroupSpec;
  * Estimates the encoded size of commands and renewals in a round. The estimate is an upper bound, except for unusual text.
  */
 final class RequestSize {
-  private static final int FIXED = 256;
-  private static final int FIXED_RENEWAL = 24;
-  private static final int FIXED_PROGRESS = 40;
+  private static final int COMMAND_OVERHEAD_BYTES = 256;
+  private static final int RENEWAL_OVERHEAD_BYTES = 24;
+  private static final int PROGRESS_OVERHEAD_BYTES = 40;
 
   private RequestSize() {}
 
   static int of(CommandRequest request) {
     int text = request.actor().name().length() + request.actor().reason().length();
-    return FIXED + 3 * (text + textOf(request.command()));
+    return COMMAND_OVERHEAD_BYTES + 3 * (text + textLength(request.command()));
   }
 
   static int of(Renewal renewal) {
     int progress =
-        renewal.progress().keySet().stream().mapToInt(g -> g.length() + FIXED_PROGRESS).sum();
-    return FIXED_RENEWAL + progress;
+        renewal.progress().keySet().stream().mapToInt(g -> g.length() + PROGRESS_OVERHEAD_BYTES).sum();
+    return RENEWAL_OVERHEAD_BYTES + progress;
   }
 
-  private static int textOf(Command command) {
+  private static int textLength(Command command) {
     if (command instanceof AgentCommand.Join join) {
       int metadata =
           join.metadata().entrySet().stream()
@@ -50,10 +50,10 @@ final class RequestSize {
       return acquire.name().length();
     }
     if (command instanceof GroupCommand.CreateGroup create) {
-      return textOf(create.spec());
+      return textLength(create.spec());
     }
     if (command instanceof GroupCommand.UpdateGroup update) {
-      return textOf(update.spec());
+      return textLength(update.spec());
     }
     if (command instanceof AccessCommand.GrantAccess grant) {
       return grant.account().toString().length();
@@ -73,7 +73,7 @@ final class RequestSize {
     return 0;
   }
 
-  private static int textOf(GroupSpec spec) {
+  private static int textLength(GroupSpec spec) {
     int zones = spec.preference().zones().stream().mapToInt(z -> z.length() + 4).sum();
     int members =
         spec.preference().members().keySet().stream().mapToInt(m -> m.length() + 16).sum();

@@ -9,12 +9,12 @@ public interface ResponseHandler<T> {
   /**
    * Called with the response.
    */
-  void answer(T value);
+  void onResponse(T value);
 
   /**
    * Called if the request produced no response.
    */
-  void refuse(RequestFailure why);
+  void onFailure(RequestFailure failure);
 
   /**
    * Returns a handler that completes a future, for callers that wait on another thread. A {@link RequestFailure} completes the future exceptionally.
@@ -22,13 +22,13 @@ public interface ResponseHandler<T> {
   static <T> ResponseHandler<T> into(CompletableFuture<T> future) {
     return new ResponseHandler<>() {
       @Override
-      public void answer(T value) {
+      public void onResponse(T value) {
         future.complete(value);
       }
 
       @Override
-      public void refuse(RequestFailure why) {
-        future.completeExceptionally(new IllegalStateException(why.toString()));
+      public void onFailure(RequestFailure failure) {
+        future.completeExceptionally(new IllegalStateException(failure.toString()));
       }
     };
   }

@@ -19,33 +19,33 @@ public final class RollbackDetector {
       CoordinatorApi api,
       String clusterId,
       ClusterCommand.Witness witness,
-      String who,
+      String reporter,
       ResponseHandler<Boolean> reply) {
     Function<StateView, Boolean> behind =
         view ->
             view.state().cluster().id().equals(clusterId)
                 && view.state().revision() < witness.revision();
-    Runnable note =
+    Runnable recordRollback =
         () ->
             api.submit(
-                new CommandRequest(null, new Actor(who, ""), witness),
-                then(reply, noted -> reply.answer(true)));
-    Runnable makeSure = () -> api.read(true, behind, ifSo(reply, note));
+                new CommandRequest(null, new Actor(reporter, ""), witness),
+                then(reply, outcome -> reply.onResponse(true)));
+    Runnable confirm = () -> api.read(true, behind, ifTrue(reply, recordRollback));
     if (witness.revision() == 0) {
-      reply.answer(false);
+      reply.onResponse(false);
     } else {
-      api.read(false, behind, ifSo(reply, makeSure));
+      api.read(false, behind, ifTrue(reply, confirm));
     }
   }
 
-  private static ResponseHandler<Boolean> ifSo(ResponseHandler<Boolean> reply, Runnable next) {
+  private static ResponseHandler<Boolean> ifTrue(ResponseHandler<Boolean> reply, Runnable next) {
     return then(
         reply,
-        so -> {
-          if (so) {
+        result -> {
+          if (result) {
             next.run();
           } else {
-            reply.answer(false);
+            reply.onResponse(false);
           }
         });
   }
@@ -53,13 +53,13 @@ public final class RollbackDetector {
   private static <T> ResponseHandler<T> then(ResponseHandler<Boolean> reply, Consumer<T> next) {
     return new ResponseHandler<>() {
       @Override
-      public void answer(T value) {
+      public void onResponse(T value) {
         next.accept(value);
       }
 
       @Override
-      public void refuse(RequestFailure why) {
-        reply.refuse(why);
+      public void onFailure(RequestFailure why) {
+        reply.onFailure(why);
       }
     };
   }

@@ -28,8 +28,8 @@ final class RoundBatcher {
   private final UUID proposer;
   private final ReplicatedLog log;
   private final LongSupplier wallMillis;
-  private final InFlightLimit allowed;
-  private final IntSupplier level;
+  private final InFlightLimit limit;
+  private final IntSupplier featureLevel;
   private final LinkedHashMap<RoundId, InFlight> inFlight = new LinkedHashMap<>();
   private final LinkedHashMap<Long, Renewal> renewals = new LinkedHashMap<>();
   private final List<Waiting> requests = new ArrayList<>();
@@ -38,7 +38,7 @@ final class RoundBatcher {
   private long renewalsSinceNanos;
   private long lastProposedNanos;
   private long sequence;
-  private long failingSince = NEVER;
+  private long failingSinceNanos = NEVER;
 
   private record Waiting(CommandRequest request, ResponseHandler<Outcome> reply) {}
 
@@ -48,27 +48,27 @@ final class RoundBatcher {
 
   /**
    * Creates an empty batcher.
-   * @param level supplies the cluster's feature level
+   * @param featureLevel supplies the cluster's feature level
    */
   RoundBatcher(
       UUID proposer,
       ReplicatedLog log,
       LongSupplier wallMillis,
-      InFlightLimit allowed,
-      IntSupplier level) {
-    this.level = level;
+      InFlightLimit limit,
+      IntSupplier featureLevel) {
+    this.featureLevel = featureLevel;
     this.proposer = proposer;
     this.log = log;
     this.wallMillis = wallMillis;
-    this.allowed = allowed;
+    this.limit = limit;
   }
 
   /**
    * Adds a command to the next round.
    */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-    if (full()) {
-      reply.refuse(new RequestFailure.Overloaded());
+    if (isFull()) {
+      reply.onFailure(new RequestFailure.Overloaded());
       return;
     }
     requests.add(new Waiting(request, reply));
@@ -78,14 +78,14 @@ final class RoundBatcher {
    * Runs {@code answer} after a round that was proposed after this call has been applied.
    */
   void read(Runnable answer, Consumer<RequestFailure> refuse) {
-    if (full()) {
+    if (isFull()) {
       refuse.accept(new RequestFailure.Overloaded());
       return;
     }
     reads.add(new WaitingRead(answer, refuse));
   }
 
-  private boolean full() {
+  private boolean isFull() {
     return requests.size() + reads.size() >= MAX_WAITING;
   }
 
@@ -99,15 +99,15 @@ final class RoundBatcher {
     renewals.merge(
         renewal.session(),
         renewal,
-        (before, after) -> PendingProgress.later(before.progress(), after));
+        (before, after) -> PendingProgress.merge(before.progress(), after));
   }
 
   /**
    * Proposes the queued work, as far as the in-flight limit allows.
-   * @param gatherNanos how long renewals may wait if nothing else is queued
+   * @param batchDelayNanos how long renewals may wait if nothing else is queued
    */
-  void propose(long nowNanos, long gatherNanos) {
-    while (earliestNanos(nowNanos) <= nowNanos && wanted(nowNanos, gatherNanos)) {
+  void propose(long nowNanos, long batchDelayNanos) {
+    while (earliestNanos(nowNanos) <= nowNanos && hasWorkDue(nowNanos, batchDelayNanos)) {
       proposeOne(nowNanos);
     }
   }
@@ -119,7 +119,7 @@ final class RoundBatcher {
     if (inFlight.isEmpty()) {
       return nowNanos;
     }
-    return inFlight.size() < allowed.most() ? lastProposedNanos + allowed.apartNanos() : NEVER;
+    return inFlight.size() < limit.maxRounds() ? lastProposedNanos + limit.minIntervalNanos() : NEVER;
   }
 
   /**
@@ -131,24 +131,24 @@ final class RoundBatcher {
     }
   }
 
-  private boolean wanted(long nowNanos, long gatherNanos) {
+  private boolean hasWorkDue(long nowNanos, long batchDelayNanos) {
     return !requests.isEmpty()
         || !reads.isEmpty()
-        || (!renewals.isEmpty() && nowNanos - renewalsSinceNanos >= gatherNanos);
+        || (!renewals.isEmpty() && nowNanos - renewalsSinceNanos >= batchDelayNanos);
   }
 
   private void proposeOne(long nowNanos) {
-    RoundBudget room = new RoundBudget(MAX_OPERATIONS, MAX_BYTES);
-    List<Waiting> packed = take(room.without(waitingRenewals()));
-    packed.forEach(w -> room.take(RequestSize.of(w.request())));
-    List<Renewal> packedRenewals = takeRenewals(room);
+    RoundBudget budget = new RoundBudget(MAX_OPERATIONS, MAX_BYTES);
+    List<Waiting> packed = takeCommands(budget.without(renewalReserve()));
+    packed.forEach(w -> budget.take(RequestSize.of(w.request())));
+    List<Renewal> packedRenewals = takeRenewals(budget);
     Round round =
         new Round(
             new RoundId(proposer, ++sequence),
             wallMillis.getAsLong(),
             packedRenewals,
             packed.stream().map(Waiting::request).toList(),
-            level.getAsInt());
+            featureLevel.getAsInt());
     inFlight.put(round.id(), new InFlight(nowNanos, packed, List.copyOf(reads)));
     progress.sent(round.id(), packedRenewals);
     reads.clear();
@@ -159,7 +159,7 @@ final class RoundBatcher {
   /**
    * Returns the budget to reserve for the queued renewals, which is at most half of a round. Without it, a flood of commands could make sessions expire.
    */
-  private RoundBudget waitingRenewals() {
+  private RoundBudget renewalReserve() {
     RoundBudget half = new RoundBudget(MAX_OPERATIONS / 2, MAX_BYTES / 2);
     RoundBudget left = new RoundBudget(MAX_OPERATIONS / 2, MAX_BYTES / 2);
     for (Renewal renewal : renewals.values()) {
@@ -175,14 +175,14 @@ final class RoundBatcher {
   /**
    * Removes and returns the queued commands that fit into the budget. The first command is always taken, regardless of its size.
    */
-  private List<Waiting> take(RoundBudget room) {
+  private List<Waiting> takeCommands(RoundBudget budget) {
     int count = 0;
     while (count < requests.size()) {
       int size = RequestSize.of(requests.get(count).request());
-      if (count > 0 && !room.fits(size)) {
+      if (count > 0 && !budget.fits(size)) {
         break;
       }
-      room.take(size);
+      budget.take(size);
       count++;
     }
     List<Waiting> head = requests.subList(0, count);
@@ -194,17 +194,17 @@ final class RoundBatcher {
   /**
    * Removes and returns the queued renewals that fit into the budget. The remaining renewals keep their waiting time, so they are not delayed for batching again.
    */
-  private List<Renewal> takeRenewals(RoundBudget room) {
+  private List<Renewal> takeRenewals(RoundBudget budget) {
     List<Renewal> packed = new ArrayList<>();
     var next = renewals.values().iterator();
     while (next.hasNext()) {
       Renewal renewal = next.next();
       int size = RequestSize.of(renewal);
-      if (!packed.isEmpty() && !room.fits(size)) {
+      if (!packed.isEmpty() && !budget.fits(size)) {
         break;
       }
-      room.take(size);
-      packed.add(progress.complete(renewal));
+      budget.take(size);
+      packed.add(progress.withLostProgress(renewal));
       next.remove();
     }
     return packed;
@@ -216,9 +216,9 @@ final class RoundBatcher {
    */
   @Nullable AppliedRound applied(RoundResult result) {
     InFlight flight = inFlight.remove(result.round().id());
-    progress.arrived(result);
+    progress.applied(result);
     if (flight != null) {
-      failingSince = NEVER;
+      failingSinceNanos = NEVER;
     }
     return flight == null ? null : new AppliedRound(flight, result);
   }
@@ -235,13 +235,13 @@ final class RoundBatcher {
       this.result = result;
     }
 
-    void answerReads() {
+    void respondToReads() {
       flight.reads().forEach(r -> r.answer().run());
     }
 
-    void answerRequests() {
+    void respondToCommands() {
       for (int i = 0; i < flight.requests().size(); i++) {
-        flight.requests().get(i).reply().answer(result.outcomes().get(i));
+        flight.requests().get(i).reply().onResponse(result.outcomes().get(i));
       }
     }
   }
@@ -253,7 +253,7 @@ final class RoundBatcher {
     InFlight flight = inFlight.remove(id);
     progress.failed(id);
     if (flight != null) {
-      failingSince = Math.min(failingSince, flight.proposedNanos());
+      failingSinceNanos = Math.min(failingSinceNanos, flight.proposedNanos());
       refuse(flight, hint);
     }
   }
@@ -266,19 +266,19 @@ final class RoundBatcher {
     List<Waiting> untriedRequests = List.copyOf(requests);
     List<WaitingRead> untriedReads = List.copyOf(reads);
     inFlight.clear();
-    failingSince = NEVER;
+    failingSinceNanos = NEVER;
     requests.clear();
     reads.clear();
     renewals.clear();
     progress.clear();
     RequestFailure notLeader = new RequestFailure.NotLeader(hint);
     flights.forEach(f -> refuse(f, hint));
-    untriedRequests.forEach(w -> w.reply().refuse(notLeader));
+    untriedRequests.forEach(w -> w.reply().onFailure(notLeader));
     untriedReads.forEach(r -> r.refuse().accept(notLeader));
   }
 
   private static void refuse(InFlight flight, LeaderHint hint) {
-    flight.requests().forEach(w -> w.reply().refuse(new RequestFailure.OutcomeUnknown()));
+    flight.requests().forEach(w -> w.reply().onFailure(new RequestFailure.OutcomeUnknown()));
     flight.reads().forEach(r -> r.refuse().accept(new RequestFailure.NotLeader(hint)));
   }
 
@@ -287,19 +287,19 @@ final class RoundBatcher {
    */
   long oldestUnappliedNanos(long nowNanos) {
     long since = inFlight.isEmpty() ? NEVER : inFlight.values().iterator().next().proposedNanos();
-    long oldest = Math.min(since, failingSince);
+    long oldest = Math.min(since, failingSinceNanos);
     return oldest == NEVER ? 0 : nowNanos - oldest;
   }
 
   /**
    * Returns when {@link #propose} should next be called. Returns {@code NEVER} if nothing is queued, or if a round in flight must be applied first.
    */
-  long nextProposeNanos(long nowNanos, long gatherNanos) {
+  long nextProposeNanos(long nowNanos, long batchDelayNanos) {
     long earliest = earliestNanos(nowNanos);
-    boolean atOnce = !requests.isEmpty() || !reads.isEmpty();
-    if (earliest == NEVER || (renewals.isEmpty() && !atOnce)) {
+    boolean urgent = !requests.isEmpty() || !reads.isEmpty();
+    if (earliest == NEVER || (renewals.isEmpty() && !urgent)) {
       return NEVER;
     }
-    return atOnce ? earliest : Math.max(earliest, renewalsSinceNanos + gatherNanos);
+    return urgent ? earliest : Math.max(earliest, renewalsSinceNanos + batchDelayNanos);
   }
 }

@@ -21,7 +21,7 @@ final class RoundBudget {
     bytes -= size;
   }
 
-  RoundBudget without(RoundBudget kept) {
-    return new RoundBudget(operations - kept.operations, bytes - kept.bytes);
+  RoundBudget without(RoundBudget reserved) {
+    return new RoundBudget(operations - reserved.operations, bytes - reserved.bytes);
   }
 }

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * Maintains the shortest TTL by which any session can expire. Any round may change it and there may be thousands of groups, so it is updated incrementally instead of being recomputed. Owned by the core thread.
  */
 final class ShortestTtl {
-  private final Map<String, Long> ofGroups = new HashMap<>();
+  private final Map<String, Long> ttlByGroup = new HashMap<>();
 
   /**
    * The number of groups that use each TTL.
    */
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
-  private long byDefault;
+  private long defaultTtlMillis;
 
   ShortestTtl(ClusterState state) {
-    byDefault = state.cluster().defaultTtlMillis();
+    defaultTtlMillis = state.cluster().defaultTtlMillis();
     state.groups().forEach((name, group) -> put(name, group.info().spec().ttlMillis()));
   }
 
@@ -31,7 +31,7 @@ final class ShortestTtl {
    * Updates the TTLs from the entities that a round has changed. An empty value means that the entity was removed.
    */
   void changed(ClusterState state, Map<Entity.Key, Optional<Entity>> touched) {
-    byDefault = state.cluster().defaultTtlMillis();
+    defaultTtlMillis = state.cluster().defaultTtlMillis();
     touched.forEach(
         (key, entity) -> {
           if (key.kind() == Entity.Kind.GROUP) {
@@ -41,7 +41,7 @@ final class ShortestTtl {
   }
 
   private void put(String group, @Nullable Long ttl) {
-    Long before = ttl == null ? ofGroups.remove(group) : ofGroups.put(group, ttl);
+    Long before = ttl == null ? ttlByGroup.remove(group) : ttlByGroup.put(group, ttl);
     if (before != null) {
       counts.computeIfPresent(before, (same, count) -> count == 1 ? null : count - 1);
     }
@@ -51,6 +51,6 @@ final class ShortestTtl {
   }
 
   long millis() {
-    return counts.isEmpty() ? byDefault : Math.min(byDefault, counts.firstKey());
+    return counts.isEmpty() ? defaultTtlMillis : Math.min(defaultTtlMillis, counts.firstKey());
   }
 }

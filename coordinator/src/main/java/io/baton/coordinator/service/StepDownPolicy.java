@@ -16,27 +16,27 @@ final class StepDownPolicy {
   /**
    * Returns whether the oldest unapplied round is old enough to consider stepping down.
    */
-  boolean suspicious(long oldestUnappliedNanos) {
+  boolean isStalled(long oldestUnappliedNanos) {
     return oldestUnappliedNanos > TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
   }
 
   /**
-   * Returns the reason to step down, if there is one. Call this only if {@link #suspicious} returned true.
+   * Returns the reason to step down, if there is one. Call this only if {@link #isStalled} returned true.
    */
   Optional<String> reason(LogStatus log) {
     if (log.role() != LogStatus.RaftRole.LEADER) {
       return Optional.empty();
     }
-    long voters = 1 + log.peers().stream().filter(LogStatus.LogCopy::voter).count();
+    long voters = 1 + log.peers().stream().filter(LogStatus.PeerStatus::voter).count();
     long majority = voters / 2 + 1;
-    long answering =
+    long reachable =
         1
             + log.peers().stream()
                 .filter(p -> p.voter() && p.silentMillis() >= 0)
                 .filter(p -> p.silentMillis() <= electionMillisMax)
                 .count();
-    if (answering < majority) {
-      return Optional.of("no contact with a majority: only " + answering + " of " + voters + " voters are reachable, including this one");
+    if (reachable < majority) {
+      return Optional.of("no contact with a majority: only " + reachable + " of " + voters + " voters are reachable, including this one");
     }
     long ahead =
         log.peers().stream().filter(p -> p.voter() && p.matchIndex() > log.flushedIndex()).count();

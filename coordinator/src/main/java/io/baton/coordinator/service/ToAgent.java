@@ -169,8 +169,8 @@ public sealed interface ToAgent {
     /**
      * Returns a copy of this view for another session.
      */
-    GroupView to(long other) {
-      return new GroupView(other, revision, group, slots, active);
+    GroupView forSession(long otherSession) {
+      return new GroupView(otherSession, revision, group, slots, active);
     }
   }
 

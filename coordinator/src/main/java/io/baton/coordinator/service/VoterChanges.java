@@ -14,9 +14,9 @@ public interface VoterChanges {
    * Registers a coordinator that is waiting with an empty data directory, and makes it a voter once it has caught up. If the change is rejected, the future fails with a {@link MembershipException}.
    * @param coordinator the coordinator to add; its directory field is ignored, because that value is fetched from the coordinator itself
    * @param level the cluster's feature level, which the new coordinator must support
-   * @param guarded whether access control is on, in which case the new coordinator must require TLS
+   * @param accessEnforced whether access control is on, in which case the new coordinator must require TLS
    */
-  CompletableFuture<Void> add(CoordinatorInfo coordinator, int level, boolean guarded, Actor actor);
+  CompletableFuture<Void> add(CoordinatorInfo coordinator, int level, boolean accessEnforced, Actor actor);
 
   /**
    * Removes a coordinator from the voters. If the change is rejected, the future fails with a {@link MembershipException}.
@@ -26,12 +26,12 @@ public interface VoterChanges {
   /**
    * Returns the highest feature level that each coordinator supports, by id. The level is 0 for a coordinator that does not respond.
    */
-  CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators);
+  CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators);
 
   /**
    * Returns the ids of the given coordinators, other than this one, that do not confirm within one second that they require TLS.
    */
-  CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators);
+  CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators);
 
   /**
    * Signals that a change of the voters was rejected.

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * Tracks the open watches, and delivers every matching event to each of them exactly once and in order (guarantee 6). A watch stores only its position in the history, so a slow watch uses no extra memory. A watch whose position has been compacted fails with COMPACTED.
  */
 final class WatchRegistry {
-  private static final int RECENT = 2_000;
-  private static final int BATCH = 200;
+  private static final int MAX_RECENT_EVENTS = 2_000;
+  private static final int MAX_BATCH_EVENTS = 200;
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final EventStore store;
@@ -29,7 +29,7 @@ final class WatchRegistry {
    */
   private final ArrayDeque<HistoryEvent> recent = new ArrayDeque<>();
 
-  private long pumpedNanos;
+  private long lastPumpNanos;
 
   /**
    * The position of an event watch or a group watch in the history.
@@ -93,7 +93,7 @@ final class WatchRegistry {
 
       @Override
       public void resume() {
-        pump(watch, state.get(), pumpedNanos);
+        pump(watch, state.get(), lastPumpNanos);
       }
     };
   }
@@ -104,7 +104,7 @@ final class WatchRegistry {
   void add(List<HistoryEvent> events) {
     for (HistoryEvent event : events) {
       recent.addLast(event);
-      if (recent.size() > RECENT) {
+      if (recent.size() > MAX_RECENT_EVENTS) {
         recent.removeFirst();
       }
     }
@@ -117,7 +117,7 @@ final class WatchRegistry {
   /**
    * Clears the cache of recent events. Called when a snapshot replaces the state, since the cache would otherwise have a gap.
    */
-  void forgetRecent() {
+  void clearRecentEvents() {
     recent.clear();
   }
 
@@ -131,7 +131,7 @@ final class WatchRegistry {
   }
 
   private void pump(Cursor watch, ClusterState state, long nowNanos) {
-    pumpedNanos = nowNanos;
+    lastPumpNanos = nowNanos;
     if (!watch.pump(state, nowNanos)) {
       watches.remove(watch);
     }
@@ -140,51 +140,51 @@ final class WatchRegistry {
   private List<HistoryEvent> read(long from) {
     HistoryEvent oldest = recent.peekFirst();
     if (oldest == null || from < oldest.revision()) {
-      return store.eventsFrom(from, BATCH);
+      return store.eventsFrom(from, MAX_BATCH_EVENTS);
     }
-    List<HistoryEvent> wanted = new ArrayList<>();
+    List<HistoryEvent> events = new ArrayList<>();
     for (Iterator<HistoryEvent> newestFirst = recent.descendingIterator();
         newestFirst.hasNext(); ) {
       HistoryEvent event = newestFirst.next();
       if (event.revision() < from) {
         break;
       }
-      wanted.add(event);
+      events.add(event);
     }
-    Collections.reverse(wanted);
-    return wanted.subList(0, Math.min(BATCH, wanted.size()));
+    Collections.reverse(events);
+    return events.subList(0, Math.min(MAX_BATCH_EVENTS, events.size()));
   }
 
   private final class Watch implements Cursor {
     private final String group;
     private final CoordinatorApi.WatchSink sink;
-    private long next;
-    private long lastNanos;
+    private long nextRevision;
+    private long lastDeliveryNanos;
     private boolean cancelled;
 
-    Watch(long next, String group, CoordinatorApi.WatchSink sink, long nowNanos) {
-      this.next = next;
+    Watch(long nextRevision, String group, CoordinatorApi.WatchSink sink, long nowNanos) {
+      this.nextRevision = nextRevision;
       this.group = group;
       this.sink = sink;
-      this.lastNanos = nowNanos;
+      this.lastDeliveryNanos = nowNanos;
     }
 
     @Override
     public boolean pump(ClusterState state, long nowNanos) {
-      while (!cancelled && sink.ready() && next <= state.revision()) {
-        if (next <= state.cluster().compactedRevision()) {
+      while (!cancelled && sink.isReady() && nextRevision <= state.revision()) {
+        if (nextRevision <= state.cluster().compactedRevision()) {
           end();
           sink.compacted(state.cluster().compactedRevision());
           return false;
         }
-        List<HistoryEvent> batch = read(next);
+        List<HistoryEvent> batch = read(nextRevision);
         long reached = batch.isEmpty() ? state.revision() : batch.get(batch.size() - 1).revision();
-        next = reached + 1;
+        nextRevision = reached + 1;
         deliver(batch, reached, nowNanos);
       }
-      boolean caughtUp = next > state.revision();
-      if (caughtUp && !cancelled && sink.ready() && nowNanos - lastNanos >= HEARTBEAT_NANOS) {
-        lastNanos = nowNanos;
+      boolean caughtUp = nextRevision > state.revision();
+      if (caughtUp && !cancelled && sink.isReady() && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
+        lastDeliveryNanos = nowNanos;
         sink.deliver(List.of(), state.revision());
       }
       return !cancelled;
@@ -194,7 +194,7 @@ final class WatchRegistry {
       List<HistoryEvent> matching =
           group.isEmpty() ? batch : batch.stream().filter(e -> e.group().equals(group)).toList();
       if (!matching.isEmpty()) {
-        lastNanos = nowNanos;
+        lastDeliveryNanos = nowNanos;
         sink.deliver(matching, reached);
       }
     }

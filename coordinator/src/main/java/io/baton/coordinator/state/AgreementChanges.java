@@ -22,7 +22,7 @@ final class AgreementChanges {
     PeerList offered = new PeerList(state.revision(), event.peers());
     Lease lease = changes.lease(event.group(), 0);
     put(
-        before != null && before.isOf(lease)
+        before != null && before.belongsTo(lease)
             ? before.offer(offered)
             : new PeerAgreement(
                 event.group(),
@@ -45,7 +45,7 @@ final class AgreementChanges {
   void peerSucceeded(AgreementEvent.PeerSucceeded event) {
     PeerAgreement agreement = state.agreement(event.group());
     if (agreement != null) {
-      put(agreement.succeed(event.dead(), event.next()));
+      put(agreement.replacePeer(event.dead(), event.next()));
     }
   }
 
@@ -59,9 +59,9 @@ final class AgreementChanges {
   /**
    * Ends the agreement of an earlier lease, because a member has become active under a later one.
    */
-  void started(Lease lease) {
+  void onLeaseStarted(Lease lease) {
     PeerAgreement agreement = state.agreement(lease.group());
-    if (agreement != null && !agreement.isOf(lease)) {
+    if (agreement != null && !agreement.belongsTo(lease)) {
       end(agreement);
     }
   }
@@ -69,27 +69,27 @@ final class AgreementChanges {
   /**
    * Ends the agreement of a lease that has ended. The agreement is kept if the holder may still be running under it, that is, if it has acknowledged peers and is not known to have stopped.
    */
-  void ended(Lease lease, Cause cause) {
+  void onLeaseEnded(Lease lease, Cause cause) {
     PeerAgreement agreement = state.agreement(lease.group());
     boolean knownToHaveStopped = cause == Cause.STOPPED || cause == Cause.PROVEN_DEAD;
-    if (agreement != null && agreement.isOf(lease) && (knownToHaveStopped || !agreement.binds())) {
+    if (agreement != null && agreement.belongsTo(lease) && (knownToHaveStopped || !agreement.hasAcknowledgedPeers())) {
       end(agreement);
     }
   }
 
   private void put(PeerAgreement agreement) {
     state.put(agreement);
-    changed(agreement);
+    markChanged(agreement);
   }
 
   private void end(PeerAgreement agreement) {
     state.removeAgreement(agreement.group());
-    changed(agreement);
+    markChanged(agreement);
   }
 
-  private void changed(PeerAgreement agreement) {
+  private void markChanged(PeerAgreement agreement) {
     changes.touch(agreement.key());
-    changes.order(agreement.session(), agreement.group());
+    changes.markAssignmentChanged(agreement.session(), agreement.group());
     changes.unsettle(agreement.group());
   }
 }

@@ -13,17 +13,17 @@ public sealed interface AgreementEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(AgreementChanges changes);
+  void applyTo(AgreementChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.agreements());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.agreements());
   }
 
   record PeersOffered(String group, long epoch, Peer holder, List<Peer> peers)
       implements AgreementEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.PEERS_OFFERED)
           .group(group)
           .member(holder.member())
@@ -32,14 +32,14 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void change(AgreementChanges changes) {
+    public void applyTo(AgreementChanges changes) {
       changes.peersOffered(this);
     }
   }
 
   record PeersAcknowledged(String group, String member) implements AgreementEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       PeerAgreement agreement = before.agreement(group);
       return HistoryEventBuilder.of(HistoryEvent.Type.PEERS_ACKNOWLEDGED)
           .group(group)
@@ -49,14 +49,14 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void change(AgreementChanges changes) {
+    public void applyTo(AgreementChanges changes) {
       changes.peersAcknowledged(this);
     }
   }
 
   record PeerSucceeded(String group, Peer dead, Peer next) implements AgreementEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.PEER_SUCCEEDED)
           .group(group)
           .member(next.member())
@@ -64,14 +64,14 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void change(AgreementChanges changes) {
+    public void applyTo(AgreementChanges changes) {
       changes.peerSucceeded(this);
     }
   }
 
   record AgreementEnded(String group, String member, Cause cause) implements AgreementEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.AGREEMENT_ENDED)
           .group(group)
           .member(member)
@@ -79,7 +79,7 @@ public sealed interface AgreementEvent extends Event {
     }
 
     @Override
-    public void change(AgreementChanges changes) {
+    public void applyTo(AgreementChanges changes) {
       changes.agreementEnded(this);
     }
   }

@@ -29,7 +29,7 @@ final class ClusterChanges {
     state.cluster(
         state
             .cluster()
-            .founded(
+            .bootstrapped(
                 event.clusterId(),
                 event.maxTtlMillis(),
                 event.defaultTtlMillis(),
@@ -50,17 +50,17 @@ final class ClusterChanges {
   }
 
   void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
-    state.cluster(state.cluster().suspectedIn(event.term()));
+    state.cluster(state.cluster().withSuspectedTerm(event.term()));
   }
 
   void clusterPaused(ClusterEvent.ClusterPaused event) {
     state.cluster(state.cluster().pause(new PauseRecord(state.revision(), changes.actor())));
-    changes.paused("", event.millis());
+    changes.resetPauseTimer("", event.millis());
   }
 
   void clusterResumed(ClusterEvent.ClusterResumed event) {
     state.cluster(state.cluster().pause(null));
-    changes.endWait(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
+    changes.endDelay(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
     changes.unsettleAllGroups();
   }
 
@@ -88,7 +88,7 @@ final class ClusterChanges {
   }
 
   void historyForgotten(ClusterEvent.HistoryForgotten event) {
-    changes.forget(event.group());
+    changes.discardOldestPage(event.group());
   }
 
   /**
@@ -97,16 +97,16 @@ final class ClusterChanges {
   void clusterRestored(ClusterEvent.ClusterRestored event) {
     ClusterInfo info = state.cluster();
     state.cluster(
-        info.founded(
+        info.bootstrapped(
                 event.clusterId(), info.maxTtlMillis(), info.defaultTtlMillis(), info.revision())
             .compactedAt(info.revision() - 1)
-            .answersFrom(info.revision()));
-    changes.beginWait("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
+            .withResponseFloor(info.revision()));
+    changes.startDelay("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
   }
 
   void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
     for (String group : event.groups()) {
-      changes.beginWait(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOR_EVER_MILLIS);
+      changes.startDelay(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
       locks.dropWaiting(state.locks().claimsIn(group));
     }
   }
@@ -129,12 +129,12 @@ final class ClusterChanges {
   }
 
   void levelRaised(ClusterEvent.LevelRaised event) {
-    state.cluster(state.cluster().raised(event.level(), event.version()));
-    state.answers().order();
-    if (state.cluster().hasReleases()) {
+    state.cluster(state.cluster().withFeatureLevel(event.level(), event.version()));
+    state.responses().sortAsRestored();
+    if (state.cluster().supportsGracefulReleases()) {
       // Agents learn from their assignments that the cluster now accepts graceful releases.
       for (Session session : state.sessions()) {
-        session.memberships().keySet().forEach(group -> changes.order(session.id(), group));
+        session.memberships().keySet().forEach(group -> changes.markAssignmentChanged(session.id(), group));
       }
     }
   }

@@ -14,32 +14,32 @@ public sealed interface ClusterEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(ClusterChanges changes);
+  void applyTo(ClusterChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.cluster());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.cluster());
   }
 
   record ClusterFounded(
       String clusterId, long maxTtlMillis, long defaultTtlMillis, long firstRevision)
       implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_FOUNDED)
           .cause(Cause.CLUSTER_FORMED)
           .detail("cluster_id", clusterId);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.clusterFounded(this);
     }
   }
 
   record CoordinatorRegistered(CoordinatorInfo coordinator) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
           .cause(Cause.REQUESTED)
           .detail("coordinator", coordinator.id())
@@ -48,21 +48,21 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.coordinatorRegistered(this);
     }
   }
 
   record CoordinatorRetired(String id) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_RETIRED)
           .cause(Cause.REQUESTED)
           .detail("coordinator", id);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.coordinatorRetired(this);
     }
   }
@@ -70,7 +70,7 @@ public sealed interface ClusterEvent extends Event {
   record LeaderSuspectedItself(String coordinator, long term, int lost, int renewed)
       implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEADER_SUSPECTED_ITSELF)
           .cause(Cause.SELF_SUSPICION)
           .detail("coordinator", coordinator)
@@ -80,61 +80,61 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.leaderSuspectedItself(this);
     }
   }
 
   record ClusterPaused(long millis) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_PAUSED)
           .cause(Cause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.clusterPaused(this);
     }
   }
 
   record ClusterResumed(Cause cause) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESUMED).cause(cause);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.clusterResumed(this);
     }
   }
 
   record HostDrained(String host) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_DRAINED)
           .cause(Cause.REQUESTED)
           .detail("host", host);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.hostDrained(this);
     }
   }
 
   record HostUndrained(String host) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_UNDRAINED)
           .cause(Cause.REQUESTED)
           .detail("host", host);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.hostUndrained(this);
     }
   }
@@ -144,9 +144,9 @@ public sealed interface ClusterEvent extends Event {
    */
   record HistoryForgotten(String group) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      HistoryRetention chronicle = before.chronicles().get(group);
-      long oldest = chronicle == null ? 0 : chronicle.oldest().revision();
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      HistoryRetention retention = before.historyRetentions().get(group);
+      long oldest = retention == null ? 0 : retention.oldest().revision();
       return HistoryEventBuilder.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
           .group(group)
           .cause(Cause.DEADLINE_PASSED)
@@ -154,7 +154,7 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.historyForgotten(this);
     }
   }
@@ -162,7 +162,7 @@ public sealed interface ClusterEvent extends Event {
   record ClusterRestored(String clusterId, long firstRevision, long holdMillis)
       implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESTORED)
           .cause(Cause.REQUESTED)
           .detail("from_revision", Long.toString(before.revision()))
@@ -170,32 +170,32 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.clusterRestored(this);
     }
   }
 
   record OldCopyNoticed(long witnessed, List<String> groups) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.OLD_COPY_NOTICED)
           .detail("witnessed", Long.toString(witnessed))
           .detail("groups", groups.contains("") ? "all" : Integer.toString(groups.size()));
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.oldCopyNoticed(this);
     }
   }
 
   record AccessGranted(Account account) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_GRANTED)
           .cause(Cause.REQUESTED)
           .detail("account", account.name())
-          .detail("role", account.role().word())
+          .detail("role", account.role().label())
           .detail("groups", String.join(",", account.groups()))
           .detail("members", account.members())
           .detail(
@@ -207,42 +207,42 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.accessGranted(this);
     }
   }
 
   record AccessRevoked(String name) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_REVOKED)
           .cause(Cause.REQUESTED)
           .detail("account", name);
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.accessRevoked(this);
     }
   }
 
   record AccessSwitched(boolean enforced) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_SWITCHED)
           .cause(Cause.REQUESTED)
           .detail("to", enforced ? "on" : "off");
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.accessSwitched(this);
     }
   }
 
   record LevelRaised(int level, String version) implements ClusterEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEVEL_RAISED)
           .cause(Cause.REQUESTED)
           .detail("level", Integer.toString(level))
@@ -250,7 +250,7 @@ public sealed interface ClusterEvent extends Event {
     }
 
     @Override
-    public void change(ClusterChanges changes) {
+    public void applyTo(ClusterChanges changes) {
       changes.levelRaised(this);
     }
   }

@@ -50,11 +50,11 @@ public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
   private final TreeMap<String, Group> groups = new TreeMap<>();
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
-  private final ResponseCache answers = new ResponseCache();
-  private final TreeMap<Entity.Key, PendingDelay> waits = new TreeMap<>();
+  private final ResponseCache responses = new ResponseCache();
+  private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
-  private final TreeMap<String, HistoryRetention> chronicles = new TreeMap<>();
+  private final TreeMap<String, HistoryRetention> historyRetentions = new TreeMap<>();
   private final LockTable locks = new LockTable();
   private final Command.Handlers<Decision> deciders =
       new Command.Handlers<>(
@@ -65,8 +65,8 @@ public final class ClusterState {
           new LeaderDecisions(this),
           new AccessDecisions(this),
           new LockDecisions(this));
-  private final FollowUpDecisions consequences = new FollowUpDecisions(this);
-  private ClusterInfo cluster = ClusterInfo.UNFOUNDED;
+  private final FollowUpDecisions followUps = new FollowUpDecisions(this);
+  private ClusterInfo cluster = ClusterInfo.INITIAL;
   private AccessControl access = AccessControl.NONE;
 
   private ClusterState() {}
@@ -112,35 +112,35 @@ public final class ClusterState {
    * Applies one round. Bad input never causes a failure: an invalid command is rejected and changes nothing.
    */
   public RoundResult apply(Round round) {
-    EventApplier evolution = new EventApplier(this, round.atMillis());
+    EventApplier applier = new EventApplier(this, round.atMillis());
     List<RenewalResult> renewals = new ArrayList<>(round.renewals().size());
     for (Renewal renewal : round.renewals()) {
-      renewals.add(renew(renewal, evolution));
+      renewals.add(renew(renewal, applier));
     }
-    evolution.begin(Actor.SYSTEM);
-    evolution.settle(consequences);
+    applier.beginCommand(Actor.SYSTEM);
+    applier.settle(followUps);
     List<Outcome> outcomes = new ArrayList<>(round.requests().size());
     for (CommandRequest request : round.requests()) {
-      outcomes.add(apply(request, evolution));
+      outcomes.add(apply(request, applier));
     }
-    evolution.compact();
-    RoundChanges changes = evolution.changes();
+    applier.compact();
+    RoundChanges changes = applier.changes();
     return new RoundResult(
         round,
         renewals,
         outcomes,
         changes.history(),
-        changes.lasting(),
+        changes.retainedEvents(),
         changes.touched(),
-        changes.orders(),
-        changes.views(),
-        evolution.locks().news());
+        changes.changedAssignments(),
+        changes.changedViews(),
+        applier.locks().claimsToNotify());
   }
 
   /**
    * Increments the session's renewal number, or reports that the session is gone. Each coordinator records when it applied the renewal (protocol rule 5). A renewal creates no event and no revision.
    */
-  private RenewalResult renew(Renewal renewal, EventApplier evolution) {
+  private RenewalResult renew(Renewal renewal, EventApplier applier) {
     Session session = sessions.get(renewal.session());
     if (session == null || session.superseded()) {
       return new RenewalResult(renewal.session(), renewal.keepalive(), 0);
@@ -150,20 +150,20 @@ public final class ClusterState {
         .forEach(
             (group, progress) -> {
               if (session.progress(group, progress)) {
-                evolution.progressed(group);
+                applier.onProgress(group);
               }
             });
     return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew());
   }
 
-  private Outcome apply(CommandRequest request, EventApplier evolution) {
+  private Outcome apply(CommandRequest request, EventApplier applier) {
     RequestId id = request.id();
     if (id != null) {
-      StoredResponse first = answers.find(id);
-      if (first != null) {
-        return first.answer();
+      StoredResponse cached = responses.find(id);
+      if (cached != null) {
+        return cached.answer();
       }
-      if (answers.isAnswered(id)) {
+      if (responses.isAcknowledged(id)) {
         return new Outcome.Rejected(
             Outcome.Code.STALE_REQUEST,
             "id.sequence",
@@ -177,24 +177,24 @@ public final class ClusterState {
       }
     }
     Decision decision = request.command().accept(deciders);
-    if (decision instanceof Decision.Refuse refuse) {
-      return refuse.why();
+    if (decision instanceof Decision.Reject refuse) {
+      return refuse.rejection();
     }
     Decision.Accept accepted = (Decision.Accept) decision;
-    evolution.begin(request.actor());
-    for (LockEvent step : accepted.locks()) {
-      step.change(evolution.locks());
+    applier.beginCommand(request.actor());
+    for (LockEvent lockEvent : accepted.locks()) {
+      lockEvent.applyTo(applier.locks());
     }
     for (Event event : accepted.events()) {
-      evolution.evolve(event);
+      applier.applyEvent(event);
     }
-    evolution.settle(consequences);
+    applier.settle(followUps);
     if (request.command() instanceof AgentCommand.Join join) {
       renewByJoin(join);
     }
     Outcome.Applied applied = new Outcome.Applied(revision(), accepted.result());
     if (id != null) {
-      evolution.remember(id, applied);
+      applier.cacheResponse(id, applied);
     }
     return applied;
   }
@@ -214,8 +214,8 @@ public final class ClusterState {
   /**
    * Returns the rejection that the command would get now, or null if it would be accepted. Does not change the state.
    */
-  public Outcome.@Nullable Rejected refusal(Command command) {
-    return command.accept(deciders) instanceof Decision.Refuse refuse ? refuse.why() : null;
+  public Outcome.@Nullable Rejected rejectionOf(Command command) {
+    return command.accept(deciders) instanceof Decision.Reject refuse ? refuse.rejection() : null;
   }
 
   /**
@@ -277,8 +277,8 @@ public final class ClusterState {
   /**
    * Returns all pending delays in key order.
    */
-  public Collection<PendingDelay> waits() {
-    return Collections.unmodifiableCollection(waits.values());
+  public Collection<PendingDelay> pendingDelays() {
+    return Collections.unmodifiableCollection(pendingDelays.values());
   }
 
   /**
@@ -305,15 +305,15 @@ public final class ClusterState {
   /**
    * Returns the extent of the retained history by group name, including that of removed groups.
    */
-  public SortedMap<String, HistoryRetention> chronicles() {
-    return Collections.unmodifiableSortedMap(chronicles);
+  public SortedMap<String, HistoryRetention> historyRetentions() {
+    return Collections.unmodifiableSortedMap(historyRetentions);
   }
 
   /**
    * Returns the pending delay with the given key, or null if there is none.
    */
-  public @Nullable PendingDelay waitOf(Entity.Key key) {
-    return waits.get(key);
+  public @Nullable PendingDelay pendingDelay(Entity.Key key) {
+    return pendingDelays.get(key);
   }
 
   /**
@@ -361,12 +361,12 @@ public final class ClusterState {
     access = next;
   }
 
-  void put(PendingDelay wait) {
-    waits.put(wait.key(), wait);
+  void put(PendingDelay delay) {
+    pendingDelays.put(delay.key(), delay);
   }
 
-  @Nullable PendingDelay removeWait(Entity.Key key) {
-    return waits.remove(key);
+  @Nullable PendingDelay removePendingDelay(Entity.Key key) {
+    return pendingDelays.remove(key);
   }
 
   void put(HostDrain drain) {
@@ -385,15 +385,15 @@ public final class ClusterState {
     agreements.remove(group);
   }
 
-  void put(HistoryRetention chronicle) {
-    chronicles.put(chronicle.group(), chronicle);
+  void put(HistoryRetention retention) {
+    historyRetentions.put(retention.group(), retention);
   }
 
-  void removeChronicle(String group) {
-    chronicles.remove(group);
+  void removeHistoryRetention(String group) {
+    historyRetentions.remove(group);
   }
 
-  public Group groupThatExists(String name) {
+  public Group requireGroup(String name) {
     Group group = groups.get(name);
     if (group == null) {
       throw new IllegalStateException("group " + name + " does not exist");
@@ -401,7 +401,7 @@ public final class ClusterState {
     return group;
   }
 
-  public Session sessionThatExists(long id) {
+  public Session requireSession(long id) {
     Session session = sessions.get(id);
     if (session == null) {
       throw new IllegalStateException("session " + id + " does not exist");
@@ -433,8 +433,8 @@ public final class ClusterState {
     sessions.remove(id);
   }
 
-  ResponseCache answers() {
-    return answers;
+  ResponseCache responses() {
+    return responses;
   }
 
   Optional<Entity> entity(Entity.Key key) {
@@ -451,12 +451,12 @@ public final class ClusterState {
       case SLOT -> group == null ? null : group.slots().get((int) key.number());
       case MEMBER -> group == null ? null : memberOf(group, key.part());
       case SESSION -> session == null ? null : session.info();
-      case ANSWER -> answers.get(key);
-      case WAIT -> waits.get(key);
+      case ANSWER -> responses.get(key);
+      case WAIT -> pendingDelays.get(key);
       case HOST_DRAIN -> hostDrains.get(key.name());
       case AGREEMENT -> agreements.get(key.name());
       case ACCESS -> access.equals(AccessControl.NONE) ? null : access;
-      case CHRONICLE -> chronicles.get(key.name());
+      case CHRONICLE -> historyRetentions.get(key.name());
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };
@@ -464,6 +464,6 @@ public final class ClusterState {
 
   private static @Nullable Member memberOf(Group group, String id) {
     Member present = group.member(id);
-    return present != null ? present : group.goneMember(id);
+    return present != null ? present : group.formerMember(id);
   }
 }

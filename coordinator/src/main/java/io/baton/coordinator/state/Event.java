@@ -9,7 +9,7 @@ public sealed interface Event
    * Describes this event for the history.
    * @param before the state before the event is applied
    */
-  HistoryEventBuilder line(ClusterState before);
+  HistoryEventBuilder toHistoryEvent(ClusterState before);
 
   /**
    * Returns the minimum revision to assign to this event, or 0 if the next revision will do.
@@ -21,5 +21,5 @@ public sealed interface Event
   /**
    * Applies this event by dispatching it to the class that handles its family.
    */
-  void change(EventApplier evolution);
+  void applyTo(EventApplier applier);
 }

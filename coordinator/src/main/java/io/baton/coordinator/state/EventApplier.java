@@ -43,110 +43,110 @@ final class EventApplier {
   /**
    * Starts the next command. Its events are attributed to {@code actor}.
    */
-  void begin(Actor actor) {
-    changes.begin(actor);
+  void beginCommand(Actor actor) {
+    changes.beginCommand(actor);
   }
 
   /**
    * Marks the group for re-evaluation, because one of its members reported a new position.
    */
-  void progressed(String group) {
+  void onProgress(String group) {
     changes.unsettle(group);
   }
 
   /**
    * Assigns the event its revision, adds it to the history, and applies it to the state.
    */
-  void evolve(Event event) {
+  void applyEvent(Event event) {
     changes.record(event);
-    event.change(this);
+    event.applyTo(this);
   }
 
   /**
    * Applies follow-up events until the state produces no more of them.
    */
-  void settle(FollowUpDecisions consequences) {
+  void settle(FollowUpDecisions followUps) {
     TreeSet<String> settled = new TreeSet<>();
     List<Event> drains = List.of();
     do {
-      drains.forEach(this::evolve);
-      settle(consequences, settled);
-      if (changes.takeHostMayBeLeft()) {
+      drains.forEach(this::applyEvent);
+      settle(followUps, settled);
+      if (changes.takeRecheckHostDrains()) {
         settled.addAll(state.groups().keySet());
       }
-      drains = consequences.ofHostDrains(settled);
+      drains = followUps.ofHostDrains(settled);
     } while (!drains.isEmpty());
     locks.settle();
   }
 
-  private void settle(FollowUpDecisions consequences, Set<String> settled) {
+  private void settle(FollowUpDecisions followUps, Set<String> settled) {
     ArrayDeque<Event> next = new ArrayDeque<>();
     while (!changes.isSettled()) {
-      for (String group : changes.takeGroups()) {
+      for (String group : changes.takeUnsettledGroups()) {
         settled.add(group);
-        next.addAll(consequences.of(group));
-        if (changes.looksFurther()) {
-          apply(next);
+        next.addAll(followUps.of(group));
+        if (changes.isLevel2OrHigher()) {
+          applyAll(next);
         }
       }
-      for (long session : changes.takeSessions()) {
-        next.addAll(consequences.of(session));
+      for (long session : changes.takeUnsettledSessions()) {
+        next.addAll(followUps.of(session));
       }
-      apply(next);
+      applyAll(next);
     }
   }
 
   /**
    * Applies the queued events. From feature level 2 on, this is done before the next group is evaluated, because placement depends on which members are active in other groups.
    */
-  private void apply(ArrayDeque<Event> next) {
+  private void applyAll(ArrayDeque<Event> next) {
     while (!next.isEmpty()) {
-      evolve(next.removeFirst());
+      applyEvent(next.removeFirst());
     }
   }
 
   /**
    * Caches the response to a command for its retries, and evicts the oldest responses.
    */
-  void remember(RequestId id, Outcome.Applied answer) {
-    if (!changes.looksFurther()) {
-      add(new StoredResponse(id.client(), id.sequence(), answer, 0, 0, 0));
-      forgetOldest(Long.MAX_VALUE);
+  void cacheResponse(RequestId id, Outcome.Applied response) {
+    if (!changes.isLevel2OrHigher()) {
+      add(new StoredResponse(id.client(), id.sequence(), response, 0, 0, 0));
+      evictOldest(Long.MAX_VALUE);
       return;
     }
-    add(state.answers().next(id, answer, changes.atMillis()));
-    for (StoredResponse answered : state.answers().answered(id.client())) {
-      forget(answered);
+    add(state.responses().next(id, response, changes.atMillis()));
+    for (StoredResponse acknowledged : state.responses().acknowledgedResponses(id.client())) {
+      evict(acknowledged);
     }
-    long before = changes.atMillis() - StateLimits.ANSWERS_KEPT_MILLIS;
-    forgetOldest(before);
+    long before = changes.atMillis() - StateLimits.RESPONSES_KEPT_MILLIS;
+    evictOldest(before);
     // Evict a second response, so that the cache shrinks again after a burst.
-    forgetOldest(before);
+    evictOldest(before);
   }
 
-  private void add(StoredResponse answer) {
-    state.answers().add(answer);
-    changes.touch(answer.key());
+  private void add(StoredResponse response) {
+    state.responses().add(response);
+    changes.touch(response.key());
   }
 
-  private void forget(StoredResponse answer) {
-    state.answers().remove(answer);
-    changes.touch(answer.key());
+  private void evict(StoredResponse response) {
+    state.responses().remove(response);
+    changes.touch(response.key());
   }
 
-  private void forgetOldest(long beforeMillis) {
-    StoredResponse needless = state.answers().needless(beforeMillis);
-    if (needless != null) {
-      forget(needless);
-      changes.put(state.cluster().answersFrom(floorWithout(needless)));
+  private void evictOldest(long beforeMillis) {
+    StoredResponse evictable = state.responses().oldestEvictable(beforeMillis);
+    if (evictable != null) {
+      evict(evictable);
+      changes.put(state.cluster().withResponseFloor(floorAfterEviction(evictable)));
     }
   }
 
   /**
    * Returns the lowest base revision to accept once {@code evicted} has left the cache. Retries of the evicted command should fall below this floor: their base revision is at most the revision of the response, and equals it only if the command changed nothing. The floor never exceeds the current revision, so a request based on the current state is never rejected.
    */
-  private long floorWithout(StoredResponse forgotten) {
-    return Math.min(forgotten.answer().revision() + 1, state.revision());
+  private long floorAfterEviction(StoredResponse evicted) {
+    return Math.min(evicted.answer().revision() + 1, state.revision());
   }
 
   /**

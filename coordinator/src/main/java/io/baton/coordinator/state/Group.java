@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Group {
   private final TreeMap<Integer, Slot> slots = new TreeMap<>();
   private final TreeMap<String, Member> members = new TreeMap<>();
-  private final TreeMap<String, Member> awake = new TreeMap<>();
-  private final LinkedHashMap<String, Member> gone = new LinkedHashMap<>();
+  private final TreeMap<String, Member> nonSyncingMembers = new TreeMap<>();
+  private final LinkedHashMap<String, Member> formerMembers = new LinkedHashMap<>();
   private GroupInfo info;
 
   Group(GroupInfo info) {
@@ -53,15 +53,15 @@ public final class Group {
   /**
    * Returns the current members that are not {@code SYNCING}. Only these can be candidates.
    */
-  public Collection<Member> awake() {
-    return awake.values();
+  public Collection<Member> nonSyncingMembers() {
+    return nonSyncingMembers.values();
   }
 
   /**
    * Returns the most recent former members, in the order in which their memberships ended.
    */
-  public Collection<Member> gone() {
-    return Collections.unmodifiableCollection(gone.values());
+  public Collection<Member> formerMembers() {
+    return Collections.unmodifiableCollection(formerMembers.values());
   }
 
   /**
@@ -122,34 +122,34 @@ public final class Group {
   }
 
   void put(Member member) {
-    if (member.present() && member.readiness() != Readiness.SYNCING) {
-      awake.put(member.id(), member);
+    if (member.isCurrent() && member.readiness() != Readiness.SYNCING) {
+      nonSyncingMembers.put(member.id(), member);
     } else {
-      awake.remove(member.id());
+      nonSyncingMembers.remove(member.id());
     }
-    if (member.present()) {
-      gone.remove(member.id());
+    if (member.isCurrent()) {
+      formerMembers.remove(member.id());
       members.put(member.id(), member);
     } else {
       members.remove(member.id());
-      gone.remove(member.id());
-      gone.put(member.id(), member);
+      formerMembers.remove(member.id());
+      formerMembers.put(member.id(), member);
     }
   }
 
-  public @Nullable Member goneMember(String id) {
-    return gone.get(id);
+  public @Nullable Member formerMember(String id) {
+    return formerMembers.get(id);
   }
 
   /**
    * Removes and returns the oldest former member if more are stored than the limit allows. Returns null otherwise.
    */
-  @Nullable Member forgetOneGone() {
-    if (gone.size() <= StateLimits.GONE_MEMBERS_KEPT) {
+  @Nullable Member evictOldestFormerMember() {
+    if (formerMembers.size() <= StateLimits.FORMER_MEMBERS_KEPT) {
       return null;
     }
-    Member oldest = gone.values().iterator().next();
-    gone.remove(oldest.id());
+    Member oldest = formerMembers.values().iterator().next();
+    formerMembers.remove(oldest.id());
     return oldest;
   }
 }

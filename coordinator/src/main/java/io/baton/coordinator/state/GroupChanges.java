@@ -41,48 +41,48 @@ final class GroupChanges {
     Group group = new Group(info);
     state.put(group);
     changes.touch(info.key());
-    if (StateRestorer.isOldCopy(state, "")) {
-      changes.beginWait(event.group(), PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOR_EVER_MILLIS);
+    if (StateRestorer.isRolledBack(state, "")) {
+      changes.startDelay(event.group(), PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
     }
     addSlots(group);
   }
 
   void groupChanged(GroupEvent.GroupChanged event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     GroupSpec before = group.info().spec();
     group.info(group.info().withSpec(event.spec(), state.revision()));
     changes.touch(group.info().key());
     if (event.spec().failover().kind() != before.failover().kind()) {
-      changes.forgetWithheld(group, slot -> true);
+      changes.clearWithheld(group, slot -> true);
     }
-    shortenWaits(
+    shortenDelays(
         event.group(), PendingDelay.Kind.GATHER, GroupSetting.GATHER, before, event.spec());
-    shortenWaits(
+    shortenDelays(
         event.group(), PendingDelay.Kind.RETURN, GroupSetting.RETURN_GRACE, before, event.spec());
     releases.specChanged(group, before);
     addSlots(group);
     dropFreeSlots(group);
     changes.unsettle(event.group());
     for (Member member : group.members().values()) {
-      changes.order(member.session(), event.group());
+      changes.markAssignmentChanged(member.session(), event.group());
     }
   }
 
   /**
    * Restarts the pending delays of the given kind with the new duration, if the spec has shortened it.
    */
-  private void shortenWaits(
+  private void shortenDelays(
       String group,
       PendingDelay.Kind kind,
       GroupSetting setting,
       GroupSpec before,
       GroupSpec after) {
     long millis = after.setting(setting);
-    for (PendingDelay wait : List.copyOf(state.waits())) {
-      if (wait.group().equals(group) && wait.kind() == kind && millis < before.setting(setting)) {
-        changes.endWait(wait.key());
+    for (PendingDelay delay : List.copyOf(state.pendingDelays())) {
+      if (delay.group().equals(group) && delay.kind() == kind && millis < before.setting(setting)) {
+        changes.endDelay(delay.key());
         if (millis > 0) {
-          changes.beginWait(group, kind, wait.number(), millis);
+          changes.startDelay(group, kind, delay.number(), millis);
         }
       }
     }
@@ -103,81 +103,81 @@ final class GroupChanges {
     for (Slot slot : List.copyOf(group.slots().values())) {
       if (slot.lease() == null && slot.index() >= group.info().spec().slots()) {
         changes.drop(group, slot);
-        changes.endWait(
+        changes.endDelay(
             PendingDelay.keyOf(slot.group(), PendingDelay.Kind.SWITCHOVER, slot.index()));
       }
     }
   }
 
   void ttlSettled(GroupEvent.TtlSettled event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     group.info(group.info().withoutHold(event.specRevision()));
     changes.touch(group.info().key());
   }
 
   void groupDeleted(GroupEvent.GroupDeleted event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     group.info(group.info().delete());
     changes.touch(group.info().key());
     changes.unsettle(event.group());
   }
 
   void groupRemoved(GroupEvent.GroupRemoved event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     locks.dropResting(event.group());
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
-    group.gone().forEach(m -> changes.touch(m.key()));
-    for (PendingDelay wait : List.copyOf(state.waits())) {
-      if (wait.group().equals(event.group())) {
-        changes.endWait(wait.key());
+    group.formerMembers().forEach(m -> changes.touch(m.key()));
+    for (PendingDelay delay : List.copyOf(state.pendingDelays())) {
+      if (delay.group().equals(event.group())) {
+        changes.endDelay(delay.key());
       }
     }
     state.removeGroup(event.group());
-    changes.forgetOneGoneGroup();
-    changes.hostMayBeLeft();
+    changes.evictRemovedGroupHistory();
+    changes.recheckHostDrains();
   }
 
   void groupPaused(GroupEvent.GroupPaused event) {
-    changes.operating(
+    changes.updateOperatingState(
         event.group(), s -> s.pause(new PauseRecord(state.revision(), changes.actor())));
-    changes.paused(event.group(), event.millis());
+    changes.resetPauseTimer(event.group(), event.millis());
   }
 
   void groupResumed(GroupEvent.GroupResumed event) {
-    changes.operating(event.group(), s -> s.pause(null));
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
+    changes.updateOperatingState(event.group(), s -> s.pause(null));
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 
   void groupFlapping(GroupEvent.GroupFlapping event) {
-    changes.operating(event.group(), s -> s.flap(state.revision()));
+    changes.updateOperatingState(event.group(), s -> s.withFlappingSince(state.revision()));
   }
 
   void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     for (long failover : group.info().operating().failovers()) {
-      changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.FLAP, failover));
+      changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.FLAP, failover));
     }
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.OLD_COPY, 0));
-    changes.endWait(PendingDelay.keyOf("", PendingDelay.Kind.OLD_COPY, 0));
-    changes.operating(event.group(), OperatingState::acknowledge);
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.OLD_COPY, 0));
+    changes.endDelay(PendingDelay.keyOf("", PendingDelay.Kind.OLD_COPY, 0));
+    changes.updateOperatingState(event.group(), OperatingState::acknowledge);
   }
 
   void waitPassed(GroupEvent.WaitPassed event) {
-    PendingDelay wait = event.passed();
-    changes.endWait(wait.key());
-    if (wait.kind() == PendingDelay.Kind.LOCK_DELAY) {
-      changes.hostMayBeLeft();
+    PendingDelay delay = event.passed();
+    changes.endDelay(delay.key());
+    if (delay.kind() == PendingDelay.Kind.LOCK_DELAY) {
+      changes.recheckHostDrains();
     }
-    if (wait.kind() == PendingDelay.Kind.FLAP) {
-      changes.operating(wait.group(), s -> s.discount(wait.number()));
+    if (delay.kind() == PendingDelay.Kind.FLAP) {
+      changes.updateOperatingState(delay.group(), s -> s.withoutBudgetEntry(delay.number()));
     }
-    if (wait.kind() == PendingDelay.Kind.CALM) {
-      changes.operating(wait.group(), OperatingState::calm);
+    if (delay.kind() == PendingDelay.Kind.CALM) {
+      changes.updateOperatingState(delay.group(), OperatingState::withoutMemberFailures);
     }
-    if (wait.kind() == PendingDelay.Kind.RESTORE) {
+    if (delay.kind() == PendingDelay.Kind.RESTORE) {
       changes.unsettleAllGroups();
     }
-    changes.unsettle(wait.group());
+    changes.unsettle(delay.group());
   }
 }

@@ -13,82 +13,82 @@ public sealed interface GroupEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(GroupChanges changes);
+  void applyTo(GroupChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.groups());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.groups());
   }
 
   record GroupCreated(String group, GroupSpec spec) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      return described(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return withSpecDetails(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupCreated(this);
     }
   }
 
   record GroupChanged(String group, GroupSpec spec) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      return described(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      return withSpecDetails(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupChanged(this);
     }
   }
 
   record TtlSettled(String group, long specRevision) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.TTL_SETTLED)
           .group(group)
           .detail("spec_revision", Long.toString(specRevision));
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.ttlSettled(this);
     }
   }
 
   record GroupDeleted(String group) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_DELETED)
           .group(group)
           .cause(Cause.REQUESTED);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupDeleted(this);
     }
   }
 
   record GroupRemoved(String group) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_REMOVED)
           .group(group)
           .cause(Cause.GROUP_DELETED);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupRemoved(this);
     }
   }
 
   record GroupPaused(String group, long millis) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_PAUSED)
           .group(group)
           .cause(Cause.REQUESTED)
@@ -96,27 +96,27 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupPaused(this);
     }
   }
 
   record GroupResumed(String group, Cause cause) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_RESUMED).group(group).cause(cause);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupResumed(this);
     }
   }
 
   record GroupFlapping(String group) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      OperatingState operating = before.groupThatExists(group).info().operating();
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      OperatingState operating = before.requireGroup(group).info().operating();
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_FLAPPING)
           .group(group)
           .cause(Cause.FLAPPING)
@@ -124,28 +124,28 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupFlapping(this);
     }
   }
 
   record GroupAcknowledged(String group) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED)
           .group(group)
           .cause(Cause.REQUESTED);
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.groupAcknowledged(this);
     }
   }
 
   record WaitPassed(PendingDelay passed) implements GroupEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.WAIT_PASSED)
           .group(passed.group())
           .detail("wait", passed.kind().name())
@@ -153,13 +153,13 @@ public sealed interface GroupEvent extends Event {
     }
 
     @Override
-    public void change(GroupChanges changes) {
+    public void applyTo(GroupChanges changes) {
       changes.waitPassed(this);
     }
   }
 
-  private static HistoryEventBuilder described(HistoryEventBuilder line, GroupSpec spec) {
-    return line.cause(Cause.REQUESTED)
+  private static HistoryEventBuilder withSpecDetails(HistoryEventBuilder builder, GroupSpec spec) {
+    return builder.cause(Cause.REQUESTED)
         .detail("mode", spec.mode().name())
         .detail("slots", Integer.toString(spec.slots()))
         .detail("failover", spec.failover().kind().name())

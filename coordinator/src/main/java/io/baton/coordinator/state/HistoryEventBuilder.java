@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the event-specific fields of a {@link HistoryEvent}. The fields that every event has are supplied by {@link #at}.
+ * Collects the event-specific fields of a {@link HistoryEvent}. The fields that every event has are supplied by {@link #buildAt}.
  */
 final class HistoryEventBuilder {
   private final HistoryEvent.Type type;
@@ -26,7 +26,7 @@ final class HistoryEventBuilder {
   private List<Candidate> candidates = List.of();
   private int candidatesOmitted;
   private final Map<String, String> details = new TreeMap<>();
-  private @Nullable Slot started;
+  private @Nullable Slot startedSlot;
 
   private HistoryEventBuilder(HistoryEvent.Type type) {
     this.type = type;
@@ -57,13 +57,13 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  HistoryEventBuilder cause(Cause why) {
-    cause = why;
+  HistoryEventBuilder cause(Cause eventCause) {
+    cause = eventCause;
     return this;
   }
 
-  HistoryEventBuilder candidates(List<Candidate> named, int omitted) {
-    candidates = named;
+  HistoryEventBuilder candidates(List<Candidate> listed, int omitted) {
+    candidates = listed;
     candidatesOmitted = omitted;
     return this;
   }
@@ -81,15 +81,15 @@ final class HistoryEventBuilder {
   /**
    * Marks this event as completing the slot's handover, if the slot had a previous holder.
    */
-  HistoryEventBuilder started(@Nullable Slot which) {
-    started = which;
+  HistoryEventBuilder startedSlot(@Nullable Slot startingSlot) {
+    startedSlot = startingSlot;
     return this;
   }
 
   /**
    * Builds the history event, once its revision, time and actor are known.
    */
-  HistoryEvent at(long revision, long atMillis, Actor actor) {
+  HistoryEvent buildAt(long revision, long atMillis, Actor actor) {
     return new HistoryEvent(
         revision,
         atMillis,
@@ -104,10 +104,10 @@ final class HistoryEventBuilder {
         candidates,
         candidatesOmitted,
         details,
-        started == null ? null : ended(started, atMillis));
+        startedSlot == null ? null : completedHandover(startedSlot, atMillis));
   }
 
-  private static @Nullable HandoverRecord ended(Slot slot, long atMillis) {
+  private static @Nullable HandoverRecord completedHandover(Slot slot, long atMillis) {
     Slot.Handover handover = slot.handover();
     HandoverRecord record = handover == null ? null : handover.record();
     Lease lease = slot.lease();

@@ -39,7 +39,7 @@ final class LeaseChanges {
   }
 
   void leaseGranted(LeaseEvent.LeaseGranted event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
       throw new IllegalStateException("cannot grant a lease to " + event.member() + ": it is not a member of the group");
@@ -56,48 +56,48 @@ final class LeaseChanges {
             member.joinRevision(),
             state.revision(),
             changes.atMillis(),
-            former == null ? slot.isOrdered() : former.ordered(),
+            former == null ? slot.isOperatorRequested() : former.ordered(),
             false,
             null,
             null,
             false,
             former == null ? 0 : former.abortedRevision());
     if (former != null) {
-      releases.regained(lease);
+      releases.onLeaseRegained(lease);
     }
     if (slot.countsAsFailover()) {
       failovers.count(group, slot);
     }
     changes.put(group, slot.grant(lease));
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
-    state.sessionThatExists(member.session()).hold(event.group(), event.slot());
-    changes.changed(lease);
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+    state.requireSession(member.session()).hold(event.group(), event.slot());
+    changes.markLeaseChanged(lease);
   }
 
   void leaseStarted(LeaseEvent.LeaseStarted event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease started = changes.lease(event.group(), event.slot()).start();
     changes.put(group, slot.start(started));
     Member holder = group.member(started.member());
     if (holder != null && holder.startFailed()) {
-      changes.put(group, holder.startWell());
+      changes.put(group, holder.withStartSucceeded());
     }
-    failovers.end(group);
-    agreements.started(started);
-    releases.started(started);
-    changes.view(event.group());
+    failovers.endFinishedFailovers(group);
+    agreements.onLeaseStarted(started);
+    releases.onLeaseStarted(started);
+    changes.markViewChanged(event.group());
   }
 
   void leaseRevoked(LeaseEvent.LeaseRevoked event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     Lease lease = changes.lease(event.group(), event.slot());
     Lease revoked = lease.revoke(revocation(group, lease, event));
     changes.put(group, slot.leave(revoked));
     releases.endTimers(lease);
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
-    changes.changed(revoked);
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+    changes.markLeaseChanged(revoked);
   }
 
   /** A revocation that continues a graceful release keeps its start time and its operator. */
@@ -129,21 +129,21 @@ final class LeaseChanges {
   }
 
   void leaseEnded(LeaseEvent.LeaseEnded event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Lease lease = changes.lease(event.group(), event.slot());
     Slot slot = changes.slot(event.group(), event.slot());
-    boolean goes =
-        group.info().spec().mode().growsWithMembers()
+    boolean removesSlot =
+        group.info().spec().mode().hasSlotPerMember()
             || event.slot() >= group.info().spec().slots();
-    if (goes) {
+    if (removesSlot) {
       changes.drop(group, slot);
     } else {
       changes.put(group, slot.free(handover(slot, lease, event)));
     }
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     releases.endTimers(lease);
     beginLockDelay(group, event);
-    agreements.ended(lease, event.cause());
+    agreements.onLeaseEnded(lease, event.cause());
     Session session = state.session(lease.session());
     if (session != null) {
       session.release(event.group(), event.slot());
@@ -152,20 +152,20 @@ final class LeaseChanges {
     }
     Member member = group.member(lease.member());
     if (member != null) {
-      changes.put(group, member.yieldAt(yielded(member, lease), failed(member, lease, event)));
+      changes.put(group, member.withYieldedRevision(nextYieldedRevision(member, lease), hasFailedToStart(member, lease, event)));
     }
     countFailure(group, lease, event);
-    changes.changed(lease);
+    changes.markLeaseChanged(lease);
   }
 
   /**
    * Marks the session's new groups for re-evaluation. They may have been waiting for more members only because this session was active in another group.
    */
   private void unsettleNewGroups(Session session) {
-    if (changes.looksFurther()) {
+    if (changes.isLevel2OrHigher()) {
       session.memberships().keySet().stream()
           .filter(
-              group -> state.waitOf(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0)) != null)
+              group -> state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0)) != null)
           .forEach(changes::unsettle);
     }
   }
@@ -177,14 +177,14 @@ final class LeaseChanges {
     GroupSpec spec = group.info().spec();
     Lease.Revocation revocation = lease.revocation();
     Cause cause = revocation == null ? event.cause() : revocation.cause();
-    if (changes.looksFurther()
+    if (changes.isLevel2OrHigher()
         && cause.isFailure()
-        && !spec.mode().sharesOut()
-        && !spec.mode().growsWithMembers()) {
-      boolean lives =
+        && !spec.mode().isSharded()
+        && !spec.mode().hasSlotPerMember()) {
+      boolean processAlive =
           cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED;
-      changes.operating(event.group(), s -> s.fail(lease.member(), lives ? 2 : 1));
-      changes.beginWait(
+      changes.updateOperatingState(event.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
+      changes.startDelay(
           event.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
   }
@@ -192,13 +192,13 @@ final class LeaseChanges {
   /**
    * Returns the member's new {@code yieldedRevision}. A lease lost by an earlier incarnation does not count against the current process, which has not been tried yet.
    */
-  private long yielded(Member member, Lease lease) {
+  private long nextYieldedRevision(Member member, Lease lease) {
     return member.session() == lease.session()
         ? state.revision()
         : Math.max(member.yieldedRevision(), member.joinRevision());
   }
 
-  private static boolean failed(Member member, Lease lease, LeaseEvent.LeaseEnded event) {
+  private static boolean hasFailedToStart(Member member, Lease lease, LeaseEvent.LeaseEnded event) {
     Lease.Revocation revocation = lease.revocation();
     Cause cause = revocation == null ? event.cause() : revocation.cause();
     return member.startFailed()
@@ -225,7 +225,7 @@ final class LeaseChanges {
         revocation == null ? "" : revocation.target(),
         Math.max(unfinished == null ? 0 : unfinished.position(), position),
         cause == Cause.FAILOVER,
-        unfinished != null && unfinished.isUnderWay(),
+        unfinished != null && unfinished.isHandoverDecided(),
         record(lease, event, position, earlier));
   }
 
@@ -242,13 +242,13 @@ final class LeaseChanges {
     }
     Lease.Revocation revocation = lease.revocation();
     Actor operator = revocation == null ? null : revocation.orderedBy();
-    return operator == null ? earlier.failAgain() : earlier.orderedBy(operator);
+    return operator == null ? earlier.withFailedAttempt() : earlier.orderedBy(operator);
   }
 
   private void beginLockDelay(Group group, LeaseEvent.LeaseEnded event) {
     long millis = group.info().spec().failover().lockDelayMillis();
     if (millis > 0 && event.cause() != Cause.STOPPED) {
-      changes.beginWait(event.group(), PendingDelay.Kind.LOCK_DELAY, event.slot(), millis);
+      changes.startDelay(event.group(), PendingDelay.Kind.LOCK_DELAY, event.slot(), millis);
     }
   }
 
@@ -257,17 +257,17 @@ final class LeaseChanges {
   void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(
-        state.groupThatExists(event.group()),
+        state.requireGroup(event.group()),
         slot.plan(
             new Slot.Planned(event.target(), state.revision(), changes.actor(), event.force())));
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
-    changes.beginWait(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot(), event.millis());
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+    changes.startDelay(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot(), event.millis());
   }
 
   void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
     changes.put(
-        state.groupThatExists(event.group()), changes.slot(event.group(), event.slot()).plan(null));
-    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+        state.requireGroup(event.group()), changes.slot(event.group(), event.slot()).plan(null));
+    changes.endDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
   }
 
   void failoverApproved(LeaseEvent.FailoverApproved event) {
@@ -275,16 +275,16 @@ final class LeaseChanges {
     Slot.Handover handover = slot.handover();
     Slot.Handover none = new Slot.Handover("", 0, 0, Cause.FREE_SLOT, "", 0, false, false, null);
     changes.put(
-        state.groupThatExists(event.group()),
+        state.requireGroup(event.group()),
         slot.free((handover == null ? none : handover).approve(event.target(), changes.actor())));
   }
 
   void failoverWithheld(LeaseEvent.FailoverWithheld event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(group, slot.withhold(state.revision()));
     if (group.info().spec().failover().kind() == FailoverPolicy.Kind.OBSERVE) {
-      changes.operating(event.group(), s -> s.withhold(s.withheld().next(changes.atMillis())));
+      changes.updateOperatingState(event.group(), s -> s.withhold(s.withheld().next(changes.atMillis())));
     }
   }
 }

@@ -16,11 +16,11 @@ public sealed interface LeaseEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(LeaseChanges changes);
+  void applyTo(LeaseChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.leases());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.leases());
   }
 
   /**
@@ -38,8 +38,8 @@ public sealed interface LeaseEvent extends Event {
       @Nullable Lease regained)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      Member known = before.groupThatExists(group).member(member);
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      Member known = before.requireGroup(group).member(member);
       return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_GRANTED)
           .group(group)
           .member(member)
@@ -51,23 +51,23 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.leaseGranted(this);
     }
   }
 
   record LeaseStarted(String group, int slot, String member, long epoch) implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_STARTED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
-          .started(before.groupThatExists(group).slots().get(slot));
+          .startedSlot(before.requireGroup(group).slots().get(slot));
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.leaseStarted(this);
     }
   }
@@ -87,7 +87,7 @@ public sealed interface LeaseEvent extends Event {
       @Nullable Cause trigger)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_REVOKED)
           .group(group)
           .member(member)
@@ -99,7 +99,7 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.leaseRevoked(this);
     }
   }
@@ -119,7 +119,7 @@ public sealed interface LeaseEvent extends Event {
       @Nullable StopRecord stop)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_ENDED)
           .group(group)
           .member(member)
@@ -131,7 +131,7 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.leaseEnded(this);
     }
   }
@@ -140,7 +140,7 @@ public sealed interface LeaseEvent extends Event {
       String group, int slot, String member, long epoch, String target, long millis, boolean force)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SWITCHOVER_PLANNED)
           .group(group)
           .member(member)
@@ -151,7 +151,7 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.switchoverPlanned(this);
     }
   }
@@ -159,7 +159,7 @@ public sealed interface LeaseEvent extends Event {
   record SwitchoverDropped(String group, int slot, String target, Cause cause)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SWITCHOVER_DROPPED)
           .group(group)
           .lease(slot, 0)
@@ -168,14 +168,14 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.switchoverDropped(this);
     }
   }
 
   record FailoverApproved(String group, int slot, String target) implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.FAILOVER_APPROVED)
           .group(group)
           .lease(slot, 0)
@@ -184,7 +184,7 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.failoverApproved(this);
     }
   }
@@ -198,7 +198,7 @@ public sealed interface LeaseEvent extends Event {
       int candidatesOmitted)
       implements LeaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.FAILOVER_WITHHELD)
           .group(group)
           .lease(slot, 0)
@@ -208,7 +208,7 @@ public sealed interface LeaseEvent extends Event {
     }
 
     @Override
-    public void change(LeaseChanges changes) {
+    public void applyTo(LeaseChanges changes) {
       changes.failoverWithheld(this);
     }
   }

@@ -20,7 +20,7 @@ final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;
   private final Set<LockName> unsettled = new LinkedHashSet<>();
-  private final List<ClaimRef> news = new ArrayList<>();
+  private final List<ClaimRef> claimsToNotify = new ArrayList<>();
 
   private record LockName(String group, String name) {}
 
@@ -29,50 +29,50 @@ final class LockChanges {
     this.changes = changes;
   }
 
-  void claimed(LockEvent.Claimed step) {
-    LockCommand.Acquire asked = step.asked();
+  void claimed(LockEvent.Claimed event) {
+    LockCommand.Acquire command = event.command();
     LockEpoch epoch = new LockEpoch(state.locks().epoch().next(changes.atMillis()));
     state.locks().put(epoch);
     changes.touch(epoch.key());
     LockClaimState claim =
         new LockClaimState(
-            asked.group(),
-            asked.name(),
+            command.group(),
+            command.name(),
             epoch.last(),
-            asked.session(),
-            asked.number(),
-            asked.permits(),
-            asked.restMillis(),
+            command.session(),
+            command.number(),
+            command.permits(),
+            command.restMillis(),
             0,
             LockClaimState.Phase.WAITING);
-    put(step.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
-    state.sessionThatExists(claim.session()).claim(claim);
+    put(event.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
+    state.requireSession(claim.session()).claim(claim);
   }
 
-  void granted(LockEvent.Granted step) {
-    put(step.claim().granted(changes.atMillis()));
-    tell(step.claim());
+  void granted(LockEvent.Granted event) {
+    put(event.claim().granted(changes.atMillis()));
+    notifyAgent(event.claim());
   }
 
-  void ended(LockEvent.Ended step) {
-    LockClaimState claim = step.claim();
+  void ended(LockEvent.Ended event) {
+    LockClaimState claim = event.claim();
     Session session = state.session(claim.session());
     if (session != null) {
       session.unclaim(claim);
       changes.unsettleSession(session.id());
-      if (!step.asked()) {
-        tell(claim);
+      if (!event.releasedByAgent()) {
+        notifyAgent(claim);
       }
     }
-    if (step.restMillis() > 0) {
-      long end = step.asked() ? changes.atMillis() + step.restMillis() : claim.restEndMillis();
-      put(claim.resting(step.restMillis(), end));
+    if (event.minHoldMillis() > 0) {
+      long end = event.releasedByAgent() ? changes.atMillis() + event.minHoldMillis() : claim.restEndMillis();
+      put(claim.resting(event.minHoldMillis(), end));
     } else {
       state.locks().remove(claim);
       changes.touch(claim.key());
       unsettled.add(new LockName(claim.group(), claim.name()));
     }
-    if (state.groupThatExists(claim.group()).info().deleting()) {
+    if (state.requireGroup(claim.group()).info().deleting()) {
       changes.unsettle(claim.group());
     }
   }
@@ -90,7 +90,7 @@ final class LockChanges {
   void dropWaitingOfDrained(Group group) {
     for (Member member : group.members().values()) {
       Session session = state.session(member.session());
-      if (session != null && MemberRules.drained(state, group, member)) {
+      if (session != null && MemberRules.isDrained(state, group, member)) {
         dropWaiting(state.claims(session, member.group()));
       }
     }
@@ -114,7 +114,7 @@ final class LockChanges {
    */
   void settle() {
     for (LockName lock : unsettled) {
-      LockDecisions.grants(state, lock.group(), lock.name()).forEach(step -> step.change(this));
+      LockDecisions.grants(state, lock.group(), lock.name()).forEach(event -> event.applyTo(this));
     }
     unsettled.clear();
   }
@@ -122,8 +122,8 @@ final class LockChanges {
   /**
    * Returns the claims that were granted or ended without a request from their agents, which must therefore be notified.
    */
-  List<ClaimRef> news() {
-    return news;
+  List<ClaimRef> claimsToNotify() {
+    return claimsToNotify;
   }
 
   private void put(LockClaimState claim) {
@@ -131,7 +131,7 @@ final class LockChanges {
     changes.touch(claim.key());
   }
 
-  private void tell(LockClaimState claim) {
-    news.add(new ClaimRef(claim.session(), claim.group(), claim.number()));
+  private void notifyAgent(LockClaimState claim) {
+    claimsToNotify.add(new ClaimRef(claim.session(), claim.group(), claim.number()));
   }
 }

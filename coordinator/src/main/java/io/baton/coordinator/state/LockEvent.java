@@ -10,14 +10,14 @@ public sealed interface LockEvent {
   /**
    * Applies this event to the state.
    */
-  void change(LockChanges changes);
+  void applyTo(LockChanges changes);
 
   /**
    * Creates a claim, which gets the next lock epoch.
    */
-  record Claimed(LockCommand.Acquire asked, LockClaimState.Phase phase) implements LockEvent {
+  record Claimed(LockCommand.Acquire command, LockClaimState.Phase phase) implements LockEvent {
     @Override
-    public void change(LockChanges changes) {
+    public void applyTo(LockChanges changes) {
       changes.claimed(this);
     }
   }
@@ -27,19 +27,19 @@ public sealed interface LockEvent {
    */
   record Granted(LockClaimState claim) implements LockEvent {
     @Override
-    public void change(LockChanges changes) {
+    public void applyTo(LockChanges changes) {
       changes.granted(this);
     }
   }
 
   /**
    * Detaches a claim from its session.
-   * @param restMillis the remaining minimum hold time, or 0 to remove the claim immediately
-   * @param asked whether the agent released the claim itself
+   * @param minHoldMillis the remaining minimum hold time, or 0 to remove the claim immediately
+   * @param releasedByAgent whether the agent released the claim itself
    */
-  record Ended(LockClaimState claim, long restMillis, boolean asked) implements LockEvent {
+  record Ended(LockClaimState claim, long minHoldMillis, boolean releasedByAgent) implements LockEvent {
     @Override
-    public void change(LockChanges changes) {
+    public void applyTo(LockChanges changes) {
       changes.ended(this);
     }
   }

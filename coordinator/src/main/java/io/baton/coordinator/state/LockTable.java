@@ -31,11 +31,11 @@ public final class LockTable {
     return counts.getOrDefault(group, new Count(0, 0));
   }
 
-  private void count(@Nullable LockClaimState claim, int step) {
+  private void count(@Nullable LockClaimState claim, int delta) {
     if (claim != null) {
-      Count was = count(claim.group());
-      Count now = new Count(was.all() + step, was.owned() + (claim.session() == 0 ? 0 : step));
-      counts.compute(claim.group(), (group, any) -> now.all() == 0 ? null : now);
+      Count previous = count(claim.group());
+      Count updated = new Count(previous.all() + delta, previous.owned() + (claim.session() == 0 ? 0 : delta));
+      counts.compute(claim.group(), (group, any) -> updated.all() == 0 ? null : updated);
     }
   }
 

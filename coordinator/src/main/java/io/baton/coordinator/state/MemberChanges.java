@@ -42,7 +42,7 @@ final class MemberChanges {
   }
 
   void sessionSuperseded(MemberEvent.SessionSuperseded event) {
-    state.sessionThatExists(event.session()).supersede();
+    state.requireSession(event.session()).supersede();
     changes.touch(SessionInfo.keyOf(event.session()));
     changes.unsettleSession(event.session());
   }
@@ -53,9 +53,9 @@ final class MemberChanges {
   }
 
   void memberJoined(MemberEvent.MemberJoined event) {
-    Group group = state.groupThatExists(event.group());
-    Member before = group.goneMember(event.member());
-    boolean first = group.members().isEmpty() && group.gone().isEmpty();
+    Group group = state.requireGroup(event.group());
+    Member before = group.formerMember(event.member());
+    boolean first = group.members().isEmpty() && group.formerMembers().isEmpty();
     Member member =
         new Member(
             event.group(),
@@ -76,19 +76,19 @@ final class MemberChanges {
             event.handlesReleaseRequests());
     changes.put(group, member);
     if (first) {
-      gather(group.info());
+      startGatherDelay(group.info());
     }
-    state.sessionThatExists(event.session()).join(event.group(), event.member());
-    changes.order(event.session(), event.group());
+    state.requireSession(event.session()).join(event.group(), event.member());
+    changes.markAssignmentChanged(event.session(), event.group());
   }
 
   /**
    * Starts the {@code gather} delay when a new group gets its first member, to give the other members time to join.
    */
-  private void gather(GroupInfo info) {
+  private void startGatherDelay(GroupInfo info) {
     long millis = info.spec().setting(GroupSetting.GATHER);
-    if (changes.looksFurther() && GroupSetting.GATHER.isFor(info.spec().mode()) && millis > 0) {
-      changes.beginWait(info.name(), PendingDelay.Kind.GATHER, 0, millis);
+    if (changes.isLevel2OrHigher() && GroupSetting.GATHER.appliesTo(info.spec().mode()) && millis > 0) {
+      changes.startDelay(info.name(), PendingDelay.Kind.GATHER, 0, millis);
     }
   }
 
@@ -96,51 +96,51 @@ final class MemberChanges {
    * Reserves the slots of a member that has announced a restart. The member stops its slots before it leaves, so the delay is extended by {@code demote-deadline}.
    */
   void memberReturns(MemberEvent.MemberReturns event) {
-    GroupSpec spec = state.groupThatExists(event.group()).info().spec();
+    GroupSpec spec = state.requireGroup(event.group()).info().spec();
     awaitReturn(event.group(), event.session(), spec.demoteMillis());
   }
 
   /**
    * Reserves the session's slots for {@code return-grace} plus {@code extraMillis}.
    */
-  private void awaitReturn(String group, long session, long more) {
-    long millis = state.groupThatExists(group).info().spec().setting(GroupSetting.RETURN_GRACE);
-    changes.beginWait(group, PendingDelay.Kind.RETURN, session, millis + more);
+  private void awaitReturn(String group, long session, long extraMillis) {
+    long millis = state.requireGroup(group).info().spec().setting(GroupSetting.RETURN_GRACE);
+    changes.startDelay(group, PendingDelay.Kind.RETURN, session, millis + extraMillis);
   }
 
   void memberGone(MemberEvent.MemberGone event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
       return;
     }
     changes.put(
-        group, member.go(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
-    Member forgotten = group.forgetOneGone();
-    if (forgotten != null) {
-      changes.touch(forgotten.key());
+        group, member.asGone(new Member.Gone(state.revision(), changes.atMillis(), event.cause())));
+    Member evicted = group.evictOldestFormerMember();
+    if (evicted != null) {
+      changes.touch(evicted.key());
     }
-    if (state.waitOf(PendingDelay.keyOf(event.group(), PendingDelay.Kind.RETURN, member.session()))
+    if (state.pendingDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.RETURN, member.session()))
         != null) {
       awaitReturn(event.group(), member.session(), 0);
     }
     Session session = state.session(member.session());
     if (session != null) {
       locks.dropWaiting(state.claims(session, event.group()));
-      session.part(event.group());
-      changes.order(member.session(), event.group());
+      session.leaveGroup(event.group());
+      changes.markAssignmentChanged(member.session(), event.group());
     }
   }
 
   void readinessChanged(MemberEvent.ReadinessChanged event) {
-    Group group = state.groupThatExists(event.group());
+    Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member != null) {
       changes.put(
           group, member.withReadiness(event.readiness(), event.detail(), changes.atMillis()));
       if (event.readiness() != Readiness.UNHEALTHY) {
-        changes.forgetWithheld(group, slot -> isHeldBy(slot, member));
-        failovers.end(group);
+        changes.clearWithheld(group, slot -> isHeldBy(slot, member));
+        failovers.endFinishedFailovers(group);
       }
     }
   }
@@ -152,15 +152,15 @@ final class MemberChanges {
 
   void memberDrained(MemberEvent.MemberDrained event) {
     DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
-    changes.operating(event.group(), s -> s.drain(event.member(), drain));
-    Group group = state.groupThatExists(event.group());
+    changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
+    Group group = state.requireGroup(event.group());
     locks.dropWaitingOfDrained(group);
     releases.drainChanged(group, member -> member.id().equals(event.member()), true);
   }
 
   void memberUndrained(MemberEvent.MemberUndrained event) {
-    changes.operating(event.group(), s -> s.drain(event.member(), null));
+    changes.updateOperatingState(event.group(), s -> s.drain(event.member(), null));
     releases.drainChanged(
-        state.groupThatExists(event.group()), member -> member.id().equals(event.member()), false);
+        state.requireGroup(event.group()), member -> member.id().equals(event.member()), false);
   }
 }

@@ -14,49 +14,49 @@ public sealed interface MemberEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(MemberChanges changes);
+  void applyTo(MemberChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.members());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.members());
   }
 
   record SessionOpened(String agent) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_OPENED)
           .cause(Cause.REQUESTED)
           .detail("agent", agent);
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.sessionOpened(this);
     }
   }
 
   record SessionSuperseded(long session) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_SUPERSEDED)
           .session(session)
           .cause(Cause.SUPERSEDED);
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.sessionSuperseded(this);
     }
   }
 
   record SessionEnded(long session, Cause cause) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.sessionEnded(this);
     }
   }
@@ -74,7 +74,7 @@ public sealed interface MemberEvent extends Event {
       boolean handlesReleaseRequests)
       implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_JOINED)
           .group(group)
           .member(member)
@@ -86,15 +86,15 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.memberJoined(this);
     }
   }
 
   record MemberGone(String group, String member, Cause cause) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      Member known = before.groupThatExists(group).member(member);
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      Member known = before.requireGroup(group).member(member);
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_GONE)
           .group(group)
           .member(member)
@@ -103,7 +103,7 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.memberGone(this);
     }
   }
@@ -111,7 +111,7 @@ public sealed interface MemberEvent extends Event {
   record ReadinessChanged(String group, String member, Readiness readiness, String detail)
       implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.READINESS_CHANGED)
           .group(group)
           .member(member)
@@ -120,14 +120,14 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.readinessChanged(this);
     }
   }
 
   record MemberReturns(String group, String member, long session) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_RETURNS)
           .group(group)
           .member(member)
@@ -135,14 +135,14 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.memberReturns(this);
     }
   }
 
   record MemberDrained(String group, String member) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_DRAINED)
           .group(group)
           .member(member)
@@ -150,14 +150,14 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.memberDrained(this);
     }
   }
 
   record MemberUndrained(String group, String member) implements MemberEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_UNDRAINED)
           .group(group)
           .member(member)
@@ -165,7 +165,7 @@ public sealed interface MemberEvent extends Event {
     }
 
     @Override
-    public void change(MemberChanges changes) {
+    public void applyTo(MemberChanges changes) {
       changes.memberUndrained(this);
     }
   }

@@ -23,7 +23,7 @@ final class ReleaseChanges {
 
   void releaseBegun(ReleaseEvent.ReleaseBegun event) {
     Lease lease = event.lease();
-    Group group = state.groupThatExists(lease.group());
+    Group group = state.requireGroup(lease.group());
     Actor operator =
         MoveInitiators.of(state, lease, event.cause(), event.target(), changes.actor());
     GracefulRelease release =
@@ -35,16 +35,16 @@ final class ReleaseChanges {
             event.detail(),
             operator);
     changes.put(group, slot(lease).leave(lease.beginRelease(release)));
-    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.SWITCHOVER, lease.slot()));
+    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.SWITCHOVER, lease.slot()));
     endTimers(lease);
     if (!GracefulRelease.isVoluntary(event.cause())) {
-      changes.beginWait(
+      changes.startDelay(
           lease.group(),
           PendingDelay.Kind.RELEASE,
           lease.slot(),
           group.info().spec().demoteMillis());
     }
-    changes.changed(lease);
+    changes.markLeaseChanged(lease);
   }
 
   /**
@@ -54,12 +54,12 @@ final class ReleaseChanges {
    */
   void releaseAborted(ReleaseEvent.ReleaseAborted event) {
     Lease lease = event.lease();
-    Group group = state.groupThatExists(lease.group());
+    Group group = state.requireGroup(lease.group());
     if (lease.release() != null) {
       lease = lease.withdrawRelease();
       endTimers(lease);
       ignoreHealth(lease, group.info().spec().ttlMillis());
-      changes.changed(lease);
+      changes.markLeaseChanged(lease);
     }
     changes.put(
         group, slot(lease).with(event.reason().pinsLease() ? lease.pin(state.revision()) : lease));
@@ -67,32 +67,32 @@ final class ReleaseChanges {
 
   void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
     Member member = event.member();
-    changes.put(state.groupThatExists(member.group()), member.enableReleaseRequests());
+    changes.put(state.requireGroup(member.group()), member.enableReleaseRequests());
   }
 
   /**
    * Ignores the health of a former holder that got a new epoch after an abort, because it needs time to start its service again.
    */
-  void regained(Lease lease) {
-    GroupSpec spec = state.groupThatExists(lease.group()).info().spec();
+  void onLeaseRegained(Lease lease) {
+    GroupSpec spec = state.requireGroup(lease.group()).info().spec();
     ignoreHealth(lease, spec.promoteMillis() + spec.ttlMillis());
   }
 
   /** The checks of a service that has been restarted after an abort get one TTL to pass again. */
-  void started(Lease lease) {
-    if (state.waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()))
+  void onLeaseStarted(Lease lease) {
+    if (state.pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()))
         != null) {
-      ignoreHealth(lease, state.groupThatExists(lease.group()).info().spec().ttlMillis());
+      ignoreHealth(lease, state.requireGroup(lease.group()).info().spec().ttlMillis());
     }
   }
 
   private void ignoreHealth(Lease lease, long millis) {
-    changes.beginWait(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot(), millis);
+    changes.startDelay(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot(), millis);
   }
 
   void endTimers(Lease lease) {
-    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
-    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()));
+    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+    changes.endDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()));
   }
 
   /**
@@ -104,18 +104,18 @@ final class ReleaseChanges {
     GroupSpec spec = group.info().spec();
     if (spec.demoteMillis() != before.demoteMillis()) {
       for (int slot : group.slots().keySet()) {
-        PendingDelay wait =
-            state.waitOf(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.RELEASE, slot));
-        if (wait != null) {
+        PendingDelay delay =
+            state.pendingDelay(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.RELEASE, slot));
+        if (delay != null) {
           state.put(
               new PendingDelay(
-                  wait.group(), wait.kind(), slot, wait.revision(), spec.demoteMillis()));
-          changes.touch(wait.key());
+                  delay.group(), delay.kind(), slot, delay.revision(), spec.demoteMillis()));
+          changes.touch(delay.key());
         }
       }
     }
     if (spec.slots() != before.slots() || !spec.preference().equals(before.preference())) {
-      unpin(group, holder -> !MemberRules.drained(state, group, holder));
+      unpin(group, holder -> !MemberRules.isDrained(state, group, holder));
     }
   }
 
@@ -125,11 +125,11 @@ final class ReleaseChanges {
   void drainChanged(Group group, Predicate<Member> selected, boolean drained) {
     unpin(
         group,
-        holder -> selected.test(holder) && MemberRules.drained(state, group, holder) == drained);
+        holder -> selected.test(holder) && MemberRules.isDrained(state, group, holder) == drained);
   }
 
   private void unpin(Group group, Predicate<Member> holders) {
-    for (Lease lease : group.leases().filter(Lease::pinned).toList()) {
+    for (Lease lease : group.leases().filter(Lease::isPinned).toList()) {
       Member holder = group.holder(lease);
       if (holder != null && holders.test(holder)) {
         changes.put(group, slot(lease).with(lease.pin(0)));

@@ -16,20 +16,20 @@ public sealed interface ReleaseEvent extends Event {
   /**
    * Applies this event to the state.
    */
-  void change(ReleaseChanges changes);
+  void applyTo(ReleaseChanges changes);
 
   @Override
-  default void change(EventApplier evolution) {
-    change(evolution.releases());
+  default void applyTo(EventApplier applier) {
+    applyTo(applier.releases());
   }
 
   /** The coordinator requests a release, or the holder reports that it has begun one. */
   record ReleaseBegun(Lease lease, Cause cause, String target, String detail)
       implements ReleaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
-      Group group = before.groupThatExists(lease.group());
-      Actor operator = MoveInitiators.standing(before, group, lease, cause, target);
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
+      Group group = before.requireGroup(lease.group());
+      Actor operator = MoveInitiators.earlierInitiator(before, group, lease, cause, target);
       return describe(HistoryEvent.Type.LEASE_RELEASE_REQUESTED, lease)
           .cause(cause)
           .detail("target", target)
@@ -38,7 +38,7 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void change(ReleaseChanges changes) {
+    public void applyTo(ReleaseChanges changes) {
       changes.releaseBegun(this);
     }
   }
@@ -46,7 +46,7 @@ public sealed interface ReleaseEvent extends Event {
   /** A planned move is called off. If the lease has no release, a drain had not reached it yet. */
   record ReleaseAborted(Lease lease, AbortReason reason) implements ReleaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       GracefulRelease release = lease.release();
       return describe(HistoryEvent.Type.LEASE_RELEASE_ABORTED, lease)
           .cause(reason.cause())
@@ -57,7 +57,7 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void change(ReleaseChanges changes) {
+    public void applyTo(ReleaseChanges changes) {
       changes.releaseAborted(this);
     }
   }
@@ -65,7 +65,7 @@ public sealed interface ReleaseEvent extends Event {
   /** Planned moves of this member's leases begin with a release request from now on. */
   record RequestsEnabled(Member member) implements ReleaseEvent {
     @Override
-    public HistoryEventBuilder line(ClusterState before) {
+    public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.RELEASE_REQUESTS_ENABLED)
           .group(member.group())
           .member(member.id())
@@ -73,7 +73,7 @@ public sealed interface ReleaseEvent extends Event {
     }
 
     @Override
-    public void change(ReleaseChanges changes) {
+    public void applyTo(ReleaseChanges changes) {
       changes.requestsEnabled(this);
     }
   }

@@ -32,12 +32,12 @@ final class ResponseCache {
    * The cached responses of a client that acknowledges the responses it has received.
    */
   private static final class Client {
-    private final TreeMap<Long, StoredResponse> kept = new TreeMap<>();
+    private final TreeMap<Long, StoredResponse> cached = new TreeMap<>();
 
     /**
      * The client's highest acknowledgement. It is stored with the client's newest response, which is evicted last.
      */
-    private long answeredBelow;
+    private long acknowledgedBelow;
   }
 
   @Nullable StoredResponse find(RequestId id) {
@@ -47,59 +47,59 @@ final class ResponseCache {
   /**
    * Returns whether the client has acknowledged the response to this request, which may therefore have been evicted.
    */
-  boolean isAnswered(RequestId id) {
-    return id.sequence() < answeredBelow(id.client());
+  boolean isAcknowledged(RequestId id) {
+    return id.sequence() < acknowledgedBelow(id.client());
   }
 
-  private long answeredBelow(String client) {
+  private long acknowledgedBelow(String client) {
     Client known = clients.get(client);
-    return known == null ? 0 : known.answeredBelow;
+    return known == null ? 0 : known.acknowledgedBelow;
   }
 
   /**
    * Creates the cache entry for a new response. Used from feature level 2 on.
    */
-  StoredResponse next(RequestId id, Outcome.Applied answer, long atMillis) {
+  StoredResponse next(RequestId id, Outcome.Applied response, long atMillis) {
     // A request cannot acknowledge its own response. Without that response in the cache, a retry
     // could not be distinguished from a new command.
-    long answeredBelow = Math.min(id.answeredBelow(), id.sequence());
-    boolean sameRevision = newest != null && newest.answer().revision() == answer.revision();
+    long acknowledgedBelow = Math.min(id.answeredBelow(), id.sequence());
+    boolean sameRevision = newest != null && newest.answer().revision() == response.revision();
     return new StoredResponse(
         id.client(),
         id.sequence(),
-        answer,
+        response,
         atMillis,
         newest != null && sameRevision ? newest.place() + 1 : 0,
-        Math.max(answeredBelow, answeredBelow(id.client())));
+        Math.max(acknowledgedBelow, acknowledgedBelow(id.client())));
   }
 
-  void add(StoredResponse answer) {
-    byKey.put(answer.key(), answer);
-    newest = answer;
-    if (answer.answeredBelow() > 0) {
-      Client client = clients.computeIfAbsent(answer.client(), name -> new Client());
-      client.kept.put(answer.sequence(), answer);
-      client.answeredBelow = Math.max(client.answeredBelow, answer.answeredBelow());
+  void add(StoredResponse response) {
+    byKey.put(response.key(), response);
+    newest = response;
+    if (response.answeredBelow() > 0) {
+      Client client = clients.computeIfAbsent(response.client(), name -> new Client());
+      client.cached.put(response.sequence(), response);
+      client.acknowledgedBelow = Math.max(client.acknowledgedBelow, response.answeredBelow());
     }
   }
 
   /**
    * Returns the cached responses that the client has acknowledged.
    */
-  List<StoredResponse> answered(String client) {
+  List<StoredResponse> acknowledgedResponses(String client) {
     Client known = clients.get(client);
     return known == null
         ? List.of()
-        : List.copyOf(known.kept.headMap(known.answeredBelow).values());
+        : List.copyOf(known.cached.headMap(known.acknowledgedBelow).values());
   }
 
-  void remove(StoredResponse answer) {
-    byKey.remove(answer.key());
-    Client client = clients.get(answer.client());
+  void remove(StoredResponse response) {
+    byKey.remove(response.key());
+    Client client = clients.get(response.client());
     if (client != null) {
-      client.kept.remove(answer.sequence());
-      if (client.kept.isEmpty()) {
-        clients.remove(answer.client());
+      client.cached.remove(response.sequence());
+      if (client.cached.isEmpty()) {
+        clients.remove(response.client());
       }
     }
   }
@@ -107,12 +107,12 @@ final class ResponseCache {
   /**
    * Returns the oldest response if it can be evicted, and null otherwise. It can be evicted if the cache exceeds its guaranteed size, and either the response is older than {@code beforeMillis} or the cache exceeds its maximum size.
    */
-  @Nullable StoredResponse needless(long beforeMillis) {
-    if (byKey.size() <= StateLimits.ANSWERS_KEPT) {
+  @Nullable StoredResponse oldestEvictable(long beforeMillis) {
+    if (byKey.size() <= StateLimits.RESPONSES_KEPT) {
       return null;
     }
     StoredResponse oldest = byKey.values().iterator().next();
-    return oldest.atMillis() < beforeMillis || byKey.size() > StateLimits.MOST_ANSWERS
+    return oldest.atMillis() < beforeMillis || byKey.size() > StateLimits.MAX_RESPONSES
         ? oldest
         : null;
   }
@@ -120,16 +120,16 @@ final class ResponseCache {
   /**
    * Replaces the contents of the cache with the given responses, in the order in which they were created.
    */
-  void restore(Collection<StoredResponse> answers) {
+  void restore(Collection<StoredResponse> responses) {
     byKey.clear();
     clients.clear();
-    answers.stream().sorted(OLDEST_FIRST).forEach(this::add);
+    responses.stream().sorted(OLDEST_FIRST).forEach(this::add);
   }
 
   /**
    * Sorts the responses into the order that a restart would produce. At feature level 1, responses with the same revision can be cached in a different order.
    */
-  void order() {
+  void sortAsRestored() {
     restore(List.copyOf(byKey.values()));
   }
 

@@ -34,14 +34,14 @@ public final class RoundChanges {
   private final ClusterState state;
   private final long atMillis;
   private final List<HistoryEvent> history = new ArrayList<>();
-  private final List<HistoryEvent> lasting = new ArrayList<>();
+  private final List<HistoryEvent> retainedEvents = new ArrayList<>();
   private final TreeSet<Entity.Key> touched = new TreeSet<>();
-  private final TreeSet<MembershipRef> orders = new TreeSet<>();
-  private final TreeSet<String> views = new TreeSet<>();
+  private final TreeSet<MembershipRef> changedAssignments = new TreeSet<>();
+  private final TreeSet<String> changedViews = new TreeSet<>();
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
   private final TreeSet<Long> unsettledSessions = new TreeSet<>();
   private Actor actor = Actor.SYSTEM;
-  private boolean hostMayBeLeft;
+  private boolean recheckHostDrains;
 
   RoundChanges(ClusterState state, long atMillis) {
     this.state = state;
@@ -51,7 +51,7 @@ public final class RoundChanges {
   /**
    * Starts the next command. Its events are attributed to {@code nextActor}.
    */
-  void begin(Actor nextActor) {
+  void beginCommand(Actor nextActor) {
     actor = nextActor;
   }
 
@@ -65,7 +65,7 @@ public final class RoundChanges {
   /**
    * Returns whether the cluster is at feature level 2 or higher.
    */
-  boolean looksFurther() {
+  boolean isLevel2OrHigher() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
@@ -88,13 +88,13 @@ public final class RoundChanges {
    */
   void record(Event event) {
     ClusterInfo next = state.cluster().next(event.firstRevision());
-    HistoryEvent line = event.line(state).at(next.revision(), atMillis, actor);
-    history.add(line);
+    HistoryEvent historyEvent = event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
+    history.add(historyEvent);
     put(next);
-    if (looksFurther() && HistoryRetention.lasts(line, state.group(line.group()))) {
-      HistoryRetention chronicle = state.chronicles().get(line.group());
-      put(chronicle == null ? HistoryRetention.begin(line) : chronicle.add(line));
-      lasting.add(line);
+    if (isLevel2OrHigher() && HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))) {
+      HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
+      put(retention == null ? HistoryRetention.begin(historyEvent) : retention.add(historyEvent));
+      retainedEvents.add(historyEvent);
     }
   }
 
@@ -112,42 +112,42 @@ public final class RoundChanges {
     touched.add(ClusterInfo.KEY);
   }
 
-  private void put(HistoryRetention chronicle) {
-    state.put(chronicle);
-    touched.add(chronicle.key());
+  private void put(HistoryRetention retention) {
+    state.put(retention);
+    touched.add(retention.key());
   }
 
   /**
    * Discards the oldest page of a group's retained history.
    */
-  void forget(String group) {
-    HistoryRetention chronicle = state.chronicles().get(group);
-    HistoryRetention rest = chronicle == null ? null : chronicle.forget();
-    if (rest != null) {
-      put(rest);
-    } else if (chronicle != null) {
-      drop(chronicle);
+  void discardOldestPage(String group) {
+    HistoryRetention retention = state.historyRetentions().get(group);
+    HistoryRetention remaining = retention == null ? null : retention.withoutOldestPage();
+    if (remaining != null) {
+      put(remaining);
+    } else if (retention != null) {
+      drop(retention);
     }
   }
 
   /**
    * Discards the retained history of the removed group whose last event is oldest, if the history of too many removed groups is stored.
    */
-  void forgetOneGoneGroup() {
-    List<HistoryRetention> gone =
-        state.chronicles().values().stream()
+  void evictRemovedGroupHistory() {
+    List<HistoryRetention> removed =
+        state.historyRetentions().values().stream()
             .filter(each -> !each.group().isEmpty() && state.group(each.group()) == null)
             .toList();
-    if (gone.size() > StateLimits.GONE_GROUPS_KEPT) {
-      gone.stream()
+    if (removed.size() > StateLimits.REMOVED_GROUPS_KEPT) {
+      removed.stream()
           .min(Comparator.comparingLong(each -> each.newest().lastMillis()))
           .ifPresent(this::drop);
     }
   }
 
-  private void drop(HistoryRetention chronicle) {
-    state.removeChronicle(chronicle.group());
-    touched.add(chronicle.key());
+  private void drop(HistoryRetention retention) {
+    state.removeHistoryRetention(retention.group());
+    touched.add(retention.key());
   }
 
   public void put(Group group, GroupInfo info) {
@@ -156,8 +156,8 @@ public final class RoundChanges {
     unsettledGroups.add(info.name());
   }
 
-  void operating(String name, UnaryOperator<OperatingState> change) {
-    Group group = state.groupThatExists(name);
+  void updateOperatingState(String name, UnaryOperator<OperatingState> change) {
+    Group group = state.requireGroup(name);
     put(group, group.info().with(change.apply(group.info().operating())));
   }
 
@@ -176,7 +176,7 @@ public final class RoundChanges {
   }
 
   private void endDrain(@Nullable Slot before) {
-    hostMayBeLeft |= before != null && before.drainedFrom() != null;
+    recheckHostDrains |= before != null && before.drainedFrom() != null;
   }
 
   void put(Group group, Member member) {
@@ -188,18 +188,18 @@ public final class RoundChanges {
   /**
    * Clears the withheld-failover marker of the selected slots, so that the next withheld failover is recorded again.
    */
-  void forgetWithheld(Group group, Predicate<Slot> which) {
+  void clearWithheld(Group group, Predicate<Slot> selector) {
     for (Slot slot : List.copyOf(group.slots().values())) {
-      if (slot.withheldRevision() != 0 && which.test(slot)) {
+      if (slot.withheldRevision() != 0 && selector.test(slot)) {
         put(group, slot.withhold(0));
       }
     }
   }
 
-  public void beginWait(String group, PendingDelay.Kind kind, long number, long millis) {
-    PendingDelay wait = new PendingDelay(group, kind, number, state.revision(), millis);
-    state.put(wait);
-    touched.add(wait.key());
+  public void startDelay(String group, PendingDelay.Kind kind, long number, long millis) {
+    PendingDelay delay = new PendingDelay(group, kind, number, state.revision(), millis);
+    state.put(delay);
+    touched.add(delay.key());
   }
 
   /**
@@ -207,15 +207,15 @@ public final class RoundChanges {
    * @param group the paused group, or empty for the whole cluster
    * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
-  void paused(String group, long millis) {
-    endWait(PendingDelay.keyOf(group, PendingDelay.Kind.PAUSE, 0));
+  void resetPauseTimer(String group, long millis) {
+    endDelay(PendingDelay.keyOf(group, PendingDelay.Kind.PAUSE, 0));
     if (millis > 0) {
-      beginWait(group, PendingDelay.Kind.PAUSE, 0, millis);
+      startDelay(group, PendingDelay.Kind.PAUSE, 0, millis);
     }
   }
 
-  void endWait(Entity.Key key) {
-    if (state.removeWait(key) != null) {
+  void endDelay(Entity.Key key) {
+    if (state.removePendingDelay(key) != null) {
       touched.add(key);
     }
   }
@@ -224,7 +224,7 @@ public final class RoundChanges {
    * Returns a slot that the decider has verified to exist.
    */
   Slot slot(String group, int index) {
-    Slot slot = state.groupThatExists(group).slots().get(index);
+    Slot slot = state.requireGroup(group).slots().get(index);
     if (slot == null) {
       throw new IllegalStateException("group " + group + " has no slot " + index);
     }
@@ -235,7 +235,7 @@ public final class RoundChanges {
    * Returns the lease of a slot that the decider has verified to be held.
    */
   Lease lease(String group, int slot) {
-    Lease lease = state.groupThatExists(group).lease(slot);
+    Lease lease = state.requireGroup(group).lease(slot);
     if (lease == null) {
       throw new IllegalStateException("slot " + slot + " of group " + group + " has no lease");
     }
@@ -247,23 +247,23 @@ public final class RoundChanges {
   /**
    * Records that the session must be sent its current assignment in the group.
    */
-  void order(long session, String group) {
-    orders.add(new MembershipRef(session, group));
+  void markAssignmentChanged(long session, String group) {
+    changedAssignments.add(new MembershipRef(session, group));
   }
 
   /**
    * Records that the group's watchers must be notified of its active members.
    */
-  void view(String group) {
-    views.add(group);
+  void markViewChanged(String group) {
+    changedViews.add(group);
   }
 
   /**
    * Records that the lease's holder and the group's watchers must be notified.
    */
-  void changed(Lease lease) {
-    order(lease.session(), lease.group());
-    view(lease.group());
+  void markLeaseChanged(Lease lease) {
+    markAssignmentChanged(lease.session(), lease.group());
+    markViewChanged(lease.group());
   }
 
   // ------------------------------------------------------------------ pending follow-up decisions
@@ -283,17 +283,17 @@ public final class RoundChanges {
   /**
    * Records that a handover caused by a host drain may have finished, so that the drain may be able to continue with another group.
    */
-  void hostMayBeLeft() {
-    hostMayBeLeft = true;
+  void recheckHostDrains() {
+    recheckHostDrains = true;
   }
 
   /**
    * Returns and clears the flag that a host drain may be able to continue with another group.
    */
-  boolean takeHostMayBeLeft() {
-    boolean may = hostMayBeLeft;
-    hostMayBeLeft = false;
-    return may;
+  boolean takeRecheckHostDrains() {
+    boolean recheck = recheckHostDrains;
+    recheckHostDrains = false;
+    return recheck;
   }
 
   boolean isSettled() {
@@ -303,14 +303,14 @@ public final class RoundChanges {
   /**
    * Returns and clears the groups whose follow-up decisions must be evaluated.
    */
-  List<String> takeGroups() {
+  List<String> takeUnsettledGroups() {
     return take(unsettledGroups);
   }
 
   /**
    * Returns and clears the sessions whose follow-up decisions must be evaluated.
    */
-  List<Long> takeSessions() {
+  List<Long> takeUnsettledSessions() {
     return take(unsettledSessions);
   }
 
@@ -326,8 +326,8 @@ public final class RoundChanges {
     return Collections.unmodifiableList(history);
   }
 
-  List<HistoryEvent> lasting() {
-    return Collections.unmodifiableList(lasting);
+  List<HistoryEvent> retainedEvents() {
+    return Collections.unmodifiableList(retainedEvents);
   }
 
   Map<Entity.Key, Optional<Entity>> touched() {
@@ -338,11 +338,11 @@ public final class RoundChanges {
     return values;
   }
 
-  Set<MembershipRef> orders() {
-    return orders;
+  Set<MembershipRef> changedAssignments() {
+    return changedAssignments;
   }
 
-  Set<String> views() {
-    return views;
+  Set<String> changedViews() {
+    return changedViews;
   }
 }

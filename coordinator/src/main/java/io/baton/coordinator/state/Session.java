@@ -106,7 +106,7 @@ public final class Session {
   /**
    * Returns the number of groups other than {@code group} in which this session holds a lease.
    */
-  public int activeGroupsBut(String group) {
+  public int countActiveGroupsExcept(String group) {
     return slots.size() - (slots.containsKey(group) ? 1 : 0);
   }
 
@@ -125,10 +125,10 @@ public final class Session {
     return ++renewalNumber;
   }
 
-  void restore(SessionInfo image) {
-    renewalNumber = image.renewalNumber();
-    superseded = image.superseded();
-    progress.putAll(image.progress());
+  void restore(SessionInfo stored) {
+    renewalNumber = stored.renewalNumber();
+    superseded = stored.superseded();
+    progress.putAll(stored.progress());
   }
 
   void supersede() {
@@ -142,7 +142,7 @@ public final class Session {
   /**
    * Ends the membership in a group. The member's progress is kept until its last lease in that group has ended.
    */
-  void part(String group) {
+  void leaveGroup(String group) {
     memberships.remove(group);
     forgetProgress(group);
   }

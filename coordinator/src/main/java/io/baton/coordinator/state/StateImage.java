@@ -37,17 +37,17 @@ final class StateImage {
    * Returns all entities in the canonical order of their keys.
    */
   Stream<Entity> entities() {
-    return with(state.answers().all().sorted(Comparator.comparing(StoredResponse::key)));
+    return entitiesWith(state.responses().all().sorted(Comparator.comparing(StoredResponse::key)));
   }
 
   /**
    * Returns all entities in no particular order, which avoids sorting a potentially large number of cached responses.
    */
   Stream<Entity> unordered() {
-    return with(state.answers().all());
+    return entitiesWith(state.responses().all());
   }
 
-  private Stream<Entity> with(Stream<StoredResponse> answers) {
+  private Stream<Entity> entitiesWith(Stream<StoredResponse> responses) {
     List<Entity> all = new ArrayList<>();
     all.add(state.cluster());
     all.addAll(state.coordinators().values());
@@ -55,11 +55,11 @@ final class StateImage {
     state.groups().values().forEach(g -> all.addAll(g.slots().values()));
     state.groups().values().forEach(g -> all.addAll(members(g)));
     state.sessions().forEach(s -> all.add(s.info()));
-    answers.forEach(all::add);
-    all.addAll(state.waits());
+    responses.forEach(all::add);
+    all.addAll(state.pendingDelays());
     all.addAll(state.hostDrains().values());
     all.addAll(state.agreements().values());
-    all.addAll(state.chronicles().values());
+    all.addAll(state.historyRetentions().values());
     state.entity(AccessControl.KEY).ifPresent(all::add);
     all.addAll(state.locks().claims());
     state.entity(LockEpoch.KEY).ifPresent(all::add);
@@ -69,7 +69,7 @@ final class StateImage {
   void restore(Stream<Entity> entities) {
     List<Member> members = new ArrayList<>();
     List<Slot> slots = new ArrayList<>();
-    List<StoredResponse> answers = new ArrayList<>();
+    List<StoredResponse> responses = new ArrayList<>();
     entities.forEach(
         entity -> {
           if (entity instanceof ClusterInfo info) {
@@ -82,14 +82,14 @@ final class StateImage {
             Session session = new Session(info.id(), info.agent());
             session.restore(info);
             state.put(session);
-          } else if (entity instanceof PendingDelay wait) {
-            state.put(wait);
+          } else if (entity instanceof PendingDelay delay) {
+            state.put(delay);
           } else if (entity instanceof HostDrain drain) {
             state.put(drain);
           } else if (entity instanceof PeerAgreement agreement) {
             state.put(agreement);
-          } else if (entity instanceof HistoryRetention chronicle) {
-            state.put(chronicle);
+          } else if (entity instanceof HistoryRetention retention) {
+            state.put(retention);
           } else if (entity instanceof AccessControl access) {
             state.put(access);
           } else if (entity instanceof LockClaimState claim) {
@@ -100,23 +100,23 @@ final class StateImage {
             slots.add(slot);
           } else if (entity instanceof Member member) {
             members.add(member);
-          } else if (entity instanceof StoredResponse answer) {
-            answers.add(answer);
+          } else if (entity instanceof StoredResponse response) {
+            responses.add(response);
           }
         });
     slots.forEach(this::restore);
     restoreMembers(members);
-    state.answers().restore(answers);
+    state.responses().restore(responses);
     state.locks().claims().stream()
         .filter(claim -> claim.session() != 0)
-        .forEach(claim -> state.sessionThatExists(claim.session()).claim(claim));
+        .forEach(claim -> state.requireSession(claim.session()).claim(claim));
   }
 
   private void restore(Slot slot) {
-    state.groupThatExists(slot.group()).put(slot);
+    state.requireGroup(slot.group()).put(slot);
     Lease lease = slot.lease();
     if (lease != null) {
-      state.sessionThatExists(lease.session()).hold(slot.group(), slot.index());
+      state.requireSession(lease.session()).hold(slot.group(), slot.index());
     }
   }
 
@@ -126,9 +126,9 @@ final class StateImage {
   private void restoreMembers(List<Member> members) {
     members.sort(Comparator.comparingLong(StateImage::goneRevision));
     for (Member member : members) {
-      state.groupThatExists(member.group()).put(member);
-      if (member.present()) {
-        state.sessionThatExists(member.session()).join(member.group(), member.id());
+      state.requireGroup(member.group()).put(member);
+      if (member.isCurrent()) {
+        state.requireSession(member.session()).join(member.group(), member.id());
       }
     }
   }
@@ -139,11 +139,11 @@ final class StateImage {
   }
 
   private static Collection<Member> members(Group group) {
-    if (group.gone().isEmpty()) {
+    if (group.formerMembers().isEmpty()) {
       return group.members().values();
     }
     TreeMap<String, Member> byId = new TreeMap<>(group.members());
-    group.gone().forEach(m -> byId.put(m.id(), m));
+    group.formerMembers().forEach(m -> byId.put(m.id(), m));
     return byId.values();
   }
 }

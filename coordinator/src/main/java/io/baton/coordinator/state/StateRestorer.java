@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Prepares a cluster to continue from an earlier state. Everything that happened after that state is unknown: any member may hold any lease, for up to the longest TTL, under an epoch that the state does not contain. A restore therefore skips all epochs that may have been used, and grants nothing for the longest TTL (protocol rule 20).
  */
 public final class StateRestorer {
-  private static final Entity.Key HOLD = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
-  private static final Set<PendingDelay.Kind> KEPT =
+  private static final Entity.Key RESTORE_DELAY_KEY = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
+  private static final Set<PendingDelay.Kind> KEPT_DELAY_KINDS =
       EnumSet.of(PendingDelay.Kind.PAUSE, PendingDelay.Kind.FLAP, PendingDelay.Kind.CALM);
-  private static final Actor CAUTION = new Actor("restore", "its last active may still be at work");
+  private static final Actor RESTORE_ACTOR = new Actor("restore", "its last active may still be at work");
 
   private StateRestorer() {}
 
@@ -35,13 +35,13 @@ public final class StateRestorer {
    * Returns a first revision that is higher than any the cluster can have reached, even after another restore. This relies on no cluster making a million changes per second.
    */
   public static long firstRevision(long old, long unixSeconds) {
-    return isBehind(unixSeconds, old) ? old + (1L << 32) : unixSeconds << 20;
+    return isClockBehind(unixSeconds, old) ? old + (1L << 32) : unixSeconds << 20;
   }
 
   /**
    * Returns whether the wall clock is too far behind to derive a revision from it, because an earlier restore used a later time.
    */
-  public static boolean isBehind(long unixSeconds, long revision) {
+  public static boolean isClockBehind(long unixSeconds, long revision) {
     return unixSeconds << 20 <= revision;
   }
 
@@ -74,34 +74,34 @@ public final class StateRestorer {
     int level = Math.max(FeatureLevel.SECOND, info.featureLevel());
     List<Entity> kept = new ArrayList<>();
     kept.add(
-        info.founded("", info.maxTtlMillis(), info.defaultTtlMillis(), info.firstRevision())
+        info.bootstrapped("", info.maxTtlMillis(), info.defaultTtlMillis(), info.firstRevision())
             .compactedAt(info.revision())
-            .suspectedIn(0)
-            .raised(level, FeatureLevel.version(level)));
+            .withSuspectedTerm(0)
+            .withFeatureLevel(level, FeatureLevel.version(level)));
     for (Group group : old.groups().values()) {
-      GroupInfo own = group.info();
+      GroupInfo groupInfo = group.info();
       kept.add(
           needsPause(old, group)
-              ? own.with(own.operating().pause(new PauseRecord(info.revision(), CAUTION)))
-              : own);
-      if (!own.spec().mode().growsWithMembers()) {
+              ? groupInfo.with(groupInfo.operating().pause(new PauseRecord(info.revision(), RESTORE_ACTOR)))
+              : groupInfo);
+      if (!groupInfo.spec().mode().hasSlotPerMember()) {
         group.slots().values().stream()
-            .filter(slot -> slot.index() < own.spec().slots())
+            .filter(slot -> slot.index() < groupInfo.spec().slots())
             .forEach(slot -> kept.add(freed(old, slot)));
       }
     }
-    old.waits().stream().filter(wait -> goesOn(old, wait)).forEach(kept::add);
+    old.pendingDelays().stream().filter(delay -> survivesRestore(old, delay)).forEach(kept::add);
     kept.addAll(old.hostDrains().values());
-    kept.addAll(old.chronicles().values());
+    kept.addAll(old.historyRetentions().values());
     kept.add(old.access());
     old.entity(LockEpoch.KEY).ifPresent(any -> kept.add(old.locks().epoch().restored()));
     return ClusterState.restore(kept.stream());
   }
 
-  private static boolean goesOn(ClusterState old, PendingDelay wait) {
-    Group group = old.group(wait.group());
-    return KEPT.contains(wait.kind())
-        && !(wait.kind() == PendingDelay.Kind.PAUSE && group != null && needsPause(old, group));
+  private static boolean survivesRestore(ClusterState old, PendingDelay delay) {
+    Group group = old.group(delay.group());
+    return KEPT_DELAY_KINDS.contains(delay.kind())
+        && !(delay.kind() == PendingDelay.Kind.PAUSE && group != null && needsPause(old, group));
   }
 
   /**
@@ -115,7 +115,7 @@ public final class StateRestorer {
             before == null ? 0 : before.position(),
             lease == null
                 ? 0
-                : old.sessionThatExists(lease.session()).progress(slot.group()).position());
+                : old.requireSession(lease.session()).progress(slot.group()).position());
     return slot.free(
         new Slot.Handover("", 0, 0, Cause.FREE_SLOT, "", position, false, false, null));
   }
@@ -123,14 +123,14 @@ public final class StateRestorer {
   /**
    * Returns the rule that blocks all grants in the group, even those that an operator requests, or null if there is none.
    */
-  public static @Nullable FailoverRule holdingBack(ClusterState state, String group) {
-    if (isOldCopy(state, group)) {
+  public static @Nullable FailoverRule blockingRule(ClusterState state, String group) {
+    if (isRolledBack(state, group)) {
       return FailoverRule.OLD_COPY;
     }
-    return state.waitOf(HOLD) == null ? null : FailoverRule.RESTORED;
+    return state.pendingDelay(RESTORE_DELAY_KEY) == null ? null : FailoverRule.RESTORED;
   }
 
-  public static boolean isOldCopy(ClusterState state, String group) {
-    return state.waitOf(PendingDelay.keyOf(group, PendingDelay.Kind.OLD_COPY, 0)) != null;
+  public static boolean isRolledBack(ClusterState state, String group) {
+    return state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.OLD_COPY, 0)) != null;
   }
 }

@@ -21,10 +21,10 @@ final class CorruptSnapshotException extends IOException {
   /**
    * Converts a RocksDB error for a file or directory. An I/O error becomes a plain {@link IOException}, and any other error counts as corruption.
    */
-  static IOException of(Object file, RocksDBException said) {
-    Status status = said.getStatus();
+  static IOException of(Object file, RocksDBException error) {
+    Status status = error.getStatus();
     return status != null && status.getCode() == Status.Code.IOError
-        ? new IOException("cannot read or copy " + file + ": " + said.getMessage(), said)
-        : new CorruptSnapshotException(file + " is corrupt: " + said.getMessage(), said);
+        ? new IOException("cannot read or copy " + file + ": " + error.getMessage(), error)
+        : new CorruptSnapshotException(file + " is corrupt: " + error.getMessage(), error);
   }
 }

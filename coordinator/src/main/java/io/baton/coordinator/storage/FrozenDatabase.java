@@ -24,7 +24,7 @@ final class FrozenDatabase {
   /**
    * The files needed to open a database. The others are RocksDB's lock file, its info log and an empty write-ahead log.
    */
-  private static final Pattern NEEDED = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
+  private static final Pattern REQUIRED_FILES = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
   private final HistoryStore.Unsaved history;
@@ -39,7 +39,7 @@ final class FrozenDatabase {
    */
   FrozenDatabase(HistoryStore history, Position position, List<Entity> state) {
     this.live = history.db;
-    this.history = history.draft();
+    this.history = history.captureUnsaved();
     this.position = position;
     this.state = state;
   }
@@ -48,38 +48,38 @@ final class FrozenDatabase {
    * Writes the history to the live database without taking a snapshot. Returns false if the database is closing.
    */
   boolean save() throws RocksDBException {
-    live.copying.lock();
+    live.copyLock.lock();
     try {
       if (!live.isClosing()) {
         history.save();
       }
       return !live.isClosing();
     } finally {
-      live.copying.unlock();
+      live.copyLock.unlock();
     }
   }
 
   /**
    * Writes the snapshot to a directory that must not exist yet. Call this only once. Blocks on disk I/O.
-   * @param sharing whether SST files may be shared through hard links
+   * @param useHardLinks whether SST files may be shared through hard links
    * @return false if the live database is closing, in which case the copy is incomplete
    */
-  boolean copyTo(Path directory, boolean sharing) throws IOException, RocksDBException {
-    live.copying.lock();
+  boolean copyTo(Path directory, boolean useHardLinks) throws IOException, RocksDBException {
+    live.copyLock.lock();
     try {
       if (!save()) {
         return false;
       }
-      if (sharing) {
+      if (useHardLinks) {
         checkpoint(directory);
       } else {
         Files.createDirectory(directory);
       }
-      try (LiveDatabase copy = LiveDatabase.copyAt(directory)) {
-        if (!sharing && !copied(copy)) {
+      try (LiveDatabase copy = LiveDatabase.openCopy(directory)) {
+        if (!useHardLinks && !copyHistory(copy)) {
           return false;
         }
-        if (!wroteState(copy)) {
+        if (!writeState(copy)) {
           return false;
         }
         copy.applied(position);
@@ -87,9 +87,9 @@ final class FrozenDatabase {
         stateBytes = copy.stateSize();
       }
     } finally {
-      live.copying.unlock();
+      live.copyLock.unlock();
     }
-    deleteNeedless(directory);
+    deleteUnneededFiles(directory);
     return true;
   }
 
@@ -103,16 +103,16 @@ final class FrozenDatabase {
   /**
    * Copies the history. Returns false if the live database is closing.
    */
-  private boolean copied(LiveDatabase copy) throws RocksDBException {
+  private boolean copyHistory(LiveDatabase copy) throws RocksDBException {
     Map<ColumnFamilyHandle, ColumnFamilyHandle> families =
-        Map.of(live.history, copy.history, live.lasting, copy.lasting);
-    try (BatchWriter bulk = new BatchWriter(copy)) {
+        Map.of(live.history, copy.history, live.retained, copy.retained);
+    try (BatchWriter writer = new BatchWriter(copy)) {
       for (Map.Entry<ColumnFamilyHandle, ColumnFamilyHandle> family : families.entrySet()) {
-        try (RocksIterator all = live.iterate(family.getKey())) {
-          for (all.seekToFirst(); all.isValid() && !live.isClosing(); all.next()) {
-            bulk.put(family.getValue(), all.key(), all.value());
+        try (RocksIterator iterator = live.iterate(family.getKey())) {
+          for (iterator.seekToFirst(); iterator.isValid() && !live.isClosing(); iterator.next()) {
+            writer.put(family.getValue(), iterator.key(), iterator.value());
           }
-          all.status();
+          iterator.status();
         }
       }
     }
@@ -129,22 +129,22 @@ final class FrozenDatabase {
   /**
    * Writes the state to the copy. Returns false if the live database is closing.
    */
-  private boolean wroteState(LiveDatabase copy) throws RocksDBException {
-    try (BatchWriter bulk = new BatchWriter(copy)) {
+  private boolean writeState(LiveDatabase copy) throws RocksDBException {
+    try (BatchWriter writer = new BatchWriter(copy)) {
       for (Entity entity : state) {
         if (live.isClosing()) {
           return false;
         }
-        bulk.put(copy.state, EntityCodec.encodeKey(entity.key()), EntityCodec.encode(entity));
+        writer.put(copy.state, EntityCodec.encodeKey(entity.key()), EntityCodec.encode(entity));
       }
     }
     return true;
   }
 
-  private static void deleteNeedless(Path directory) throws IOException {
+  private static void deleteUnneededFiles(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
-        if (!NEEDED.matcher(String.valueOf(file.getFileName())).matches()) {
+        if (!REQUIRED_FILES.matcher(String.valueOf(file.getFileName())).matches()) {
           DurableFiles.deleteTree(file);
         }
       }

@@ -9,32 +9,32 @@ import java.nio.file.Path;
  */
 @FunctionalInterface
 interface HardLinks {
-  HardLinks OF_SYSTEM = Files::createLink;
+  HardLinks SYSTEM = Files::createLink;
 
-  void create(Path name, Path file) throws IOException;
+  void create(Path link, Path file) throws IOException;
 
   /**
    * Returns whether the directory's file system supports hard links. Leaves no files behind.
    */
-  default boolean workIn(Path directory) throws IOException {
-    Path file = Files.createTempFile(directory, "link", SnapshotDirectory.DRAFT);
-    Path name = file.resolveSibling("of-" + file.getFileName());
+  default boolean areSupportedIn(Path directory) throws IOException {
+    Path file = Files.createTempFile(directory, "link", SnapshotDirectory.DRAFT_SUFFIX);
+    Path link = file.resolveSibling("of-" + file.getFileName());
     try {
-      create(name, file);
+      create(link, file);
       return true;
-    } catch (IOException | UnsupportedOperationException refused) {
+    } catch (IOException | UnsupportedOperationException unsupported) {
       return false;
     } finally {
-      Files.deleteIfExists(name);
+      Files.deleteIfExists(link);
       Files.delete(file);
     }
   }
 
-  default void createOrCopy(Path name, Path file) throws IOException {
+  default void createOrCopy(Path link, Path file) throws IOException {
     try {
-      create(name, file);
-    } catch (IOException | UnsupportedOperationException refused) {
-      Files.copy(file, name);
+      create(link, file);
+    } catch (IOException | UnsupportedOperationException unsupported) {
+      Files.copy(file, link);
     }
   }
 }

@@ -21,21 +21,21 @@ final class HistoryStore {
   /**
    * The minimum number of buffered retained events at which the buffer is scanned for expired ones.
    */
-  private static final int MANY = 4_096;
+  private static final int MIN_PRUNE_THRESHOLD = 4_096;
 
   /**
    * The minimum number of events per range deletion. Each range deletion slows down reads until the next RocksDB compaction.
    */
-  private static final int EVENTS_A_DELETION = 256;
+  private static final int MIN_EVENTS_PER_DELETION = 256;
 
   final LiveDatabase db;
   private final RecentEvents events = new RecentEvents();
-  private final RecentEvents lasting = new RecentEvents();
+  private final RecentEvents retained = new RecentEvents();
 
   /**
    * The revision of each group's oldest retained event. Older events have expired.
    */
-  private final Map<String, Long> oldest = new HashMap<>();
+  private final Map<String, Long> oldestRetained = new HashMap<>();
 
   /**
    * The revision of each group's oldest retained event in the database. Guarded by the database's lock.
@@ -48,8 +48,8 @@ final class HistoryStore {
   private long compactedSaved;
 
   private long compacted;
-  private int crowd = MANY;
-  private volatile long saved;
+  private int pruneThreshold = MIN_PRUNE_THRESHOLD;
+  private volatile long savedRevision;
 
   /**
    * Creates a store for a database that contains the complete history of the given state.
@@ -57,8 +57,8 @@ final class HistoryStore {
   HistoryStore(LiveDatabase db, ClusterState state) {
     this.db = db;
     this.compacted = state.cluster().compactedRevision();
-    state.chronicles().forEach((group, each) -> oldest.put(group, each.oldest().revision()));
-    this.oldestSaved = new HashMap<>(oldest);
+    state.historyRetentions().forEach((group, each) -> oldestRetained.put(group, each.oldest().revision()));
+    this.oldestSaved = new HashMap<>(oldestRetained);
   }
 
   /**
@@ -67,91 +67,91 @@ final class HistoryStore {
   void add(
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> newEvents,
-      List<HistoryEvent> newLasting,
+      List<HistoryEvent> newRetained,
       long nowCompacted) {
     compacted = Math.max(compacted, nowCompacted);
     for (HistoryEvent event : newEvents) {
       events.add(event);
     }
-    events.dropUntil(Math.max(compacted, saved));
-    for (HistoryEvent event : newLasting) {
-      lasting.add(event);
+    events.dropUntil(Math.max(compacted, savedRevision));
+    for (HistoryEvent event : newRetained) {
+      retained.add(event);
     }
-    lasting.dropUntil(saved);
+    retained.dropUntil(savedRevision);
     for (Map.Entry<Entity.Key, Optional<Entity>> each : touched.entrySet()) {
       if (each.getKey().kind() == Entity.Kind.CHRONICLE) {
-        changed(each.getKey().name(), each.getValue());
+        updateRetention(each.getKey().name(), each.getValue());
       }
     }
-    if (lasting.size() > crowd) {
-      lasting.removeIf(event -> !lasts(event));
-      crowd = Math.max(MANY, 2 * lasting.size());
+    if (retained.size() > pruneThreshold) {
+      retained.removeIf(event -> !isRetained(event));
+      pruneThreshold = Math.max(MIN_PRUNE_THRESHOLD, 2 * retained.size());
     }
   }
 
-  private void changed(String group, Optional<Entity> chronicle) {
-    if (chronicle.isPresent()) {
-      oldest.put(group, ((HistoryRetention) chronicle.get()).oldest().revision());
+  private void updateRetention(String group, Optional<Entity> retention) {
+    if (retention.isPresent()) {
+      oldestRetained.put(group, ((HistoryRetention) retention.get()).oldest().revision());
     } else {
-      oldest.remove(group);
+      oldestRetained.remove(group);
     }
   }
 
-  private boolean lasts(HistoryEvent event) {
+  private boolean isRetained(HistoryEvent event) {
     return event.revision() >= oldestOf(event.group());
   }
 
   private long oldestOf(String group) {
-    return oldest.getOrDefault(group, Long.MAX_VALUE);
+    return oldestRetained.getOrDefault(group, Long.MAX_VALUE);
   }
 
   // ------------------------------------------------------------------ reading
 
   List<HistoryEvent> from(long from, int limit) throws RocksDBException, CorruptDataException {
     long first = Math.max(from, compacted + 1);
-    List<HistoryEvent> found = StoredEventReader.from(db, first, events.begin(), limit);
-    return with(found, events.from(first, HistoryStore::every, limit - found.size()));
+    List<HistoryEvent> found = StoredEventReader.from(db, first, events.firstRevision(), limit);
+    return concat(found, events.from(first, HistoryStore::matchAll, limit - found.size()));
   }
 
   List<HistoryEvent> backFrom(long from, int limit) throws RocksDBException, CorruptDataException {
-    List<HistoryEvent> found = events.backFrom(from, HistoryStore::every, limit);
-    long rest = Math.min(from, events.begin() - 1);
-    return with(found, StoredEventReader.backFrom(db, rest, compacted, limit - found.size()));
+    List<HistoryEvent> found = events.backFrom(from, HistoryStore::matchAll, limit);
+    long rest = Math.min(from, events.firstRevision() - 1);
+    return concat(found, StoredEventReader.backFrom(db, rest, compacted, limit - found.size()));
   }
 
   /**
    * Returns retained events in ascending order, for one group or, if the name is empty, for all groups.
    */
-  List<HistoryEvent> lastingFrom(String group, long from, int limit)
+  List<HistoryEvent> retainedFrom(String group, long from, int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> found =
-        RetainedEvents.from(db, group, from, lasting.begin(), this::oldestOf, limit);
-    return with(found, lasting.from(from, isOf(group), limit - found.size()));
+        RetainedEvents.from(db, group, from, retained.firstRevision(), this::oldestOf, limit);
+    return concat(found, retained.from(from, retainedIn(group), limit - found.size()));
   }
 
-  List<HistoryEvent> lastingBackFrom(String group, long from, int limit)
+  List<HistoryEvent> retainedBackFrom(String group, long from, int limit)
       throws RocksDBException, CorruptDataException {
-    List<HistoryEvent> found = lasting.backFrom(from, isOf(group), limit);
-    long rest = Math.min(from, lasting.begin() - 1);
-    return with(
+    List<HistoryEvent> found = retained.backFrom(from, retainedIn(group), limit);
+    long rest = Math.min(from, retained.firstRevision() - 1);
+    return concat(
         found, RetainedEvents.backFrom(db, group, rest, this::oldestOf, limit - found.size()));
   }
 
-  private static boolean every(HistoryEvent event) {
+  private static boolean matchAll(HistoryEvent event) {
     return true;
   }
 
-  private Predicate<HistoryEvent> isOf(String group) {
-    return event -> (group.isEmpty() || event.group().equals(group)) && lasts(event);
+  private Predicate<HistoryEvent> retainedIn(String group) {
+    return event -> (group.isEmpty() || event.group().equals(group)) && isRetained(event);
   }
 
-  private static List<HistoryEvent> with(List<HistoryEvent> some, List<HistoryEvent> more) {
-    List<HistoryEvent> all = new ArrayList<>(some);
-    all.addAll(more);
+  private static List<HistoryEvent> concat(List<HistoryEvent> head, List<HistoryEvent> tail) {
+    List<HistoryEvent> all = new ArrayList<>(head);
+    all.addAll(tail);
     return all;
   }
 
-  private static long end(List<HistoryEvent> events) {
+  private static long lastRevision(List<HistoryEvent> events) {
     return events.isEmpty() ? 0 : events.get(events.size() - 1).revision();
   }
 
@@ -160,9 +160,9 @@ final class HistoryStore {
   /**
    * Captures the changes that the database does not have yet. Does no disk I/O.
    */
-  Unsaved draft() {
-    lasting.removeIf(event -> !lasts(event));
-    return new Unsaved(events.all(), lasting.all(), Map.copyOf(oldest), compacted);
+  Unsaved captureUnsaved() {
+    retained.removeIf(event -> !isRetained(event));
+    return new Unsaved(events.all(), retained.all(), Map.copyOf(oldestRetained), compacted);
   }
 
   /**
@@ -170,18 +170,18 @@ final class HistoryStore {
    */
   final class Unsaved {
     private final List<HistoryEvent> events;
-    private final List<HistoryEvent> lasting;
-    private final Map<String, Long> oldest;
+    private final List<HistoryEvent> retained;
+    private final Map<String, Long> oldestRetained;
     private final long compacted;
 
     private Unsaved(
         List<HistoryEvent> events,
-        List<HistoryEvent> lasting,
-        Map<String, Long> oldest,
+        List<HistoryEvent> retained,
+        Map<String, Long> oldestRetained,
         long compacted) {
       this.events = events;
-      this.lasting = lasting;
-      this.oldest = oldest;
+      this.retained = retained;
+      this.oldestRetained = oldestRetained;
       this.compacted = compacted;
     }
 
@@ -189,9 +189,9 @@ final class HistoryStore {
      * Writes the new events to the database and deletes the expired ones. May be called from any thread that holds the database's lock. Instances must be saved in the order in which they were created.
      */
     void save() throws RocksDBException {
-      try (BatchWriter bulk = new BatchWriter(db)) {
-        if (compacted - compactedSaved >= EVENTS_A_DELETION) {
-          bulk.deleteRange(
+      try (BatchWriter writer = new BatchWriter(db)) {
+        if (compacted - compactedSaved >= MIN_EVENTS_PER_DELETION) {
+          writer.deleteRange(
               db.history, HistoryCodec.encodeKey(0), HistoryCodec.encodeKey(compacted + 1));
           compactedSaved = compacted;
         }
@@ -199,22 +199,22 @@ final class HistoryStore {
         for (HistoryEvent event : events) {
           byte[] bytes = HistoryCodec.encode(event);
           encoded.put(event.revision(), bytes);
-          bulk.put(db.history, HistoryCodec.encodeKey(event.revision()), bytes);
+          writer.put(db.history, HistoryCodec.encodeKey(event.revision()), bytes);
         }
         for (Map.Entry<String, Long> before : oldestSaved.entrySet()) {
-          long now = oldest.getOrDefault(before.getKey(), Long.MAX_VALUE);
+          long now = oldestRetained.getOrDefault(before.getKey(), Long.MAX_VALUE);
           if (now > before.getValue()) {
-            RetainedEvents.forget(db, bulk, before.getKey(), now);
+            RetainedEvents.deleteBelow(db, writer, before.getKey(), now);
           }
         }
-        for (HistoryEvent event : lasting) {
-          byte[] known = encoded.get(event.revision());
-          RetainedEvents.put(db, bulk, event, known != null ? known : HistoryCodec.encode(event));
+        for (HistoryEvent event : retained) {
+          byte[] cached = encoded.get(event.revision());
+          RetainedEvents.put(db, writer, event, cached != null ? cached : HistoryCodec.encode(event));
         }
       }
       oldestSaved.clear();
-      oldestSaved.putAll(oldest);
-      saved = Math.max(saved, Math.max(end(events), end(lasting)));
+      oldestSaved.putAll(oldestRetained);
+      savedRevision = Math.max(savedRevision, Math.max(lastRevision(events), lastRevision(retained)));
     }
   }
 }

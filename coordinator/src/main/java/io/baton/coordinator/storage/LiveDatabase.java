@@ -46,35 +46,35 @@ final class LiveDatabase implements AutoCloseable {
   /**
    * Raises RocksDB's limits. By default, it stalls writes at the second write buffer and at the twentieth level-0 file.
    */
-  private static final int BUFFERS_BEFORE_A_STALL = 8;
+  private static final int MAX_WRITE_BUFFERS = 8;
 
-  private static final int FILES_BEFORE_A_STALL = 400;
+  private static final int LEVEL0_STOP_FILES = 400;
 
   /**
    * Each snapshot adds a level-0 file, and each compaction rewrites all retained history. RocksDB's default is to compact after four files.
    */
-  private static final int FILES_BEFORE_A_MERGE = 16;
+  private static final int LEVEL0_COMPACTION_FILES = 16;
 
   /**
    * Limits the write rate of snapshots, to leave disk bandwidth for the latency-sensitive fsyncs of the Raft log.
    */
-  private static final long COPY_BYTES_A_SECOND = 32 << 20;
+  private static final long COPY_BYTES_PER_SECOND = 32 << 20;
 
   private final Path directory;
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final List<ColumnFamilyHandle> families = new ArrayList<>();
-  private final WriteOptions unlogged;
+  private final WriteOptions withoutWal;
   final RocksDB db;
 
   /**
    * Held by any thread other than the core thread while it uses the database. Closing waits for this lock.
    */
-  final ReentrantLock copying = new ReentrantLock();
+  final ReentrantLock copyLock = new ReentrantLock();
 
   private volatile boolean closing;
   final ColumnFamilyHandle state;
   final ColumnFamilyHandle history;
-  final ColumnFamilyHandle lasting;
+  final ColumnFamilyHandle retained;
   private final ColumnFamilyHandle meta;
 
   /**
@@ -87,15 +87,15 @@ final class LiveDatabase implements AutoCloseable {
   /**
    * Opens a database that is filled once and then closed. Its writes are rate-limited, and compaction is disabled.
    */
-  static LiveDatabase copyAt(Path directory) throws RocksDBException {
+  static LiveDatabase openCopy(Path directory) throws RocksDBException {
     return new LiveDatabase(directory, true);
   }
 
   private LiveDatabase(Path directory, boolean copy) throws RocksDBException {
     this.directory = directory;
-    unlogged = keep(new WriteOptions().setDisableWAL(true));
+    withoutWal = track(new WriteOptions().setDisableWAL(true));
     DBOptions options =
-        keep(new DBOptions())
+        track(new DBOptions())
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
             .setAtomicFlush(true)
@@ -106,16 +106,16 @@ final class LiveDatabase implements AutoCloseable {
             .setMaxLogFileSize(1 << 20)
             .setKeepLogFileNum(2);
     if (copy) {
-      options.setRateLimiter(keep(new RateLimiter(COPY_BYTES_A_SECOND)));
+      options.setRateLimiter(track(new RateLimiter(COPY_BYTES_PER_SECOND)));
     }
-    Cache cache = keep(new LRUCache(BLOCK_CACHE_BYTES));
+    Cache cache = track(new LRUCache(BLOCK_CACHE_BYTES));
     ColumnFamilyOptions familyOptions =
-        keep(new ColumnFamilyOptions())
+        track(new ColumnFamilyOptions())
             .setWriteBufferSize(WRITE_BUFFER_BYTES)
-            .setMaxWriteBufferNumber(BUFFERS_BEFORE_A_STALL)
-            .setLevel0FileNumCompactionTrigger(FILES_BEFORE_A_MERGE)
-            .setLevel0SlowdownWritesTrigger(FILES_BEFORE_A_STALL / 2)
-            .setLevel0StopWritesTrigger(FILES_BEFORE_A_STALL)
+            .setMaxWriteBufferNumber(MAX_WRITE_BUFFERS)
+            .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_FILES)
+            .setLevel0SlowdownWritesTrigger(LEVEL0_STOP_FILES / 2)
+            .setLevel0StopWritesTrigger(LEVEL0_STOP_FILES)
             .setDisableAutoCompactions(copy)
             .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -126,10 +126,10 @@ final class LiveDatabase implements AutoCloseable {
     try {
       db = RocksDB.open(options, directory.toString(), descriptors, families);
     } catch (RocksDBException e) {
-      free();
+      closeResources();
       throw e;
     }
-    lasting = families.get(0);
+    retained = families.get(0);
     state = families.get(1);
     history = families.get(2);
     meta = families.get(3);
@@ -158,7 +158,7 @@ final class LiveDatabase implements AutoCloseable {
    */
   void write(WriteBatch batch) throws RocksDBException {
     if (batch.count() > 0) {
-      db.write(unlogged, batch);
+      db.write(withoutWal, batch);
     }
   }
 
@@ -171,14 +171,14 @@ final class LiveDatabase implements AutoCloseable {
             .putLong(position.term())
             .putLong(position.index())
             .array();
-    db.put(meta, unlogged, APPLIED, value);
+    db.put(meta, withoutWal, APPLIED, value);
   }
 
   /**
    * Deletes the state after it has been loaded. From then on, the state is kept only in memory.
    */
-  void forgetState() throws RocksDBException {
-    db.deleteRange(state, unlogged, new byte[0], ABOVE_ALL_KEYS);
+  void deleteState() throws RocksDBException {
+    db.deleteRange(state, withoutWal, new byte[0], ABOVE_ALL_KEYS);
   }
 
   RocksIterator iterate(ColumnFamilyHandle family) {
@@ -222,14 +222,14 @@ final class LiveDatabase implements AutoCloseable {
   private void checkFormat() throws RocksDBException {
     byte[] value = db.get(meta, FORMAT_KEY);
     if (value == null) {
-      db.put(meta, unlogged, FORMAT_KEY, new byte[] {FORMAT});
+      db.put(meta, withoutWal, FORMAT_KEY, new byte[] {FORMAT});
     } else if (value[0] != FORMAT) {
       throw new RocksDBException(
           "the store has unsupported format " + value[0] + "; this version reads format " + FORMAT);
     }
   }
 
-  private <T extends AutoCloseable> T keep(T resource) {
+  private <T extends AutoCloseable> T track(T resource) {
     resources.add(0, resource);
     return resource;
   }
@@ -240,13 +240,13 @@ final class LiveDatabase implements AutoCloseable {
   @Override
   public void close() {
     closing = true;
-    copying.lock();
+    copyLock.lock();
     try {
       families.forEach(ColumnFamilyHandle::close);
       db.close();
-      free();
+      closeResources();
     } finally {
-      copying.unlock();
+      copyLock.unlock();
     }
   }
 
@@ -258,7 +258,7 @@ final class LiveDatabase implements AutoCloseable {
     DurableFiles.deleteTree(directory);
   }
 
-  private void free() {
+  private void closeResources() {
     for (AutoCloseable resource : resources) {
       try {
         resource.close();

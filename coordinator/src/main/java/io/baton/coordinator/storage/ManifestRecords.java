@@ -29,22 +29,22 @@ final class ManifestRecords {
   /**
    * Returns the offset of the first corrupt record, or empty if all records are valid. An empty file counts as corrupt.
    */
-  OptionalInt damaged() {
-    int at = 0;
+  OptionalInt findCorruption() {
+    int offset = 0;
     do {
-      int leftInBlock = BLOCK_BYTES - at % BLOCK_BYTES;
-      if (leftInBlock < HEADER_BYTES && zeros(at, at + leftInBlock)) {
-        at += leftInBlock;
-      } else if (isWhole(at, leftInBlock)) {
-        at += HEADER_BYTES + length(at);
+      int leftInBlock = BLOCK_BYTES - offset % BLOCK_BYTES;
+      if (leftInBlock < HEADER_BYTES && isAllZeros(offset, offset + leftInBlock)) {
+        offset += leftInBlock;
+      } else if (isValid(offset, leftInBlock)) {
+        offset += HEADER_BYTES + length(offset);
       } else {
-        return OptionalInt.of(at);
+        return OptionalInt.of(offset);
       }
-    } while (at < bytes.capacity());
+    } while (offset < bytes.capacity());
     return OptionalInt.empty();
   }
 
-  private boolean zeros(int from, int to) {
+  private boolean isAllZeros(int from, int to) {
     for (int i = from; i < Math.min(to, bytes.capacity()); i++) {
       if (bytes.get(i) != 0) {
         return false;
@@ -53,35 +53,35 @@ final class ManifestRecords {
     return true;
   }
 
-  private boolean isWhole(int at, int leftInBlock) {
-    return at + HEADER_BYTES <= bytes.capacity()
-        && HEADER_BYTES + length(at) <= Math.min(leftInBlock, bytes.capacity() - at)
-        && type(at) >= FIRST_TYPE
-        && type(at) <= LAST_TYPE
-        && bytes.getInt(at) == masked(checksum(at));
+  private boolean isValid(int offset, int leftInBlock) {
+    return offset + HEADER_BYTES <= bytes.capacity()
+        && HEADER_BYTES + length(offset) <= Math.min(leftInBlock, bytes.capacity() - offset)
+        && type(offset) >= FIRST_TYPE
+        && type(offset) <= LAST_TYPE
+        && bytes.getInt(offset) == mask(checksum(offset));
   }
 
-  private int length(int at) {
-    return Short.toUnsignedInt(bytes.getShort(at + CHECKSUM_BYTES));
+  private int length(int offset) {
+    return Short.toUnsignedInt(bytes.getShort(offset + CHECKSUM_BYTES));
   }
 
-  private int type(int at) {
-    return bytes.get(at + HEADER_BYTES - 1);
+  private int type(int offset) {
+    return bytes.get(offset + HEADER_BYTES - 1);
   }
 
   /**
    * Computes the checksum of a record's type and data.
    */
-  private int checksum(int at) {
-    CRC32C sum = new CRC32C();
-    sum.update(bytes.array(), at + HEADER_BYTES - 1, 1 + length(at));
-    return (int) sum.getValue();
+  private int checksum(int offset) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.array(), offset + HEADER_BYTES - 1, 1 + length(offset));
+    return (int) crc.getValue();
   }
 
   /**
    * Masks a checksum as LevelDB does, because the data may itself contain checksums.
    */
-  private static int masked(int checksum) {
+  private static int mask(int checksum) {
     return Integer.rotateRight(checksum, 15) + MASK_DELTA;
   }
 }

@@ -24,19 +24,19 @@ final class RecentEvents {
   /**
    * Returns the revision of the oldest buffered event, or {@link Long#MAX_VALUE} if the buffer is empty.
    */
-  long begin() {
+  long firstRevision() {
     HistoryEvent oldest = events.peekFirst();
     return oldest == null ? Long.MAX_VALUE : oldest.revision();
   }
 
   void dropUntil(long revision) {
-    while (begin() <= revision) {
+    while (firstRevision() <= revision) {
       events.removeFirst();
     }
   }
 
-  void removeIf(Predicate<HistoryEvent> needless) {
-    events.removeIf(needless);
+  void removeIf(Predicate<HistoryEvent> filter) {
+    events.removeIf(filter);
   }
 
   List<HistoryEvent> all() {
@@ -46,7 +46,7 @@ final class RecentEvents {
   /**
    * Returns matching events in ascending order, starting at revision {@code first}.
    */
-  List<HistoryEvent> from(long first, Predicate<HistoryEvent> wanted, int limit) {
+  List<HistoryEvent> from(long first, Predicate<HistoryEvent> filter, int limit) {
     ArrayDeque<HistoryEvent> found = new ArrayDeque<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
         newestFirst.hasNext(); ) {
@@ -54,7 +54,7 @@ final class RecentEvents {
       if (event.revision() < first) {
         break;
       }
-      if (wanted.test(event)) {
+      if (filter.test(event)) {
         found.addFirst(event);
       }
     }
@@ -64,12 +64,12 @@ final class RecentEvents {
   /**
    * Returns matching events in descending order, starting at revision {@code last}.
    */
-  List<HistoryEvent> backFrom(long last, Predicate<HistoryEvent> wanted, int limit) {
+  List<HistoryEvent> backFrom(long last, Predicate<HistoryEvent> filter, int limit) {
     List<HistoryEvent> found = new ArrayList<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
         newestFirst.hasNext() && found.size() < limit; ) {
       HistoryEvent event = newestFirst.next();
-      if (event.revision() <= last && wanted.test(event)) {
+      if (event.revision() <= last && filter.test(event)) {
         found.add(event);
       }
     }

@@ -18,34 +18,34 @@ import org.rocksdb.RocksIterator;
 final class RetainedEvents {
   private static final byte BY_REVISION = 1;
   private static final byte BY_GROUP = 2;
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY_VALUE = {};
 
   private RetainedEvents() {}
 
   /**
    * Adds an event, given its encoded bytes.
    */
-  static void put(LiveDatabase db, BatchWriter bulk, HistoryEvent event, byte[] bytes)
+  static void put(LiveDatabase db, BatchWriter writer, HistoryEvent event, byte[] bytes)
       throws RocksDBException {
-    bulk.put(db.lasting, key(event.revision()), bytes);
-    bulk.put(db.lasting, key(event.group(), event.revision()), NOTHING);
+    writer.put(db.retained, key(event.revision()), bytes);
+    writer.put(db.retained, key(event.group(), event.revision()), EMPTY_VALUE);
   }
 
   /**
    * Deletes a group's events below a revision.
    */
-  static void forget(LiveDatabase db, BatchWriter bulk, String group, long below)
+  static void deleteBelow(LiveDatabase db, BatchWriter writer, String group, long below)
       throws RocksDBException {
-    try (RocksIterator iterator = db.iterate(db.lasting)) {
+    try (RocksIterator iterator = db.iterate(db.retained)) {
       iterator.seek(key(group, 0));
-      for (; isOf(iterator, prefix(group)); iterator.next()) {
+      for (; hasPrefix(iterator, prefix(group)); iterator.next()) {
         byte[] entry = iterator.key();
         long revision = revision(entry);
         if (revision >= below) {
           break;
         }
-        bulk.delete(db.lasting, entry);
-        bulk.delete(db.lasting, key(revision));
+        writer.delete(db.retained, entry);
+        writer.delete(db.retained, key(revision));
       }
       iterator.status();
     }
@@ -61,13 +61,13 @@ final class RetainedEvents {
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();
     byte[] prefix = group.isEmpty() ? new byte[] {BY_REVISION} : prefix(group);
-    try (RocksIterator iterator = db.iterate(db.lasting)) {
+    try (RocksIterator iterator = db.iterate(db.retained)) {
       iterator.seek(group.isEmpty() ? key(first) : key(group, first));
-      for (; events.size() < limit && isOf(iterator, prefix); iterator.next()) {
+      for (; events.size() < limit && hasPrefix(iterator, prefix); iterator.next()) {
         if (revision(iterator.key()) >= end) {
           break;
         }
-        add(db, iterator, group, oldest, events);
+        addIfRetained(db, iterator, group, oldest, events);
       }
       iterator.status();
     }
@@ -82,17 +82,17 @@ final class RetainedEvents {
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();
     byte[] prefix = group.isEmpty() ? new byte[] {BY_REVISION} : prefix(group);
-    try (RocksIterator iterator = db.iterate(db.lasting)) {
+    try (RocksIterator iterator = db.iterate(db.retained)) {
       iterator.seekForPrev(group.isEmpty() ? key(last) : key(group, last));
-      for (; events.size() < limit && isOf(iterator, prefix); iterator.prev()) {
-        add(db, iterator, group, oldest, events);
+      for (; events.size() < limit && hasPrefix(iterator, prefix); iterator.prev()) {
+        addIfRetained(db, iterator, group, oldest, events);
       }
       iterator.status();
     }
     return events;
   }
 
-  private static boolean isOf(RocksIterator iterator, byte[] prefix) {
+  private static boolean hasPrefix(RocksIterator iterator, byte[] prefix) {
     if (!iterator.isValid()) {
       return false;
     }
@@ -101,21 +101,21 @@ final class RetainedEvents {
         && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }
 
-  private static void add(
+  private static void addIfRetained(
       LiveDatabase db,
-      RocksIterator at,
+      RocksIterator iterator,
       String group,
       ToLongFunction<String> oldest,
       List<HistoryEvent> events)
       throws RocksDBException, CorruptDataException {
     if (group.isEmpty()) {
-      HistoryEvent event = HistoryCodec.decode(at.value());
+      HistoryEvent event = HistoryCodec.decode(iterator.value());
       if (event.revision() >= oldest.applyAsLong(event.group())) {
         events.add(event);
       }
-    } else if (revision(at.key()) >= oldest.applyAsLong(group)) {
-      long revision = revision(at.key());
-      byte[] value = db.db.get(db.lasting, key(revision));
+    } else if (revision(iterator.key()) >= oldest.applyAsLong(group)) {
+      long revision = revision(iterator.key());
+      byte[] value = db.db.get(db.retained, key(revision));
       if (value == null) {
         throw new CorruptDataException("event " + revision + " is in the group index but is missing from the store");
       }

@@ -16,7 +16,7 @@ import org.rocksdb.util.Environment;
  * Loads RocksDB's native library. By default, RocksDB extracts it to a temporary file that is deleted only on a normal exit, so each killed process would leave 18 MB behind. This class deletes the file as soon as it is loaded, which is safe because the process keeps its mapping.
  */
 final class RocksLibrary {
-  private static final String ELSEWHERE =
+  private static final String TMPDIR_ADVICE =
       "choose another directory with -Djava.io.tmpdir=DIRECTORY in BATON_JAVA_OPTS";
 
   private RocksLibrary() {}
@@ -41,10 +41,10 @@ final class RocksLibrary {
       loadFrom(temporary);
     } catch (IOException e) {
       throw new UnusableDirectoryException(
-          "cannot extract RocksDB's native library (18 MB) to the temporary directory " + FileErrors.at(temporary, e) + "; free up space there, or " + ELSEWHERE);
+          "cannot extract RocksDB's native library (18 MB) to the temporary directory " + FileErrors.format(temporary, e) + "; free up space there, or " + TMPDIR_ADVICE);
     } catch (UnsatisfiedLinkError e) {
       throw new UnusableDirectoryException(
-          "cannot load RocksDB's native library from " + temporary + " (" + e.getMessage() + "); " + ELSEWHERE);
+          "cannot load RocksDB's native library from " + temporary + " (" + e.getMessage() + "); " + TMPDIR_ADVICE);
     }
   }
 

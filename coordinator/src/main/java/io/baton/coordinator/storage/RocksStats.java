@@ -18,14 +18,14 @@ public final class RocksStats {
     RocksDB db = store.history().db.db;
     return new StoreStats(
         store.newest().map(SnapshotStore.Position::index).orElse(-1L),
-        told(() -> db.getAggregatedLongProperty("rocksdb.live-sst-files-size")),
-        told(() -> db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")),
+        readOrUnknown(() -> db.getAggregatedLongProperty("rocksdb.live-sst-files-size")),
+        readOrUnknown(() -> db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")),
         // The column families share one cache.
-        told(() -> db.getLongProperty("rocksdb.block-cache-usage")),
-        told(() -> db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")),
-        told(() -> db.getAggregatedLongProperty("rocksdb.estimate-num-keys")),
-        told(() -> db.getLongProperty("rocksdb.is-write-stopped")) > 0
-            || told(() -> db.getLongProperty("rocksdb.actual-delayed-write-rate")) > 0);
+        readOrUnknown(() -> db.getLongProperty("rocksdb.block-cache-usage")),
+        readOrUnknown(() -> db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")),
+        readOrUnknown(() -> db.getAggregatedLongProperty("rocksdb.estimate-num-keys")),
+        readOrUnknown(() -> db.getLongProperty("rocksdb.is-write-stopped")) > 0
+            || readOrUnknown(() -> db.getLongProperty("rocksdb.actual-delayed-write-rate")) > 0);
   }
 
   private interface Property {
@@ -35,10 +35,10 @@ public final class RocksStats {
   /**
    * Returns the property's value, or -1 on an error, because a metrics scrape must not stop the coordinator.
    */
-  private static long told(Property property) {
+  private static long readOrUnknown(Property property) {
     try {
       return property.read();
-    } catch (RocksDBException untold) {
+    } catch (RocksDBException unavailable) {
       return -1;
     }
   }

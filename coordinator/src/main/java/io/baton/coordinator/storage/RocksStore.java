@@ -35,11 +35,11 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   /**
    * A state up to this size is snapshotted without a free-space check. A log that cannot be purged would take more space.
    */
-  private static final long NEXT_TO_NOTHING = 16 << 20;
+  private static final long SMALL_STATE_BYTES = 16 << 20;
 
   private final Path live;
-  private final SnapshotDirectory checkpoints;
-  private final boolean sharing;
+  private final SnapshotDirectory snapshots;
+  private final boolean useHardLinks;
   private final DiskSpaceGuard disk;
   private final FaultHandler faults;
   private volatile @Nullable Position newest;
@@ -47,28 +47,28 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   private final AtomicInteger loads = new AtomicInteger();
   private volatile @Nullable HistoryStore history;
   private @Nullable Position applied;
-  private boolean cramped;
+  private boolean lowOnSpace;
 
   /**
    * Creates a store in a directory that it uses exclusively. Call {@link #load} to open it. The constructor deletes the previous run's leftovers before it checks the free space. It then verifies the entire newest snapshot, which blocks, and reports corruption to the fault handler.
    * @throws IOException if the directory cannot be read or written, disk space is short, or RocksDB cannot be loaded
    */
   public RocksStore(Path directory, DiskSpaceGuard disk, FaultHandler faults) throws IOException {
-    this(directory, HardLinks.OF_SYSTEM, disk, faults);
+    this(directory, HardLinks.SYSTEM, disk, faults);
   }
 
   RocksStore(Path directory, HardLinks links, DiskSpaceGuard disk, FaultHandler faults)
       throws IOException {
     RocksLibrary.load();
     this.live = directory.resolve("live");
-    this.checkpoints = new SnapshotDirectory(directory.resolve("snapshots"), links);
+    this.snapshots = new SnapshotDirectory(directory.resolve("snapshots"), links);
     this.disk = disk;
     this.faults = faults;
-    this.newest = checkpoints.newest().orElse(null);
+    this.newest = snapshots.newest().orElse(null);
     DurableFiles.deleteTree(live);
-    disk.requireRoom(directory);
+    disk.requireFreeSpace(directory);
     Files.createDirectory(live);
-    this.sharing = links.workIn(live);
+    this.useHardLinks = links.areSupportedIn(live);
     if (newest != null) {
       verify(newest);
     }
@@ -82,14 +82,14 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       long index,
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> events,
-      List<HistoryEvent> lasting,
+      List<HistoryEvent> retained,
       long compacted) {
-    history().add(touched, events, lasting, compacted);
+    history().add(touched, events, retained, compacted);
     applied = new Position(term, index);
   }
 
   @Override
-  public void mark(long term, long index) {
+  public void markApplied(long term, long index) {
     applied = new Position(term, index);
   }
 
@@ -104,24 +104,24 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   @Override
-  public List<HistoryEvent> lastingFrom(String group, long from, int limit) {
-    return read(history -> history.lastingFrom(group, from, limit));
+  public List<HistoryEvent> retainedFrom(String group, long from, int limit) {
+    return read(history -> history.retainedFrom(group, from, limit));
   }
 
   @Override
-  public List<HistoryEvent> lastingBackFrom(String group, long from, int limit) {
-    return read(history -> history.lastingBackFrom(group, from, limit));
+  public List<HistoryEvent> retainedBackFrom(String group, long from, int limit) {
+    return read(history -> history.retainedBackFrom(group, from, limit));
   }
 
   private interface StoreRead {
     List<HistoryEvent> of(HistoryStore history) throws RocksDBException, CorruptDataException;
   }
 
-  private List<HistoryEvent> read(StoreRead reading) {
+  private List<HistoryEvent> read(StoreRead query) {
     try {
-      return reading.of(history());
+      return query.of(history());
     } catch (RocksDBException | CorruptDataException e) {
-      throw failed("cannot read the history", e);
+      throw fatal("cannot read the history", e);
     }
   }
 
@@ -155,18 +155,18 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       if (from == null) {
         Files.createDirectory(directory);
       } else {
-        SnapshotTransfer.cloneInto(checkpoints.path(from), directory, checkpoints.links());
+        SnapshotTransfer.cloneInto(snapshots.path(from), directory, snapshots.links());
       }
       LiveDatabase opened = LiveDatabase.open(directory);
       if (from != null) {
-        SnapshotCheck.holds(from, opened);
+        SnapshotCheck.requirePosition(from, opened);
       }
       ClusterState state = ClusterState.restore(readEntities(opened).stream());
       stateBytes = opened.stateSize();
-      opened.forgetState();
+      opened.deleteState();
       return new OpenedSnapshot(from, new HistoryStore(opened, state), state);
     } catch (IOException | RocksDBException e) {
-      throw failed(from == null ? "cannot open the store" : unreadable(from), e);
+      throw fatal(from == null ? "cannot open the store" : unreadableMessage(from), e);
     }
   }
 
@@ -174,13 +174,13 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     private final @Nullable Position from;
     private final HistoryStore opened;
     private final ClusterState state;
-    private @Nullable HistoryStore needless;
+    private @Nullable HistoryStore toDiscard;
 
     OpenedSnapshot(@Nullable Position from, HistoryStore opened, ClusterState state) {
       this.from = from;
       this.opened = opened;
       this.state = state;
-      this.needless = opened;
+      this.toDiscard = opened;
     }
 
     @Override
@@ -195,20 +195,20 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
 
     @Override
     public void use() {
-      needless = history;
+      toDiscard = history;
       history = opened;
       applied = from;
     }
 
     @Override
     public void close() {
-      HistoryStore discarded = needless;
-      needless = null;
+      HistoryStore discarded = toDiscard;
+      toDiscard = null;
       if (discarded != null) {
         try {
           discarded.db.discard();
         } catch (IOException e) {
-          throw failed("cannot delete the previous live database", e);
+          throw fatal("cannot delete the previous live database", e);
         }
       }
     }
@@ -216,14 +216,14 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
 
   private void verify(Position position) {
     try {
-      SnapshotCheck.verify(checkpoints.path(position));
+      SnapshotCheck.verify(snapshots.path(position));
     } catch (IOException e) {
-      throw failed(unreadable(position), e);
+      throw fatal(unreadableMessage(position), e);
     }
   }
 
-  private String unreadable(Position position) {
-    return "cannot read snapshot " + checkpoints.path(position) + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator from the cluster and add it again with a new id and an empty data directory";
+  private String unreadableMessage(Position position) {
+    return "cannot read snapshot " + snapshots.path(position) + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator from the cluster and add it again with a new id and an empty data directory";
   }
 
   @Override
@@ -242,21 +242,21 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
    * Returns whether there is enough disk space for a snapshot. With hard links, a snapshot needs space only for the state, and allows the log to be purged.
    */
   private boolean hasRoom() {
-    if (sharing && stateBytes <= NEXT_TO_NOTHING) {
+    if (useHardLinks && stateBytes <= SMALL_STATE_BYTES) {
       return true;
     }
     try {
-      long size = stateBytes + (sharing ? 0 : history().db.size());
-      boolean crampedBefore = cramped;
-      cramped = !disk.hasRoomFor(size);
-      if (cramped && !crampedBefore) {
+      long size = stateBytes + (useHardLinks ? 0 : history().db.size());
+      boolean wasLowOnSpace = lowOnSpace;
+      lowOnSpace = !disk.hasRoomFor(size);
+      if (lowOnSpace && !wasLowOnSpace) {
         LOG.warn(
             "not enough disk space for a snapshot; the log will grow until {} MB are free above the watermark",
             size >> 20);
       }
-      return !cramped;
+      return !lowOnSpace;
     } catch (RocksDBException e) {
-      throw failed("cannot determine the database size", e);
+      throw fatal("cannot determine the database size", e);
     }
   }
 
@@ -268,22 +268,22 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       boolean unused = frozen.save();
       return Optional.empty();
     } catch (RocksDBException e) {
-      throw failed("cannot write the history", e);
+      throw fatal("cannot write the history", e);
     }
   }
 
   private Optional<Position> publish(FrozenDatabase frozen, Position position) {
     try {
-      Path draft = checkpoints.draft(position, "taken");
-      if (!frozen.copyTo(draft, sharing)) {
+      Path draft = snapshots.draft(position, "taken");
+      if (!frozen.copyTo(draft, useHardLinks)) {
         DurableFiles.deleteTree(draft);
         return Optional.empty();
       }
       stateBytes = frozen.stateBytes();
-      publishing(() -> checkpoints.publish(draft, position));
+      runPublication(() -> snapshots.publish(draft, position));
       return Optional.of(position);
     } catch (RocksDBException | IOException e) {
-      throw failed("cannot take a snapshot", e);
+      throw fatal("cannot take a snapshot", e);
     }
   }
 
@@ -297,9 +297,9 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   /**
    * Runs publications one at a time across all threads, so that {@code newest} only moves forward.
    */
-  private synchronized void publishing(Publication publication) throws IOException {
+  private synchronized void runPublication(Publication publication) throws IOException {
     publication.run();
-    newest = checkpoints.newest().orElseThrow();
+    newest = snapshots.newest().orElseThrow();
   }
 
   /**
@@ -312,19 +312,19 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       return Optional.empty();
     }
     try {
-      SnapshotCheck.tryOut(checkpoints.path(position), position, checkpoints.links());
+      SnapshotCheck.verifyAndOpen(snapshots.path(position), position, snapshots.links());
     } catch (CorruptSnapshotException e) {
-      throw failed(unreadable(position), e);
+      throw fatal(unreadableMessage(position), e);
     }
-    return Optional.of(new SnapshotTransfer.Reading(checkpoints.path(position), position));
+    return Optional.of(new SnapshotTransfer.OutgoingSnapshot(snapshots.path(position), position));
   }
 
   @Override
   public Incoming receive(Position position) throws IOException {
-    return new SnapshotTransfer.Writing(checkpoints, position) {
+    return new SnapshotTransfer.IncomingSnapshot(snapshots, position) {
       @Override
       public void publish() throws IOException {
-        publishing(super::publish);
+        runPublication(super::publish);
       }
     };
   }
@@ -358,7 +358,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     return open;
   }
 
-  private IllegalStateException failed(String what, Exception e) {
+  private IllegalStateException fatal(String what, Exception e) {
     return faults.fatal("storage: " + what, e);
   }
 }

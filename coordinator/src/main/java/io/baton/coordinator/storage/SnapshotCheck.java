@@ -42,14 +42,14 @@ final class SnapshotCheck {
    * @throws CorruptSnapshotException if the snapshot is corrupt or is not at the expected position
    * @throws IOException if it cannot be read or copied
    */
-  static void tryOut(Path snapshot, Position position, HardLinks links) throws IOException {
+  static void verifyAndOpen(Path snapshot, Position position, HardLinks links) throws IOException {
     verify(snapshot);
     Path copy =
-        snapshot.resolveSibling(snapshot.getFileName() + "-tried" + SnapshotDirectory.DRAFT);
+        snapshot.resolveSibling(snapshot.getFileName() + "-tried" + SnapshotDirectory.DRAFT_SUFFIX);
     try {
       SnapshotTransfer.cloneInto(snapshot, copy, links);
       try (LiveDatabase database = LiveDatabase.open(copy)) {
-        holds(position, database);
+        requirePosition(position, database);
       }
     } catch (RocksDBException e) {
       throw CorruptSnapshotException.of(snapshot, e);
@@ -61,7 +61,7 @@ final class SnapshotCheck {
   /**
    * Throws if the database's last applied entry is not at the given position.
    */
-  static void holds(Position position, LiveDatabase database) throws IOException, RocksDBException {
+  static void requirePosition(Position position, LiveDatabase database) throws IOException, RocksDBException {
     Position written = database.applied().orElse(null);
     if (!position.equals(written)) {
       throw new CorruptSnapshotException(
@@ -79,9 +79,9 @@ final class SnapshotCheck {
     if (!Files.exists(manifest)) {
       throw new CorruptSnapshotException(current + " is corrupt: it does not name an existing MANIFEST");
     }
-    OptionalInt damaged = new ManifestRecords(Files.readAllBytes(manifest)).damaged();
-    if (damaged.isPresent()) {
-      throw new CorruptSnapshotException(manifest + " is corrupt at byte " + damaged.getAsInt());
+    OptionalInt corruptOffset = new ManifestRecords(Files.readAllBytes(manifest)).findCorruption();
+    if (corruptOffset.isPresent()) {
+      throw new CorruptSnapshotException(manifest + " is corrupt at byte " + corruptOffset.getAsInt());
     }
   }
 

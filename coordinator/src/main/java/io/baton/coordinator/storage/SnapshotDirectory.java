@@ -19,12 +19,12 @@ final class SnapshotDirectory {
   /**
    * Keeps the newest snapshot, and the previous one because it may still be being copied.
    */
-  private static final int KEPT = 2;
+  private static final int SNAPSHOTS_TO_KEEP = 2;
 
   /**
    * The suffix of temporary directories, which are deleted at the next start.
    */
-  static final String DRAFT = ".tmp";
+  static final String DRAFT_SUFFIX = ".tmp";
 
   private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)");
 
@@ -67,10 +67,10 @@ final class SnapshotDirectory {
 
   /**
    * Returns an unused temporary path for a snapshot in progress.
-   * @param what distinguishes snapshots that are written concurrently for the same position
+   * @param label distinguishes snapshots that are written concurrently for the same position
    */
-  Path draft(Position position, String what) throws IOException {
-    Path draft = directory.resolve(path(position).getFileName() + "-" + what + DRAFT);
+  Path draft(Position position, String label) throws IOException {
+    Path draft = directory.resolve(path(position).getFileName() + "-" + label + DRAFT_SUFFIX);
     DurableFiles.deleteTree(draft);
     return draft;
   }
@@ -86,14 +86,14 @@ final class SnapshotDirectory {
     } else {
       DurableFiles.move(draft, path);
     }
-    for (Position old : all().stream().skip(KEPT).toList()) {
+    for (Position old : all().stream().skip(SNAPSHOTS_TO_KEEP).toList()) {
       DurableFiles.deleteTree(path(old));
     }
   }
 
   private void deleteDrafts() throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
-      for (Path draft : paths.filter(p -> p.toString().endsWith(DRAFT)).toList()) {
+      for (Path draft : paths.filter(p -> p.toString().endsWith(DRAFT_SUFFIX)).toList()) {
         DurableFiles.deleteTree(draft);
       }
     }

@@ -25,18 +25,18 @@ final class SnapshotTransfer {
   /**
    * Excludes path separators and leading dots, so that a file name from a peer cannot escape the snapshot directory.
    */
-  private static final Pattern FILE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+  private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
   private SnapshotTransfer() {}
 
   /**
    * A snapshot that is being sent. All files are opened up front, so they remain readable if the snapshot is deleted.
    */
-  static final class Reading implements SnapshotStore.Outgoing {
+  static final class OutgoingSnapshot implements SnapshotStore.Outgoing {
     private final SnapshotStore.Position position;
     private final SortedMap<String, FileChannel> channels = new TreeMap<>();
 
-    Reading(Path snapshot, SnapshotStore.Position position) throws IOException {
+    OutgoingSnapshot(Path snapshot, SnapshotStore.Position position) throws IOException {
       this.position = position;
       try (Stream<Path> files = Files.list(snapshot)) {
         for (Path file : files.toList()) {
@@ -78,21 +78,21 @@ final class SnapshotTransfer {
   /**
    * A snapshot that is being received. It is written to a temporary directory, and becomes visible only when it is published.
    */
-  static class Writing implements SnapshotStore.Incoming {
-    private final SnapshotDirectory checkpoints;
+  static class IncomingSnapshot implements SnapshotStore.Incoming {
+    private final SnapshotDirectory snapshots;
     private final SnapshotStore.Position position;
     private final Path draft;
 
-    Writing(SnapshotDirectory checkpoints, SnapshotStore.Position position) throws IOException {
-      this.checkpoints = checkpoints;
+    IncomingSnapshot(SnapshotDirectory snapshots, SnapshotStore.Position position) throws IOException {
+      this.snapshots = snapshots;
       this.position = position;
-      this.draft = checkpoints.draft(position, "received");
+      this.draft = snapshots.draft(position, "received");
       Files.createDirectory(draft);
     }
 
     @Override
     public void append(String file, ByteBuffer data) throws IOException {
-      if (!FILE.matcher(file).matches()) {
+      if (!FILE_NAME.matcher(file).matches()) {
         throw new IOException("invalid snapshot file name '" + file + "'");
       }
       try (FileChannel channel = FileChannel.open(draft.resolve(file), CREATE, APPEND)) {
@@ -104,8 +104,8 @@ final class SnapshotTransfer {
 
     @Override
     public void publish() throws IOException {
-      SnapshotCheck.tryOut(draft, position, checkpoints.links());
-      checkpoints.publish(draft, position);
+      SnapshotCheck.verifyAndOpen(draft, position, snapshots.links());
+      snapshots.publish(draft, position);
     }
 
     @Override

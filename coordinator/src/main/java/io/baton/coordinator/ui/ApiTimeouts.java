@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
  * Waits for API calls on the status page's own threads, with a timeout that is shorter than that of the HTTP port.
  */
 final class ApiTimeouts {
-  static final long MILLIS = 5_000;
+  static final long TIMEOUT_MILLIS = 5_000;
 
   private ApiTimeouts() {}
 
@@ -19,15 +19,15 @@ final class ApiTimeouts {
    * Waits for a call and returns its response.
    * @throws StatusRuntimeException if the call failed or timed out
    */
-  static <T> T await(CompletableFuture<T> answer) {
+  static <T> T await(CompletableFuture<T> response) {
     try {
-      return answer.get(MILLIS, TimeUnit.MILLISECONDS);
+      return response.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw Status.fromThrowable(e).asRuntimeException();
     } catch (TimeoutException e) {
       throw Status.DEADLINE_EXCEEDED.withDescription("the request timed out").asRuntimeException();
     } catch (InterruptedException e) {
-      throw stopping();
+      throw shuttingDown();
     }
   }
 
@@ -35,7 +35,7 @@ final class ApiTimeouts {
    * Rejects a request that arrived so long ago that its client may have given up on it.
    */
   static void requireFresh(long arrivedNanos) {
-    if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(MILLIS)) {
+    if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
       throw Status.UNAVAILABLE
           .withDescription("the request waited too long; nothing was done: try again")
           .asRuntimeException();
@@ -49,11 +49,11 @@ final class ApiTimeouts {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);
     } catch (InterruptedException e) {
-      throw stopping();
+      throw shuttingDown();
     }
   }
 
-  private static StatusRuntimeException stopping() {
+  private static StatusRuntimeException shuttingDown() {
     Thread.currentThread().interrupt();
     return Status.CANCELLED.withDescription("this coordinator is shutting down").asRuntimeException();
   }

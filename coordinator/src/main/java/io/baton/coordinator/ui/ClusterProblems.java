@@ -14,44 +14,44 @@ final class ClusterProblems {
   private ClusterProblems() {}
 
   static List<Problem> of(GetStatusResponse status, ListCoordinatorsResponse coordinators) {
-    List<Problem> found = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     if (coordinators.getLeaderId().isEmpty()) {
       String text = status.getAnsweredBy() + " has no contact with a leader, so the current active members are unknown";
-      found.add(new Problem(true, text, "baton status"));
+      problems.add(new Problem(true, text, "baton status"));
     }
     if (status.getGroupsOfOldCopy() > 0) {
       String text =
           "the coordinators are running on a rolled-back data directory and grant no leases in %d of the groups".formatted(status.getGroupsOfOldCopy());
-      found.add(new Problem(true, text, "baton recover --help"));
+      problems.add(new Problem(true, text, "baton recover --help"));
     }
-    found.addAll(ofSilent(coordinators.getCoordinatorsList()));
+    problems.addAll(unreachableCoordinators(coordinators.getCoordinatorsList()));
     if (status.getReadOnly()) {
-      found.add(Problem.warning("the disk of " + status.getAnsweredBy() + " is nearly full", ""));
+      problems.add(Problem.warning("the disk of " + status.getAnsweredBy() + " is nearly full", ""));
     }
     if (status.hasPaused()) {
-      found.add(Problem.warning("paused" + by(status.getPaused()), "baton resume --cluster"));
+      problems.add(Problem.warning("paused" + attribution(status.getPaused()), "baton resume --cluster"));
     }
     for (String host : status.getDrainedHostsList()) {
       // Members report their own host names, and the command may be pasted into a shell.
-      String word = host.matches("\\w[\\w.:-]*") ? host : "HOST";
-      found.add(Problem.warning("host " + host + " is drained", "baton undrain --host " + word));
+      String safeHost = host.matches("\\w[\\w.:-]*") ? host : "HOST";
+      problems.add(Problem.warning("host " + host + " is drained", "baton undrain --host " + safeHost));
     }
-    return found;
+    return problems;
   }
 
-  private static List<Problem> ofSilent(List<Coordinator> all) {
-    List<Coordinator> silent =
-        all.stream().filter(one -> one.getRaftRole().equals("UNREACHABLE")).toList();
+  private static List<Problem> unreachableCoordinators(List<Coordinator> all) {
+    List<Coordinator> unreachable =
+        all.stream().filter(coordinator -> coordinator.getRaftRole().equals("UNREACHABLE")).toList();
     long voters = all.stream().filter(Coordinator::getVoter).count();
-    long up = voters - silent.stream().filter(Coordinator::getVoter).count();
-    String more = up == voters / 2 + 1 ? "; losing one more would lose the quorum" : "";
-    return silent.stream()
-        .map(one -> "coordinator " + one.getId() + " is not responding to the leader" + more)
+    long up = voters - unreachable.stream().filter(Coordinator::getVoter).count();
+    String quorumWarning = up == voters / 2 + 1 ? "; losing one more would lose the quorum" : "";
+    return unreachable.stream()
+        .map(coordinator -> "coordinator " + coordinator.getId() + " is not responding to the leader" + quorumWarning)
         .map(text -> Problem.warning(text, "baton coordinator list"))
         .toList();
   }
 
-  static String by(Noted note) {
+  static String attribution(Noted note) {
     String name = note.getActor().getName();
     String reason = note.getActor().getReason();
     return (name.isEmpty() ? "" : " by " + name) + (reason.isEmpty() ? "" : ": " + reason);

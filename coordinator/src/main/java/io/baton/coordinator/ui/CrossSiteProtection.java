@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Protects the status page against cross-site requests. A browser presents its client certificate no matter which site triggered the request, and it can reach ports that an attacker cannot. Performs no I/O.
  */
 final class CrossSiteProtection {
-  private static final Pattern ADDRESS =
+  private static final Pattern IP_OR_LOCALHOST =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+]|localhost");
   private static final Pattern PORT = Pattern.compile(":[0-9]+$");
 
@@ -21,7 +21,7 @@ final class CrossSiteProtection {
    */
   private static final Set<String> NO_OTHER_SITE = Set.of("", "none", "same-origin");
 
-  private static final String POLICY =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
@@ -34,16 +34,16 @@ final class CrossSiteProtection {
 
   /**
    * Returns the error response if the request must be rejected, or empty if it may be served.
-   * @param data whether the request is an API call rather than a request for a static file, to which other sites may link
+   * @param isApiCall whether the request is an API call rather than a request for a static file, to which other sites may link
    */
-  Optional<RouteResponse> refusal(RouteRequest request, boolean data) {
-    if (!request.tls() && !isOwn(request.header("host"))) {
+  Optional<RouteResponse> rejection(RouteRequest request, boolean isApiCall) {
+    if (!request.tls() && !isAllowedHost(request.header("host"))) {
       return Optional.of(
           HttpErrors.of(
               421,
               "without TLS, the page is served only at an IP address, localhost, or the host name in this coordinator's http address"));
     }
-    return data && isOfAnotherSite(request)
+    return isApiCall && isCrossSite(request)
         ? Optional.of(HttpErrors.of(403, "cross-site requests are not allowed"))
         : Optional.empty();
   }
@@ -51,33 +51,33 @@ final class CrossSiteProtection {
   /**
    * Returns whether the {@code Host} header names this coordinator. This prevents DNS rebinding, in which an attacker points a domain at this port and so becomes same-origin with the page. With TLS the check is unnecessary, because the browser detects that the certificate is for another name.
    */
-  private boolean isOwn(String header) {
+  private boolean isAllowedHost(String header) {
     String host = PORT.matcher(header.toLowerCase(Locale.ROOT)).replaceFirst("");
-    return ADDRESS.matcher(host).matches() || hostNames.stream().anyMatch(host::equalsIgnoreCase);
+    return IP_OR_LOCALHOST.matcher(host).matches() || hostNames.stream().anyMatch(host::equalsIgnoreCase);
   }
 
   /**
    * Returns whether the request comes from another site. Behind a proxy, {@code Origin} and {@code Host} differ even for the page's own requests, so the browser's {@code Sec-Fetch-Site} takes precedence.
    */
-  private static boolean isOfAnotherSite(RouteRequest request) {
+  private static boolean isCrossSite(RouteRequest request) {
     String site = request.header("sec-fetch-site");
     String origin = request.header("origin");
     String host = request.header("host");
-    boolean own =
+    boolean sameOrigin =
         origin.isEmpty()
             || site.equals("same-origin")
             || origin.equalsIgnoreCase((request.tls() ? "https://" : "http://") + host);
-    return !own || !NO_OTHER_SITE.contains(site);
+    return !sameOrigin || !NO_OTHER_SITE.contains(site);
   }
 
   /**
    * Adds the security headers that restrict the page to its own resources and forbid framing.
    */
-  static RouteResponse confine(RouteResponse reply) {
+  static RouteResponse withSecurityHeaders(RouteResponse reply) {
     return reply
-        .with("content-security-policy", POLICY)
-        .with("x-content-type-options", "nosniff")
-        .with("cross-origin-resource-policy", "same-origin")
-        .with("referrer-policy", "same-origin");
+        .withHeader("content-security-policy", CONTENT_SECURITY_POLICY)
+        .withHeader("x-content-type-options", "nosniff")
+        .withHeader("cross-origin-resource-policy", "same-origin")
+        .withHeader("referrer-policy", "same-origin");
   }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 public final class GroupProblems {
   private final Group group;
   private final List<Member> members;
-  private final List<Problem> found = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
 
   private GroupProblems(Group group, List<Member> members) {
     this.group = group;
@@ -26,20 +26,20 @@ public final class GroupProblems {
    * Returns the problems of a group with the given members, at the given wall-clock time.
    */
   public static List<Problem> of(Group group, List<Member> members, long atMillis) {
-    GroupProblems concerns = new GroupProblems(group, members);
+    GroupProblems finder = new GroupProblems(group, members);
     if (!group.getDeleting()) {
-      concerns.ofSlots(atMillis);
-      concerns.ofOperators();
-      concerns.ofMembers();
-      group.getWarningsList().forEach(text -> concerns.warn(text, "group describe"));
+      finder.checkSlots(atMillis);
+      finder.checkOperatorActions();
+      finder.checkMembers();
+      group.getWarningsList().forEach(text -> finder.warn(text, "group describe"));
     }
-    return List.copyOf(concerns.found);
+    return List.copyOf(finder.problems);
   }
 
   /**
    * Returns the number of slots that should be held.
    */
-  static int wanted(Group group) {
+  static int desiredSlots(Group group) {
     return switch (group.getSpec().getMode()) {
       case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
       case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates();
@@ -50,23 +50,23 @@ public final class GroupProblems {
   /**
    * Returns the number of slots whose holder has started.
    */
-  static int started(Group group) {
+  static int startedSlots(Group group) {
     return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
   }
 
-  private void ofSlots(long atMillis) {
-    int held = started(group);
+  private void checkSlots(long atMillis) {
+    int held = startedSlots(group);
     if (held == 0) {
-      found.add(new Problem(true, "no active member: " + whyNone(), command("explain")));
+      problems.add(new Problem(true, "no active member: " + noActiveReason(), command("explain")));
       return;
     }
-    if (held < wanted(group)) {
-      warn("only " + held + " of " + wanted(group) + " slots have an active member", "status");
+    if (held < desiredSlots(group)) {
+      warn("only " + held + " of " + desiredSlots(group) + " slots have an active member", "status");
     }
-    if (standBys() < 1) {
+    if (standbys() < 1) {
       warn("no standby could take over", "explain");
     }
-    some(
+    warnIfAny(
         group.getLeasesList().stream()
             .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
             .map(Lease::getMember)
@@ -74,11 +74,11 @@ public final class GroupProblems {
             .toList(),
         "finishing work for a handover",
         "leases");
-    long late = atMillis - group.getSpec().getPromoteMillis() / 2;
-    some(
+    long slowStartCutoffMillis = atMillis - group.getSpec().getPromoteMillis() / 2;
+    warnIfAny(
         group.getLeasesList().stream()
             .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
-            .filter(lease -> lease.getGrantedAtMillis() < late)
+            .filter(lease -> lease.getGrantedAtMillis() < slowStartCutoffMillis)
             .map(Lease::getMember)
             .distinct()
             .toList(),
@@ -89,15 +89,15 @@ public final class GroupProblems {
   /**
    * Returns the number of standbys. In all-active and sharded groups, every other member counts as a standby for the one that fails.
    */
-  private int standBys() {
+  private int standbys() {
     return switch (group.getSpec().getMode()) {
       case MODE_SHARDED -> group.getCandidates() - 1;
-      case MODE_ALL_ACTIVE -> wanted(group) - 1;
+      case MODE_ALL_ACTIVE -> desiredSlots(group) - 1;
       default -> group.getCandidates();
     };
   }
 
-  private String whyNone() {
+  private String noActiveReason() {
     if (group.getMembersPresent() == 0) {
       return "no member is present";
     }
@@ -113,7 +113,7 @@ public final class GroupProblems {
     return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is in progress";
   }
 
-  private void ofOperators() {
+  private void checkOperatorActions() {
     if (group.getHeldBackList().stream()
         .map(HeldBack::getRule)
         .anyMatch(List.of("MANUAL", "OBSERVE")::contains)) {
@@ -126,12 +126,12 @@ public final class GroupProblems {
       warn(group.getAgreement().getHolder() + " may still be active by agreement of its peers", "status");
     }
     if (group.hasPaused()) {
-      warn("paused" + ClusterProblems.by(group.getPaused()), "resume");
+      warn("paused" + ClusterProblems.attribution(group.getPaused()), "resume");
     }
   }
 
-  private void ofMembers() {
-    some(
+  private void checkMembers() {
+    warnIfAny(
         members.stream()
             .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
             .filter(member -> member.getReadiness() == Readiness.READINESS_UNHEALTHY)
@@ -141,28 +141,28 @@ public final class GroupProblems {
         "members");
     List<String> drained = group.getDrainedList();
     if (!drained.isEmpty()) {
-      found.add(
-          Problem.warning(are(drained, "drained"), command("undrain") + " " + drained.get(0)));
+      problems.add(
+          Problem.warning(describeMembers(drained, "drained"), command("undrain") + " " + drained.get(0)));
     }
   }
 
-  private void some(List<String> ids, String what, String verb) {
+  private void warnIfAny(List<String> ids, String condition, String subcommand) {
     if (!ids.isEmpty()) {
-      warn(are(ids, what), verb);
+      warn(describeMembers(ids, condition), subcommand);
     }
   }
 
-  private static String are(List<String> ids, String what) {
+  private static String describeMembers(List<String> ids, String condition) {
     return ids.get(0)
         + (ids.size() == 1 ? " is " : " and " + (ids.size() - 1) + " more are ")
-        + what;
+        + condition;
   }
 
-  private void warn(String text, String verb) {
-    found.add(Problem.warning(text, command(verb)));
+  private void warn(String text, String subcommand) {
+    problems.add(Problem.warning(text, command(subcommand)));
   }
 
-  private String command(String verb) {
-    return "baton " + verb + " " + group.getName();
+  private String command(String subcommand) {
+    return "baton " + subcommand + " " + group.getName();
   }
 }

@@ -13,19 +13,19 @@ final class HttpErrors {
 
   static RouteResponse of(int status, String reason) {
     RouteResponse reply = RouteResponse.json(status, json(status, reason) + "\n");
-    return status == 401 ? reply.with("www-authenticate", "Bearer") : reply;
+    return status == 401 ? reply.withHeader("www-authenticate", "Bearer") : reply;
   }
 
   static RouteResponse of(Status status) {
-    return of(code(status), reason(status));
+    return of(httpStatus(status), reason(status));
   }
 
-  static RouteResponse only(String methods) {
-    return of(405, "method not allowed; use " + methods).with("allow", methods);
+  static RouteResponse methodNotAllowed(String methods) {
+    return of(405, "method not allowed; use " + methods).withHeader("allow", methods);
   }
 
   static JsonObject json(Status status) {
-    return json(code(status), reason(status));
+    return json(httpStatus(status), reason(status));
   }
 
   private static JsonObject json(int status, String reason) {
@@ -42,7 +42,7 @@ final class HttpErrors {
   /**
    * Maps a gRPC status to an HTTP status. With a status of 500 or above, a change may have been applied nevertheless.
    */
-  private static int code(Status status) {
+  private static int httpStatus(Status status) {
     return switch (status.getCode()) {
       case INVALID_ARGUMENT, OUT_OF_RANGE -> 400;
       case UNAUTHENTICATED -> 401;

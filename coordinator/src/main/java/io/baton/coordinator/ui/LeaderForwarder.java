@@ -1,7 +1,7 @@
 package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi;
-import io.baton.coordinator.rpc.InProcessApi.Visitor;
+import io.baton.coordinator.rpc.InProcessApi.Client;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.HelloRequest;
@@ -27,9 +27,9 @@ import java.util.function.BiFunction;
  * Forwards the requests that only the leader can serve, so that the status page works on any coordinator. Thread-safe; all methods block.
  */
 final class LeaderForwarder {
-  private static final long CATCH_UP_MILLIS = 2_000;
-  private static final long PAUSE_MILLIS = 20;
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long CATCH_UP_TIMEOUT_MILLIS = 2_000;
+  private static final long POLL_INTERVAL_MILLIS = 20;
+  private static final long LIST_TIMEOUT_MILLIS = 1_000;
 
   private final InProcessApi api;
   private final BiFunction<String, String, Channel> peers;
@@ -45,72 +45,72 @@ final class LeaderForwarder {
   /**
    * Executes a change on behalf of a user. A token is forwarded and the leader authorizes it. A client certificate cannot be forwarded, so in that case this coordinator first catches up with the leader's accounts, authorizes the request itself, and sends it under its own identity.
    */
-  <Q, A> A change(Visitor visitor, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
-    Optional<Channel> other = otherLeader(hello());
+  <Q, A> A executeChange(Client caller, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
+    Optional<Channel> other = remoteLeader(hello());
     if (other.isEmpty()) {
       ApiTimeouts.requireFresh(arrivedNanos);
-      return ApiTimeouts.await(api.call(visitor, method, request));
+      return ApiTimeouts.await(api.call(caller, method, request));
     }
     Channel leader = other.get();
-    Q unused = ApiTimeouts.await(api.admit(visitor, method, request));
-    if (!visitor.authorization().isEmpty() && trust.outward().isSecure()) {
+    Q unused = ApiTimeouts.await(api.authorize(caller, method, request));
+    if (!caller.authorization().isEmpty() && trust.outboundCredentials().isSecure()) {
       Metadata token = new Metadata();
-      token.put(Dialer.AUTHORIZATION, visitor.authorization());
-      Channel asVisitor =
+      token.put(Dialer.AUTHORIZATION, caller.authorization());
+      Channel asCaller =
           ClientInterceptors.intercept(leader, MetadataUtils.newAttachHeadersInterceptor(token));
       ApiTimeouts.requireFresh(arrivedNanos);
-      return ask(asVisitor, method, request, ApiTimeouts.MILLIS);
+      return call(asCaller, method, request, ApiTimeouts.TIMEOUT_MILLIS);
     }
     catchUpWith(leader);
-    Q signed = ApiTimeouts.await(api.admit(visitor, method, request));
+    Q authorized = ApiTimeouts.await(api.authorize(caller, method, request));
     ApiTimeouts.requireFresh(arrivedNanos);
-    return ask(leader, method, signed, ApiTimeouts.MILLIS);
+    return call(leader, method, authorized, ApiTimeouts.TIMEOUT_MILLIS);
   }
 
   private void catchUpWith(Channel leader) {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_MILLIS);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_TIMEOUT_MILLIS);
     HelloRequest hello = HelloRequest.getDefaultInstance();
     long revision =
-        ask(leader, AdminServiceGrpc.getHelloMethod(), hello, ApiTimeouts.MILLIS).getRevision();
+        call(leader, AdminServiceGrpc.getHelloMethod(), hello, ApiTimeouts.TIMEOUT_MILLIS).getRevision();
     while (hello().getRevision() < revision) {
       if (System.nanoTime() - deadline > 0) {
         throw Status.UNAVAILABLE
             .withDescription("this coordinator is behind the leader; nothing was done: try another coordinator")
             .asRuntimeException();
       }
-      ApiTimeouts.pause(PAUSE_MILLIS);
+      ApiTimeouts.pause(POLL_INTERVAL_MILLIS);
     }
   }
 
   /**
    * Lists the coordinators as the leader sees them, because only the leader is in contact with all of them. Falls back to the local view if the leader does not respond.
    */
-  ListCoordinatorsResponse coordinators(HelloResponse own) {
+  ListCoordinatorsResponse coordinators(HelloResponse local) {
     var method = AdminServiceGrpc.getListCoordinatorsMethod();
     ListCoordinatorsRequest request = ListCoordinatorsRequest.newBuilder().setLocal(true).build();
     try {
-      return otherLeader(own)
-          .map(leader -> ask(leader, method, request, LOOK_MILLIS))
-          .orElseGet(() -> ApiTimeouts.await(api.own(method, request)));
-    } catch (StatusRuntimeException silent) {
-      return ApiTimeouts.await(api.own(method, request));
+      return remoteLeader(local)
+          .map(leader -> call(leader, method, request, LIST_TIMEOUT_MILLIS))
+          .orElseGet(() -> ApiTimeouts.await(api.callAsCoordinator(method, request)));
+    } catch (StatusRuntimeException unreachable) {
+      return ApiTimeouts.await(api.callAsCoordinator(method, request));
     }
   }
 
   HelloResponse hello() {
     return ApiTimeouts.await(
-        api.own(AdminServiceGrpc.getHelloMethod(), HelloRequest.getDefaultInstance()));
+        api.callAsCoordinator(AdminServiceGrpc.getHelloMethod(), HelloRequest.getDefaultInstance()));
   }
 
-  private Optional<Channel> otherLeader(HelloResponse own) {
-    LeaderAddress leader = own.getLeader();
-    return leader.getAddress().isEmpty() || leader.getId().equals(own.getCoordinatorId())
+  private Optional<Channel> remoteLeader(HelloResponse local) {
+    LeaderAddress leader = local.getLeader();
+    return leader.getAddress().isEmpty() || leader.getId().equals(local.getCoordinatorId())
         ? Optional.empty()
         : Optional.of(peers.apply(leader.getId(), leader.getAddress()));
   }
 
-  private static <Q, A> A ask(Channel to, MethodDescriptor<Q, A> method, Q request, long millis) {
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
-    return ClientCalls.blockingUnaryCall(to, method, options, request);
+  private static <Q, A> A call(Channel channel, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+    return ClientCalls.blockingUnaryCall(channel, method, options, request);
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.coordinator.ui;
 
-import io.baton.coordinator.rpc.InProcessApi.Pass;
+import io.baton.coordinator.rpc.InProcessApi.ViewerPermit;
 import io.baton.coordinator.security.TrustSettings;
 import io.baton.http.ResponseStream;
 import io.baton.http.RouteResponse;
@@ -20,23 +20,23 @@ import org.slf4j.LoggerFactory;
  */
 final class LiveFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
-  private static final long SHORTEST_PAUSE_MILLIS = 400;
-  private static final long LONGEST_PAUSE_MILLIS = 3_000;
+  private static final long MIN_PAUSE_MILLIS = 400;
+  private static final long MAX_PAUSE_MILLIS = 3_000;
 
   /**
    * The pause between two updates, as a multiple of the time that the last one took.
    */
-  private static final int REST = 10;
+  private static final int PAUSE_FACTOR = 10;
 
   private final Supplier<PageStateReader> readers;
   private final TrustSettings trust;
-  private final Set<SseSubscriber> onlookers = ConcurrentHashMap.newKeySet();
+  private final Set<SseSubscriber> subscribers = ConcurrentHashMap.newKeySet();
 
   /**
    * Two threads, so that one can read the state while the other writes to subscribers.
    */
   private final ScheduledThreadPoolExecutor threads =
-      new ScheduledThreadPoolExecutor(2, StatusPage.threads("baton-ui-feed"));
+      new ScheduledThreadPoolExecutor(2, StatusPage.daemonThreadFactory("baton-ui-feed"));
 
   private boolean running;
 
@@ -51,17 +51,17 @@ final class LiveFeed implements AutoCloseable {
   /**
    * Returns the event stream for an authorized user. The pass is closed when the stream ends.
    */
-  RouteResponse stream(Pass pass) {
-    return RouteResponse.stream("text/event-stream", outlet -> join(pass, outlet))
-        .with("x-accel-buffering", "no");
+  RouteResponse stream(ViewerPermit pass) {
+    return RouteResponse.stream("text/event-stream", output -> subscribe(pass, output))
+        .withHeader("x-accel-buffering", "no");
   }
 
-  private synchronized void join(Pass pass, ResponseStream outlet) {
-    SseSubscriber onlooker = new SseSubscriber(pass, outlet, threads);
-    onlookers.add(onlooker);
-    outlet.whenEnded(
+  private synchronized void subscribe(ViewerPermit pass, ResponseStream output) {
+    SseSubscriber subscriber = new SseSubscriber(pass, output, threads);
+    subscribers.add(subscriber);
+    output.onClose(
         () -> {
-          onlookers.remove(onlooker);
+          subscribers.remove(subscriber);
           pass.close();
         });
     if (!running) {
@@ -70,33 +70,33 @@ final class LiveFeed implements AutoCloseable {
     }
   }
 
-  private synchronized boolean goesOn() {
-    running = !onlookers.isEmpty();
+  private synchronized boolean shouldContinue() {
+    running = !subscribers.isEmpty();
     return running;
   }
 
-  private void tick(@Nullable PageStateReader earlier) {
-    if (!goesOn()) {
+  private void tick(@Nullable PageStateReader previous) {
+    if (!shouldContinue()) {
       return;
     }
-    long began = System.nanoTime();
-    PageStateReader reader = show(earlier);
-    long rest = REST * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-    long pause = Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, rest));
+    long startNanos = System.nanoTime();
+    PageStateReader reader = publish(previous);
+    long scaledPause = PAUSE_FACTOR * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    long pause = Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, scaledPause));
     var unused = threads.schedule(() -> tick(reader), pause, TimeUnit.MILLISECONDS);
   }
 
   /**
    * Reads the state, publishes it, and returns the reader to use for the next update. Failures are not sent to the pages, which detect on their own that updates have stopped.
    */
-  private @Nullable PageStateReader show(@Nullable PageStateReader earlier) {
+  private @Nullable PageStateReader publish(@Nullable PageStateReader previous) {
     try {
-      PageStateReader reader = earlier == null ? readers.get() : earlier;
-      PageState frame = reader.next();
-      onlookers.forEach(onlooker -> onlooker.show(frame, trust.credentials().isSecure()));
+      PageStateReader reader = previous == null ? readers.get() : previous;
+      PageState state = reader.next();
+      subscribers.forEach(subscriber -> subscriber.publish(state, trust.credentials().isSecure()));
       return reader;
     } catch (StatusRuntimeException startingOrBusy) {
-      return earlier;
+      return previous;
     } catch (RuntimeException e) {
       // An uncaught exception would stop the updates for all pages permanently.
       LOG.warn("failed to read the state for the status page", e);

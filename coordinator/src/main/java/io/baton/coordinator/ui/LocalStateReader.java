@@ -22,7 +22,7 @@ import java.util.function.Function;
  * Reads the state that this coordinator has applied, which also works without a quorum. Lists are read in small pages, one after another, so a round is delayed by at most one page. All methods block.
  */
 final class LocalStateReader {
-  static final int PAGE = 200;
+  static final int PAGE_SIZE = 200;
 
   private final InProcessApi api;
 
@@ -36,45 +36,45 @@ final class LocalStateReader {
   GetStatusResponse status() {
     GetStatusRequest request =
         GetStatusRequest.newBuilder().setLocal(true).setWithoutGroups(true).build();
-    return ask(AdminServiceGrpc.getGetStatusMethod(), request);
+    return call(AdminServiceGrpc.getGetStatusMethod(), request);
   }
 
   Group group(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setLocal(true).setName(name).build();
-    return ask(AdminServiceGrpc.getGetGroupMethod(), request).getGroup();
+    return call(AdminServiceGrpc.getGetGroupMethod(), request).getGroup();
   }
 
-  void groups(Consumer<Group> each) {
+  void groups(Consumer<Group> consumer) {
     ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder().setLocal(true);
-    pages(
+    readAllPages(
         page -> {
-          var answer = ask(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
-          answer.getGroupsList().forEach(each);
-          return answer.getNext();
+          var response = call(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
+          response.getGroupsList().forEach(consumer);
+          return response.getNext();
         });
   }
 
   /**
    * Visits the members of one group, or of all groups if {@code group} is empty.
    */
-  void members(String group, Consumer<Member> each) {
+  void members(String group, Consumer<Member> consumer) {
     ListMembersRequest.Builder request =
         ListMembersRequest.newBuilder().setLocal(true).setGroup(group);
-    pages(
+    readAllPages(
         page -> {
-          var answer = ask(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
-          answer.getMembersList().forEach(each);
-          return answer.getNext();
+          var response = call(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
+          response.getMembersList().forEach(consumer);
+          return response.getNext();
         });
   }
 
-  void leases(Consumer<Lease> each) {
+  void leases(Consumer<Lease> consumer) {
     ListLeasesRequest.Builder request = ListLeasesRequest.newBuilder().setLocal(true);
-    pages(
+    readAllPages(
         page -> {
-          var answer = ask(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
-          answer.getLeasesList().forEach(each);
-          return answer.getNext();
+          var response = call(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
+          response.getLeasesList().forEach(consumer);
+          return response.getNext();
         });
   }
 
@@ -82,7 +82,7 @@ final class LocalStateReader {
    * Returns one page of events. No limit is set, because the API scans the same number of events regardless of the limit.
    */
   ListEventsResponse events(long fromRevision, boolean newestFirst) {
-    return ask(
+    return call(
         AdminServiceGrpc.getListEventsMethod(),
         ListEventsRequest.newBuilder()
             .setLocal(true)
@@ -94,14 +94,14 @@ final class LocalStateReader {
   /**
    * Reads pages until one has no continuation token.
    */
-  private static void pages(Function<Page, String> read) {
+  private static void readAllPages(Function<Page, String> read) {
     String token = "";
     do {
-      token = read.apply(Page.newBuilder().setLimit(PAGE).setToken(token).build());
+      token = read.apply(Page.newBuilder().setLimit(PAGE_SIZE).setToken(token).build());
     } while (!token.isEmpty());
   }
 
-  private <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
-    return ApiTimeouts.await(api.own(method, request));
+  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    return ApiTimeouts.await(api.callAsCoordinator(method, request));
   }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.baton.coordinator.rpc.InProcessApi;
-import io.baton.coordinator.rpc.InProcessApi.Visitor;
+import io.baton.coordinator.rpc.InProcessApi.Client;
 import io.baton.http.RouteRequest;
 import io.baton.http.RouteResponse;
 import io.baton.proto.v1.AdminServiceGrpc;
@@ -28,9 +28,9 @@ final class PageApiHandler {
     this.leader = leader;
   }
 
-  RouteResponse answer(String name, RouteRequest request, Visitor visitor, long arrivedNanos) {
+  RouteResponse handle(String name, RouteRequest request, Client caller, long arrivedNanos) {
     if (!request.method().equals("POST")) {
-      return HttpErrors.only("POST");
+      return HttpErrors.methodNotAllowed("POST");
     }
     if (!request.header("content-type").matches("application/json *(;.*)?")) {
       return HttpErrors.of(415, "the content type must be application/json");
@@ -40,16 +40,16 @@ final class PageApiHandler {
           read(
               AdminServiceGrpc.getListMembersMethod(),
               request,
-              visitor,
-              PageApiHandler::fewMembers);
+              caller,
+              PageApiHandler::limitMembers);
       case "ListLeases" ->
-          read(AdminServiceGrpc.getListLeasesMethod(), request, visitor, asked -> asked);
+          read(AdminServiceGrpc.getListLeasesMethod(), request, caller, apiRequest -> apiRequest);
       case "ListEvents" ->
-          read(AdminServiceGrpc.getListEventsMethod(), request, visitor, PageApiHandler::fewEvents);
-      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, visitor, asked -> asked);
+          read(AdminServiceGrpc.getListEventsMethod(), request, caller, PageApiHandler::limitEvents);
+      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, caller, apiRequest -> apiRequest);
       case "Switchover" ->
-          change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor, arrivedNanos);
-      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor, arrivedNanos);
+          change(AdminServiceGrpc.getSwitchoverMethod(), request, caller, arrivedNanos);
+      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, caller, arrivedNanos);
       default -> HttpErrors.of(404, "unknown API call");
     };
   }
@@ -57,54 +57,54 @@ final class PageApiHandler {
   private <Q extends Message, A extends Message> RouteResponse read(
       MethodDescriptor<Q, A> method,
       RouteRequest request,
-      Visitor visitor,
-      UnaryOperator<Q> bound) {
-    return inJson(
-        method, request, asked -> ApiTimeouts.await(api.call(visitor, method, bound.apply(asked))));
+      Client caller,
+      UnaryOperator<Q> applyLimit) {
+    return callWithJson(
+        method, request, apiRequest -> ApiTimeouts.await(api.call(caller, method, applyLimit.apply(apiRequest))));
   }
 
-  private static ListMembersRequest fewMembers(ListMembersRequest asked) {
-    Page page = asked.getPage();
-    return asked.toBuilder().setPage(page.toBuilder().setLimit(few(page.getLimit()))).build();
+  private static ListMembersRequest limitMembers(ListMembersRequest apiRequest) {
+    Page page = apiRequest.getPage();
+    return apiRequest.toBuilder().setPage(page.toBuilder().setLimit(capLimit(page.getLimit()))).build();
   }
 
-  private static ListEventsRequest fewEvents(ListEventsRequest asked) {
-    return asked.toBuilder().setLimit(few(asked.getLimit())).build();
+  private static ListEventsRequest limitEvents(ListEventsRequest apiRequest) {
+    return apiRequest.toBuilder().setLimit(capLimit(apiRequest.getLimit())).build();
   }
 
   /**
    * Caps a page size, because rounds wait while a list is read. A truncated response indicates where to continue.
    */
-  private static int few(int unsignedLimit) {
+  private static int capLimit(int unsignedLimit) {
     return unsignedLimit > 0
-        ? Math.min(unsignedLimit, LocalStateReader.PAGE)
-        : LocalStateReader.PAGE;
+        ? Math.min(unsignedLimit, LocalStateReader.PAGE_SIZE)
+        : LocalStateReader.PAGE_SIZE;
   }
 
   /**
    * Executes a change. The gRPC port may serve unauthenticated clients, but the status page never makes changes for them.
    */
   private <Q extends Message, A extends Message> RouteResponse change(
-      MethodDescriptor<Q, A> method, RouteRequest request, Visitor visitor, long arrivedNanos) {
-    if (!request.tls() || (request.provenName().isEmpty() && visitor.authorization().isEmpty())) {
+      MethodDescriptor<Q, A> method, RouteRequest request, Client caller, long arrivedNanos) {
+    if (!request.tls() || (request.authenticatedName().isEmpty() && caller.authorization().isEmpty())) {
       return HttpErrors.of(
           403, "the page is read-only unless you sign in over TLS with a token or a certificate");
     }
-    return inJson(method, request, asked -> leader.change(visitor, method, asked, arrivedNanos));
+    return callWithJson(method, request, apiRequest -> leader.executeChange(caller, method, apiRequest, arrivedNanos));
   }
 
   @SuppressWarnings("unchecked") // a message's builder builds the same message type
-  private static <Q extends Message, A extends Message> RouteResponse inJson(
+  private static <Q extends Message, A extends Message> RouteResponse callWithJson(
       MethodDescriptor<Q, A> method, RouteRequest request, Function<Q, A> call) {
     Q empty =
         ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller())
             .getMessagePrototype();
-    Message.Builder asked = Objects.requireNonNull(empty).newBuilderForType();
+    Message.Builder apiRequest = Objects.requireNonNull(empty).newBuilderForType();
     try {
-      JsonFormat.parser().merge(request.body(), asked);
-      A answer = call.apply((Q) asked.build());
+      JsonFormat.parser().merge(request.body(), apiRequest);
+      A handle = call.apply((Q) apiRequest.build());
       return RouteResponse.json(
-          200, JsonFormat.printer().omittingInsignificantWhitespace().print(answer));
+          200, JsonFormat.printer().omittingInsignificantWhitespace().print(handle));
     } catch (InvalidProtocolBufferException e) {
       return HttpErrors.of(400, String.valueOf(e.getMessage()));
     }

@@ -28,7 +28,7 @@ final class PageJson {
   /**
    * The maximum number of members listed in a group's row. The page loads the others when the user opens the group.
    */
-  private static final int NAMED = 8;
+  private static final int MAX_LISTED_MEMBERS = 8;
 
   private static final Gson GSON = new Gson();
   private static final Set<String> FAILOVERS =
@@ -45,26 +45,26 @@ final class PageJson {
   static String row(Group group, List<Member> members, long atMillis) {
     Map<String, List<Lease>> leases =
         group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));
-    List<Map<String, Object>> named =
+    List<Map<String, Object>> listed =
         members.stream()
             .sorted(
-                Comparator.comparing((Member one) -> !leases.containsKey(one.getId()))
+                Comparator.comparing((Member item) -> !leases.containsKey(item.getId()))
                     .thenComparing(Member::getPresence))
-            .limit(NAMED)
-            .map(one -> member(one, leases.getOrDefault(one.getId(), List.of())))
+            .limit(MAX_LISTED_MEMBERS)
+            .map(item -> member(item, leases.getOrDefault(item.getId(), List.of())))
             .toList();
     Map<String, Object> row =
         new TreeMap<>(
             Map.of(
                 "name", group.getName(),
-                "mode", word(group.getSpec().getMode()).replace(' ', '-'),
+                "mode", displayName(group.getSpec().getMode()).replace(' ', '-'),
                 "ttlMillis", group.getSpec().getTtlMillis(),
                 "deleting", group.getDeleting(),
-                "held", GroupProblems.started(group),
-                "wanted", GroupProblems.wanted(group),
+                "held", GroupProblems.startedSlots(group),
+                "wanted", GroupProblems.desiredSlots(group),
                 "present", group.getMembersPresent(),
-                "members", named,
-                "more", members.size() - named.size(),
+                "members", listed,
+                "more", members.size() - listed.size(),
                 "concerns", GroupProblems.of(group, members, atMillis)));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
     return GSON.toJson(row);
@@ -74,12 +74,12 @@ final class PageJson {
     return Map.of(
         "id", member.getId(),
         "host", member.getSite().getHost(),
-        "state", leases.isEmpty() ? standing(member) : holding(leases),
+        "state", leases.isEmpty() ? nonHolderState(member) : holderState(leases),
         "slots", leases.size(),
         "epoch", leases.stream().mapToLong(Lease::getEpoch).max().orElse(0));
   }
 
-  private static String holding(List<Lease> leases) {
+  private static String holderState(List<Lease> leases) {
     if (leases.stream()
         .allMatch(lease -> lease.getRevokedAtRevision() != 0 || lease.hasRelease())) {
       return "stopping";
@@ -87,11 +87,11 @@ final class PageJson {
     return leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
   }
 
-  private static String standing(Member member) {
+  private static String nonHolderState(Member member) {
     if (member.getPresence() == Presence.PRESENCE_GONE) {
       return "gone";
     }
-    return member.getDrained() ? "drained" : word(member.getReadiness());
+    return member.getDrained() ? "drained" : displayName(member.getReadiness());
   }
 
   /**
@@ -106,7 +106,7 @@ final class PageJson {
             "slot", event.getSlot(),
             "from", handover.getFrom(),
             "to", event.getMember(),
-            "cause", word(handover.getCause()),
+            "cause", displayName(handover.getCause()),
             "failover", FAILOVERS.contains(handover.getCause().name()),
             "forced", handover.getStop() == StopKind.STOP_KIND_FORCED,
             "beganMillis", beganMillis(event),
@@ -120,21 +120,21 @@ final class PageJson {
     Handover handover = event.getHandover();
     long detected = handover.getDetectedAtMillis();
     long freed = Math.max(detected, handover.getFreedAtMillis());
-    long lastWord = freed - handover.getSilentMillis();
-    return detected == 0 ? event.getAtMillis() : Math.min(detected, lastWord);
+    long silentSince = freed - handover.getSilentMillis();
+    return detected == 0 ? event.getAtMillis() : Math.min(detected, silentSince);
   }
 
   static String cluster(
-      HelloResponse own,
+      HelloResponse local,
       GetStatusResponse status,
       ListCoordinatorsResponse coordinators,
       long atMillis) {
     return GSON.toJson(
         Map.of(
-            "name", own.getClusterName(),
-            "self", own.getCoordinatorId(),
-            "version", own.getVersion(),
-            "revision", own.getRevision(),
+            "name", local.getClusterName(),
+            "self", local.getCoordinatorId(),
+            "version", local.getVersion(),
+            "revision", local.getRevision(),
             "atMillis", atMillis,
             "leader", coordinators.getLeaderId(),
             "term", coordinators.getTerm(),
@@ -142,23 +142,23 @@ final class PageJson {
             "coordinators",
                 coordinators.getCoordinatorsList().stream()
                     .map(
-                        one ->
+                        item ->
                             Map.of(
-                                "id", one.getId(),
-                                "role", one.getRaftRole().toLowerCase(Locale.ROOT),
-                                "http", one.getHttpAddress()))
+                                "id", item.getId(),
+                                "role", item.getRaftRole().toLowerCase(Locale.ROOT),
+                                "http", item.getHttpAddress()))
                     .toList(),
             "concerns", ClusterProblems.of(status, coordinators)));
   }
 
-  static String of(Object plain) {
-    return GSON.toJson(plain);
+  static String of(Object object) {
+    return GSON.toJson(object);
   }
 
   /**
    * Converts an enum constant to display text, such as {@code CAUSE_SESSION_EXPIRED} to "session expired".
    */
-  private static String word(Enum<?> value) {
+  private static String displayName(Enum<?> value) {
     String name = value.name();
     return name.substring(name.indexOf('_') + 1).replace('_', ' ').toLowerCase(Locale.ROOT);
   }

@@ -29,12 +29,12 @@ record PageState(
   /**
    * The maximum number of items per event, small enough for a browser to process between two animation frames.
    */
-  static final int PART = 200;
+  static final int BATCH_SIZE = 200;
 
   /**
    * Returns the server-sent events that update a page from the {@code known} state to this one. The batches are serialized lazily. The last event is a tick, which makes the page render.
    */
-  Iterator<String> since(PageState known, String visitor) {
+  Iterator<String> eventsSince(PageState known, String visitor) {
     String tick =
         "{\"cluster\":%s,\"visitor\":%s,\"historyRead\":%s,\"oldest\":%s,\"silentMillis\":%s}"
             .formatted(
@@ -44,28 +44,28 @@ record PageState(
                 handovers.isEmpty() ? 0 : handovers.firstKey(),
                 silentMillis);
     return Iterators.concat(
-        parts(
+        batches(
             "removed",
             known.rows.keySet().stream()
                 .filter(name -> !rows.containsKey(name))
                 .map(PageJson::of)
                 .toList()),
-        parts("groups", changed(known.rows, rows)),
-        parts("handovers", changed(known.handovers, handovers)),
+        batches("groups", changed(known.rows, rows)),
+        batches("handovers", changed(known.handovers, handovers)),
         List.of(event("tick", tick)).iterator());
   }
 
-  private static <K> List<String> changed(Map<K, String> before, Map<K, String> now) {
-    return now.entrySet().stream()
+  private static <K> List<String> changed(Map<K, String> before, Map<K, String> after) {
+    return after.entrySet().stream()
         .filter(entry -> !entry.getValue().equals(before.get(entry.getKey())))
         .map(Map.Entry::getValue)
         .toList();
   }
 
-  private static Iterator<String> parts(String name, List<String> items) {
+  private static Iterator<String> batches(String name, List<String> items) {
     return Iterators.transform(
-        Iterators.partition(items.iterator(), PART),
-        part -> event(name, "[" + String.join(",", part) + "]"));
+        Iterators.partition(items.iterator(), BATCH_SIZE),
+        batch -> event(name, "[" + String.join(",", batch) + "]"));
   }
 
   static String event(String name, String json) {

@@ -26,29 +26,29 @@ final class PageStateReader {
   /**
    * The number of changed groups above which it is cheaper to read all groups.
    */
-  private static final int MOST_SINGLE_GROUPS = 200;
+  private static final int MAX_INCREMENTAL_GROUPS = 200;
 
   /**
    * The interval between periodic full reads, as a multiple of the time that the last one took.
    */
-  private static final int REST = 50;
+  private static final int FULL_READ_INTERVAL_FACTOR = 50;
 
-  private static final long LONGEST_REST_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long MAX_FULL_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final LocalStateReader lists;
+  private final LocalStateReader reader;
   private final LeaderForwarder leader;
   private final RecentHandovers handovers;
   private final Set<String> changed = new HashSet<>();
   private SortedMap<String, String> rows = new TreeMap<>();
   private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
-  private long followed;
-  private long allDueNanos = System.nanoTime();
+  private long processedRevision;
+  private long fullReadDueNanos = System.nanoTime();
 
   PageStateReader(InProcessApi api, LeaderForwarder leader) {
-    this.lists = new LocalStateReader(api);
+    this.reader = new LocalStateReader(api);
     this.leader = leader;
-    this.followed = leader.hello().getRevision();
-    this.handovers = new RecentHandovers(followed);
+    this.processedRevision = leader.hello().getRevision();
+    this.handovers = new RecentHandovers(processedRevision);
   }
 
   /**
@@ -56,62 +56,62 @@ final class PageStateReader {
    */
   PageState next() {
     HelloResponse own = leader.hello();
-    follow(own.getRevision());
-    if (changed.size() > MOST_SINGLE_GROUPS || System.nanoTime() - allDueNanos >= 0) {
+    processEventsUpTo(own.getRevision());
+    if (changed.size() > MAX_INCREMENTAL_GROUPS || System.nanoTime() - fullReadDueNanos >= 0) {
       readAll();
     } else if (!changed.isEmpty()) {
       rows = new TreeMap<>(rows);
-      changed.forEach(this::read);
+      changed.forEach(this::readGroup);
     }
     changed.clear();
-    handovers.readOlder(lists);
+    handovers.readOlder(reader);
     String cluster =
         PageJson.cluster(own, status, leader.coordinators(own), System.currentTimeMillis());
-    return new PageState(cluster, rows, handovers.copy(), silentMillis(), handovers.isRead());
+    return new PageState(cluster, rows, handovers.copy(), silentMillis(), handovers.isFullyLoaded());
   }
 
-  private void follow(long revision) {
-    while (followed < revision) {
-      ListEventsResponse page = lists.events(followed + 1, false);
-      if (page.getCompactedRevision() > followed) {
-        allDueNanos = System.nanoTime();
+  private void processEventsUpTo(long revision) {
+    while (processedRevision < revision) {
+      ListEventsResponse page = reader.events(processedRevision + 1, false);
+      if (page.getCompactedRevision() > processedRevision) {
+        fullReadDueNanos = System.nanoTime();
       }
-      page.getEventsList().forEach(this::note);
-      followed = page.getNextRevision() == 0 ? page.getRevision() : page.getNextRevision() - 1;
+      page.getEventsList().forEach(this::onEvent);
+      processedRevision = page.getNextRevision() == 0 ? page.getRevision() : page.getNextRevision() - 1;
     }
   }
 
-  private void note(Event event) {
+  private void onEvent(Event event) {
     handovers.add(event);
     if (!event.getGroup().isEmpty()) {
       changed.add(event.getGroup());
     } else if (!event.getType().startsWith("SESSION_")) {
-      allDueNanos = System.nanoTime();
+      fullReadDueNanos = System.nanoTime();
     }
   }
 
   private void readAll() {
-    long began = System.nanoTime();
-    status = lists.status();
+    long startNanos = System.nanoTime();
+    status = reader.status();
     Map<String, List<Member>> members = new HashMap<>();
-    lists.members(
-        "", one -> members.computeIfAbsent(one.getGroup(), none -> new ArrayList<>()).add(one));
+    reader.members(
+        "", member -> members.computeIfAbsent(member.getGroup(), none -> new ArrayList<>()).add(member));
     SortedMap<String, String> all = new TreeMap<>();
-    lists.groups(
+    reader.groups(
         group -> {
           List<Member> own = members.getOrDefault(group.getName(), List.of());
           all.put(group.getName(), PageJson.row(group, own, System.currentTimeMillis()));
         });
     rows = all;
     long now = System.nanoTime();
-    allDueNanos = now + Math.min(LONGEST_REST_NANOS, REST * (now - began));
+    fullReadDueNanos = now + Math.min(MAX_FULL_READ_INTERVAL_NANOS, FULL_READ_INTERVAL_FACTOR * (now - startNanos));
   }
 
-  private void read(String name) {
+  private void readGroup(String name) {
     try {
       List<Member> members = new ArrayList<>();
-      lists.members(name, members::add);
-      rows.put(name, PageJson.row(lists.group(name), members, System.currentTimeMillis()));
+      reader.members(name, members::add);
+      rows.put(name, PageJson.row(reader.group(name), members, System.currentTimeMillis()));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
         throw e;
@@ -122,7 +122,7 @@ final class PageStateReader {
 
   private String silentMillis() {
     Map<String, Long> oldest = new HashMap<>();
-    lists.leases(lease -> oldest.merge(lease.getGroup(), lease.getRenewedMillisAgo(), Math::max));
+    reader.leases(lease -> oldest.merge(lease.getGroup(), lease.getRenewedMillisAgo(), Math::max));
     return rows.keySet().stream()
         .map(name -> oldest.getOrDefault(name, -1L).toString())
         .collect(Collectors.joining(",", "[", "]"));

@@ -1,6 +1,6 @@
 package io.baton.coordinator.ui;
 
-import io.baton.coordinator.rpc.InProcessApi.Pass;
+import io.baton.coordinator.rpc.InProcessApi.ViewerPermit;
 import io.baton.http.ResponseStream;
 import io.grpc.Status;
 import java.util.Iterator;
@@ -12,15 +12,15 @@ import java.util.concurrent.Executor;
  * The event stream of one open status page. Events are sent one at a time. A slow client skips updates, so nothing is queued for it. Thread-safe.
  */
 final class SseSubscriber {
-  private final Pass pass;
-  private final ResponseStream outlet;
+  private final ViewerPermit pass;
+  private final ResponseStream output;
   private final Executor writer;
-  private PageState known = PageState.NONE;
+  private PageState lastSent = PageState.NONE;
   private boolean busy;
 
-  SseSubscriber(Pass pass, ResponseStream outlet, Executor writer) {
+  SseSubscriber(ViewerPermit pass, ResponseStream output, Executor writer) {
     this.pass = pass;
-    this.outlet = outlet;
+    this.output = output;
     this.writer = writer;
   }
 
@@ -28,33 +28,33 @@ final class SseSubscriber {
    * Sends the changes up to the given state, unless an earlier update is still being sent.
    * @param tls whether the cluster uses TLS, which makes signing in possible
    */
-  synchronized void show(PageState frame, boolean tls) {
+  synchronized void publish(PageState state, boolean tls) {
     if (busy) {
       return;
     }
     busy = true;
     String visitor =
-        PageJson.of(Map.of("name", pass.who(), "mayOperate", pass.mayOperate(), "tls", tls));
-    Iterator<String> events = frame.since(known, visitor);
-    known = frame;
+        PageJson.of(Map.of("name", pass.displayName(), "mayOperate", pass.canOperate(), "tls", tls));
+    Iterator<String> events = state.eventsSince(lastSent, visitor);
+    lastSent = state;
     writer.execute(() -> send(events));
   }
 
   private synchronized void send(Iterator<String> events) {
-    Optional<Status> withdrawn = pass.withdrawn();
+    Optional<Status> withdrawn = pass.checkRevoked();
     if (withdrawn.isPresent()) {
-      String why = PageState.event("refused", HttpErrors.json(withdrawn.get()).toString());
-      var unused = outlet.write(why).thenRun(outlet::end);
+      String refusedEvent = PageState.event("refused", HttpErrors.json(withdrawn.get()).toString());
+      var unused = output.write(refusedEvent).thenRun(output::end);
     } else if (events.hasNext()) {
       var unused =
-          outlet
+          output
               .write(events.next())
               .thenAcceptAsync(
                   sent -> {
                     if (sent) {
                       send(events);
                     } else {
-                      outlet.end();
+                      output.end();
                     }
                   },
                   writer);

@@ -25,28 +25,28 @@ final class StaticFiles {
   /**
    * Returns the response for a file. Blocks on disk I/O.
    */
-  static RouteResponse answer(String method, String path) {
+  static RouteResponse serve(String method, String path) {
     if (!method.equals("GET") && !method.equals("HEAD")) {
-      return HttpErrors.only("GET, HEAD");
+      return HttpErrors.methodNotAllowed("GET, HEAD");
     }
     if (path.equals("/ui")) {
       // The redirect is relative, like all of the page's links, because a proxy may serve the page
       // under a path prefix.
-      return RouteResponse.of(302, "text/plain", new byte[0]).with("location", "ui/");
+      return RouteResponse.of(302, "text/plain", new byte[0]).withHeader("location", "ui/");
     }
     Matcher file = FILE.matcher(path.equals("/ui/") ? "/ui/index.html" : path);
     String type = file.matches() ? TYPES.get(file.group(2)) : null;
     if (type == null) {
-      return missing();
+      return notFound();
     }
     try (InputStream bytes = StaticFiles.class.getResourceAsStream(file.group(1))) {
-      return bytes == null ? missing() : RouteResponse.of(200, type, bytes.readAllBytes());
+      return bytes == null ? notFound() : RouteResponse.of(200, type, bytes.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static RouteResponse missing() {
+  private static RouteResponse notFound() {
     return HttpErrors.of(404, "no such file");
   }
 }

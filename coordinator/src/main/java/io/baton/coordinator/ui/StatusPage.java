@@ -26,11 +26,11 @@ import java.util.function.Supplier;
 public final class StatusPage implements Route, AutoCloseable {
   private static final String API = "/ui/api/";
   private static final int THREADS = 4;
-  private static final int WAITING = 128;
+  private static final int QUEUE_CAPACITY = 128;
 
   private final InProcessApi api;
-  private final CrossSiteProtection rules;
-  private final Supplier<PageApiHandler> calls;
+  private final CrossSiteProtection crossSiteProtection;
+  private final Supplier<PageApiHandler> apiHandler;
   private final LiveFeed feed;
   private final ThreadPoolExecutor workers =
       new ThreadPoolExecutor(
@@ -38,8 +38,8 @@ public final class StatusPage implements Route, AutoCloseable {
           THREADS,
           1,
           TimeUnit.MINUTES,
-          new ArrayBlockingQueue<>(WAITING),
-          threads("baton-ui"));
+          new ArrayBlockingQueue<>(QUEUE_CAPACITY),
+          daemonThreadFactory("baton-ui"));
 
   /**
    * Creates the status page. Nothing is read before the first request.
@@ -52,14 +52,14 @@ public final class StatusPage implements Route, AutoCloseable {
       TrustSettings trust,
       List<String> hostNames) {
     this.api = api;
-    this.rules = new CrossSiteProtection(hostNames);
+    this.crossSiteProtection = new CrossSiteProtection(hostNames);
     LeaderForwarder leader = new LeaderForwarder(api, peers, trust);
-    this.calls = Suppliers.memoize(() -> new PageApiHandler(api, leader));
+    this.apiHandler = Suppliers.memoize(() -> new PageApiHandler(api, leader));
     this.feed = new LiveFeed(() -> new PageStateReader(api, leader), trust);
     workers.allowCoreThreadTimeOut(true);
   }
 
-  static ThreadFactory threads(String name) {
+  static ThreadFactory daemonThreadFactory(String name) {
     return work -> {
       Thread thread = new Thread(work, name);
       thread.setDaemon(true);
@@ -68,11 +68,11 @@ public final class StatusPage implements Route, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<RouteResponse> answer(RouteRequest request) {
+  public CompletionStage<RouteResponse> handle(RouteRequest request) {
     long arrivedNanos = System.nanoTime();
     try {
       return CompletableFuture.supplyAsync(
-          () -> CrossSiteProtection.confine(serve(request, arrivedNanos)), workers);
+          () -> CrossSiteProtection.withSecurityHeaders(serve(request, arrivedNanos)), workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.completedFuture(
           HttpErrors.of(503, "too many requests are waiting; nothing was done: try again"));
@@ -81,24 +81,24 @@ public final class StatusPage implements Route, AutoCloseable {
 
   private RouteResponse serve(RouteRequest request, long arrivedNanos) {
     String path = request.uri().getPath();
-    Optional<RouteResponse> refusal = rules.refusal(request, path.startsWith(API));
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Optional<RouteResponse> rejection = crossSiteProtection.rejection(request, path.startsWith(API));
+    if (rejection.isPresent()) {
+      return rejection.get();
     }
     if (!path.startsWith(API)) {
-      return StaticFiles.answer(request.method(), path);
+      return StaticFiles.serve(request.method(), path);
     }
-    InProcessApi.Visitor visitor =
-        new InProcessApi.Visitor(
+    InProcessApi.Client caller =
+        new InProcessApi.Client(
             request.address(), request.session(), request.header("authorization"));
     try {
       String name = path.substring(API.length());
       if (!name.equals("stream")) {
-        return calls.get().answer(name, request, visitor, arrivedNanos);
+        return apiHandler.get().handle(name, request, caller, arrivedNanos);
       }
       return request.method().equals("GET")
-          ? feed.stream(ApiTimeouts.await(api.enter(visitor)))
-          : HttpErrors.only("GET");
+          ? feed.stream(ApiTimeouts.await(api.authorizeViewer(caller)))
+          : HttpErrors.methodNotAllowed("GET");
     } catch (StatusRuntimeException failed) {
       return HttpErrors.of(failed.getStatus());
     }

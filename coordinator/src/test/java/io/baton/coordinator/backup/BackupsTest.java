@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BackupsTest {
-  private final FakeApi api = new FakeApi().founded();
+  private final FakeApi api = new FakeApi().bootstrapped();
   private final OnlineBackupSource backups = new OnlineBackupSource("prod", api, Runnable::run);
 
   private void create(String group) {
     api.apply(CommandRequest.of(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT)));
   }
 
-  private byte[] file() throws IOException {
+  private byte[] writeBackup() throws IOException {
     api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(2, "0.2.0")));
     api.apply(
         CommandRequest.of(
@@ -45,8 +45,8 @@ final class BackupsTest {
   }
 
   @Test
-  void aBackupHoldsTheStateAndItsHistory() throws IOException {
-    Backup backup = BackupFile.read(file());
+  void aBackupContainsTheStateAndItsHistory() throws IOException {
+    Backup backup = BackupFile.read(writeBackup());
 
     assertThat(backup.state().entities()).containsExactlyElementsOf(api.state.entities().toList());
     assertThat(backup.history())
@@ -55,29 +55,29 @@ final class BackupsTest {
   }
 
   @Test
-  void everyTurnedByteAndEveryCutIsNoticed() throws IOException {
-    byte[] whole = file();
-    for (int i = 0; i < whole.length; i++) {
-      byte[] turned = whole.clone();
-      turned[i] ^= 1;
-      byte[] cut = Arrays.copyOf(whole, i);
-      assertThatThrownBy(() -> BackupFile.read(turned)).isInstanceOf(CorruptDataException.class);
-      assertThatThrownBy(() -> BackupFile.read(cut)).isInstanceOf(CorruptDataException.class);
+  void detectsEveryCorruptByteAndEveryTruncation() throws IOException {
+    byte[] intact = writeBackup();
+    for (int i = 0; i < intact.length; i++) {
+      byte[] corrupted = intact.clone();
+      corrupted[i] ^= 1;
+      byte[] truncated = Arrays.copyOf(intact, i);
+      assertThatThrownBy(() -> BackupFile.read(corrupted)).isInstanceOf(CorruptDataException.class);
+      assertThatThrownBy(() -> BackupFile.read(truncated)).isInstanceOf(CorruptDataException.class);
     }
   }
 
   @Test
-  void theScheduleKeepsItsNewestAndLeavesOtherFilesAlone(@TempDir Path directory)
+  void theSchedulerKeepsItsNewestBackupsAndIgnoresOtherFiles(@TempDir Path directory)
       throws IOException {
     Files.createFile(directory.resolve("n1-b-19700101T000000Z.backup"));
-    try (BackupScheduler schedule =
+    try (BackupScheduler scheduler =
         new BackupScheduler(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups)) {
-      for (int half = 0; half <= 6; half++) {
-        create("g" + half);
-        schedule.saveIfDue(Instant.ofEpochSecond(half * 1_800L));
+      for (int halfHour = 0; halfHour <= 6; halfHour++) {
+        create("g" + halfHour);
+        scheduler.saveIfDue(Instant.ofEpochSecond(halfHour * 1_800L));
       }
       // The state has not changed, so the newest backup is still current at this later time.
-      assertThat(schedule.saveIfDue(Instant.ofEpochSecond(86_400)))
+      assertThat(scheduler.saveIfDue(Instant.ofEpochSecond(86_400)))
           .contains(Instant.ofEpochSecond(86_400));
     }
 

@@ -66,7 +66,7 @@ final class RecordedBackupTest {
       assertThat(state.revision()).isGreaterThan(REVISION);
       assertThat(state.sessions()).isEmpty();
       assertThat(state.locks().claims()).isEmpty();
-      assertThat(store.lastingFrom("web", 0, 10))
+      assertThat(store.retainedFrom("web", 0, 10))
           .extracting(HistoryEvent::type)
           .containsSubsequence(HistoryEvent.Type.GROUP_CREATED, HistoryEvent.Type.GROUP_PAUSED);
       assertSettingsAreKept(state);

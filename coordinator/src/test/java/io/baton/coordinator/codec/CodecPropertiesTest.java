@@ -52,39 +52,39 @@ import net.jqwik.api.Property;
 
 class CodecPropertiesTest {
   @Property(tries = 500)
-  void everyRoundComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void everyRoundSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     Round round = new RandomRecords(seed).of(Round.class);
 
-    assertThat(LogCodec.decode(LogCodec.encode(round))).isEqualTo(asItsLevelHasIt(round));
+    assertThat(LogCodec.decode(LogCodec.encode(round))).isEqualTo(asStoredAtItsLevel(round));
   }
 
   /**
    * Returns the round as its feature level stores it. Level 1 does not record which responses a
    * client has acknowledged.
    */
-  private static Round asItsLevelHasIt(Round round) {
+  private static Round asStoredAtItsLevel(Round round) {
     if (round.level() >= FeatureLevel.SECOND) {
       return round;
     }
     List<CommandRequest> requests = new ArrayList<>();
     for (CommandRequest request : round.requests()) {
       RequestId id = request.id();
-      RequestId known =
+      RequestId storedId =
           id == null ? null : new RequestId(id.client(), id.sequence(), id.baseRevision(), 0);
-      requests.add(new CommandRequest(known, request.actor(), request.command()));
+      requests.add(new CommandRequest(storedId, request.actor(), request.command()));
     }
     return new Round(round.id(), round.atMillis(), round.renewals(), requests, round.level());
   }
 
   /** A quadratic algorithm would take about a minute. */
   @Example
-  void aRenewalThatSaysMuchIsReadInTimeThatGrowsWithIt() {
-    Map<String, ReplicationProgress> said = new TreeMap<>();
+  void decodesALargeRenewalInLinearTime() {
+    Map<String, ReplicationProgress> progress = new TreeMap<>();
     for (int i = 0; i < 50_000; i++) {
-      said.put("group-" + i, new ReplicationProgress(i, -1));
+      progress.put("group-" + i, new ReplicationProgress(i, -1));
     }
     Round round =
-        new Round(new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, said)), List.of());
+        new Round(new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, progress)), List.of());
     byte[] bytes = LogCodec.encode(round);
 
     assertTimeoutPreemptively(
@@ -92,7 +92,7 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void aDecisionFromBeforeThereWereReasonsIsStillRead() throws CorruptDataException {
+  void decodesAnOldDecisionWithoutReasons() throws CorruptDataException {
     EventImage old =
         EventImage.newBuilder()
             .setRevision(7)
@@ -108,7 +108,7 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void aHandoverFromBeforeThereWereRecordsIsStillRead() throws CorruptDataException {
+  void decodesAnOldHandoverWithoutARecord() throws CorruptDataException {
     EntityImage old =
         EntityImage.newBuilder()
             .setSlot(
@@ -128,9 +128,9 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void aGroupFromBeforeFailoversWereCountedThatWereOnlyObservedHasNone()
+  void decodesAnOldGroupWithoutACountOfObservedFailovers()
       throws CorruptDataException {
-    GroupInfo now =
+    GroupInfo expected =
         new GroupInfo("orders", GroupSpec.DEFAULT, 3, 2, false, List.of(), OperatingState.NORMAL);
     byte[] old =
         EntityImage.newBuilder()
@@ -143,12 +143,12 @@ class CodecPropertiesTest {
             .build()
             .toByteArray();
 
-    assertThat(EntityCodec.decode(old)).isEqualTo(now);
-    assertThat(EntityCodec.encode(now)).isEqualTo(old);
+    assertThat(EntityCodec.decode(old)).isEqualTo(expected);
+    assertThat(EntityCodec.encode(expected)).isEqualTo(old);
   }
 
   @Property(tries = 50)
-  void everyCommandComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void everyCommandSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     RandomRecords records = new RandomRecords(seed);
     for (Class<?> type : SealedRecords.of(Command.class)) {
       Command command = (Command) records.of(type);
@@ -159,7 +159,7 @@ class CodecPropertiesTest {
   }
 
   @Property(tries = 100)
-  void everyEntityComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void everyEntitySurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     RandomRecords records = new RandomRecords(seed);
     for (Class<?> type : Entity.class.getPermittedSubclasses()) {
       Entity entity = (Entity) records.of(type);
@@ -172,7 +172,7 @@ class CodecPropertiesTest {
   }
 
   @Property(tries = 100)
-  void aHeldSlotComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void aHeldSlotSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     RandomRecords records = new RandomRecords(seed);
     Lease lease = records.of(Lease.class);
     Slot slot =
@@ -188,7 +188,7 @@ class CodecPropertiesTest {
   }
 
   @Property(tries = 50)
-  void everyStoredResultComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void everyStoredResultSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     RandomRecords records = new RandomRecords(seed);
     for (Class<?> type : Outcome.Result.class.getPermittedSubclasses()) {
       StoredResponse stored =
@@ -200,21 +200,21 @@ class CodecPropertiesTest {
   }
 
   @Property(tries = 300)
-  void everyEventComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
+  void everyEventSurvivesARoundTrip(@ForAll long seed) throws CorruptDataException {
     HistoryEvent event = new RandomRecords(seed).of(HistoryEvent.class);
 
     assertThat(HistoryCodec.decode(HistoryCodec.encode(event))).isEqualTo(event);
   }
 
   @Property(tries = 500)
-  void keyBytesStandInTheOrderOfTheKeys(@ForAll long seed) {
+  void keyEncodingPreservesOrder(@ForAll long seed) {
     RandomRecords records = new RandomRecords(seed);
-    Entity.Key one = records.of(Entity.Key.class);
-    Entity.Key other = records.of(Entity.Key.class);
+    Entity.Key first = records.of(Entity.Key.class);
+    Entity.Key second = records.of(Entity.Key.class);
 
-    int bytes = Arrays.compareUnsigned(EntityCodec.encodeKey(one), EntityCodec.encodeKey(other));
+    int bytes = Arrays.compareUnsigned(EntityCodec.encodeKey(first), EntityCodec.encodeKey(second));
 
-    assertThat(Integer.signum(bytes)).isEqualTo(Integer.signum(one.compareTo(other)));
+    assertThat(Integer.signum(bytes)).isEqualTo(Integer.signum(first.compareTo(second)));
   }
 
   @Property(tries = 100)
@@ -226,11 +226,11 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void whatIsOfALevelThatNobodyKnowsYetIsRefusedWithTheVersionThatIsNeeded() {
+  void rejectsAnUnsupportedFeatureLevelAndNamesTheRequiredVersion() {
     byte[] entry = LogEntry.newBuilder().setFormat(FeatureLevel.LATEST + 1).build().toByteArray();
     Round raise = round(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST + 1, "9.1.0"));
     byte[] image =
-        EntityCodec.encode(ClusterInfo.unfounded().raised(FeatureLevel.LATEST + 1, "9.1.0"));
+        EntityCodec.encode(ClusterInfo.beforeBootstrap().withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
 
     assertThatThrownBy(() -> LogCodec.decode(entry))
         .isInstanceOf(CorruptDataException.class)
@@ -245,16 +245,16 @@ class CodecPropertiesTest {
 
   /** Version 0.1.0 reads only field 1 and exits if it is absent. */
   @Example
-  void theFirstVersionFindsNoClusterInTheImageOfALaterLevel() throws Exception {
-    ClusterInfo cluster = ClusterInfo.unfounded();
+  void hidesTheClusterOfALaterLevelFromTheFirstRelease() throws Exception {
+    ClusterInfo cluster = ClusterInfo.beforeBootstrap();
 
     assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster)).hasCluster()).isTrue();
-    assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster.raised(2, "0.2.0"))).hasCluster())
+    assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster.withFeatureLevel(2, "0.2.0"))).hasCluster())
         .isFalse();
   }
 
   @Example
-  void aFieldOfANewerVersionIsRefusedByItsNumber() {
+  void rejectsAnUnknownFieldAndReportsItsNumber() {
     UnknownFieldSet newer =
         UnknownFieldSet.newBuilder()
             .addField(77, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
@@ -270,7 +270,7 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void aCommandOfANewerVersionIsRefused() {
+  void rejectsAnUnknownCommand() {
     assertThatThrownBy(() -> LogCodec.decode(entry(LogRequest.getDefaultInstance())))
         .isInstanceOf(CorruptDataException.class);
   }

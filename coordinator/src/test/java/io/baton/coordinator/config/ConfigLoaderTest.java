@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigLoaderTest {
   /** A valid configuration. Each test changes one part of it. */
-  private static final String GOOD =
+  private static final String VALID =
       """
       cluster: prod
       node: {id: n1, data-dir: /var/lib/baton}
@@ -54,27 +54,27 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void onlyTlsThatIsWholeAndRequiredTakesThePlaceOfInsecure() throws InvalidSettingsException {
-    String secured = GOOD.replace("insecure: true", "tls: {ca: /a, cert: /b, key: /c}");
+  void requiresInsecureUnlessTlsIsFullyConfiguredAndRequired() throws InvalidSettingsException {
+    String secured = VALID.replace("insecure: true", "tls: {ca: /a, cert: /b, key: /c}");
 
-    assertThat(load(secured, Map.of(), Map.of()).config().exposed()).isFalse();
+    assertThat(load(secured, Map.of(), Map.of()).config().isExposed()).isFalse();
     assertThat(problems(secured, Map.of(), Map.of("tls.mode", "prefer")))
         .anyMatch(problem -> problem.contains("not a loopback address"));
-    assertThat(problems(GOOD + "tls: {mode: require}"))
+    assertThat(problems(VALID + "tls: {mode: require}"))
         .anyMatch(problem -> problem.contains("tls.cert: is not set"));
   }
 
   @Test
-  void readsEverythingTheFileSays() throws InvalidSettingsException {
-    ServerConfig config = load(GOOD, Map.of(), Map.of()).config();
+  void readsAllSettingsFromTheFile() throws InvalidSettingsException {
+    ServerConfig config = load(VALID, Map.of(), Map.of()).config();
 
     assertThat(config.cluster()).isEqualTo("prod");
     assertThat(config.node().id()).isEqualTo("n1");
     assertThat(config.node().dataDir()).hasToString("/var/lib/baton");
-    assertThat(config.own().raft().advertise()).hasToString("10.0.0.1:7002");
+    assertThat(config.localEntry().raft().advertise()).hasToString("10.0.0.1:7002");
     assertThat(config.timing().electionMax()).isEqualTo(Duration.ofSeconds(2));
     assertThat(config.lease().maxTtl()).isEqualTo(Duration.ofSeconds(30));
-    assertThat(config.exposed()).isTrue();
+    assertThat(config.isExposed()).isTrue();
     CoordinatorEntry n3 = config.coordinators().get(2);
     assertThat(n3.api().bind()).hasToString("0.0.0.0:7000");
     assertThat(n3.api().advertise()).hasToString("n3.example:7000");
@@ -82,11 +82,11 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void aFlagCountsBeforeTheEnvironmentAndThatBeforeTheFileAndThatBeforeTheDefault()
+  void precedenceIsFlagThenEnvironmentThenFileThenDefault()
       throws InvalidSettingsException {
     Map<String, String> environment =
         Map.of("BATON_NODE_ID", "n2", "BATON_NODE_DATA_DIR", "/env", "BATON_LEASE_MAX_TTL", "20s");
-    ConfigLoader.LoadedConfig loaded = load(GOOD, environment, Map.of("node.data-dir", "/flag"));
+    ConfigLoader.LoadedConfig loaded = load(VALID, environment, Map.of("node.data-dir", "/flag"));
 
     assertThat(loaded.config().node().id()).isEqualTo("n2");
     assertThat(loaded.config().node().dataDir()).hasToString("/flag");
@@ -101,15 +101,15 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void theHostnameIsTheIdWhereACoordinatorIsCalledThat() throws InvalidSettingsException {
-    String text = GOOD.replace("id: n1, data-dir", "data-dir").replace("id: n2,", "id: some-host,");
+  void theIdDefaultsToTheHostnameIfACoordinatorHasThatId() throws InvalidSettingsException {
+    String text = VALID.replace("id: n1, data-dir", "data-dir").replace("id: n2,", "id: some-host,");
 
     assertThat(load(text, Map.of(), Map.of()).config().node().id()).isEqualTo("some-host");
   }
 
   @Test
-  void theHostnameIsNoIdOtherwise() {
-    assertThat(problems(GOOD.replace("id: n1, data-dir", "data-dir")))
+  void theIdIsRequiredIfNoCoordinatorMatchesTheHostname() {
+    assertThat(problems(VALID.replace("id: n1, data-dir", "data-dir")))
         .containsExactly(
             "baton.yaml: node.id: is not set (set it in the file, or with BATON_NODE_ID or"
                 + " --node.id)");
@@ -117,7 +117,7 @@ class ConfigLoaderTest {
 
   @Test
   void theDataDirectoryHasNoDefault() {
-    assertThat(problems(GOOD.replace(", data-dir: /var/lib/baton", "")))
+    assertThat(problems(VALID.replace(", data-dir: /var/lib/baton", "")))
         .containsExactly(
             "baton.yaml: node.data-dir: is not set (set it in the file, or with BATON_NODE_DATA_DIR"
                 + " or --node.data-dir)");
@@ -125,7 +125,7 @@ class ConfigLoaderTest {
 
   @Test
   void variablesAreExpandedWithTheirDefaults() throws InvalidSettingsException {
-    String text = GOOD.replace("/var/lib/baton", "\"${BASE:-/srv}/${NAME}\"");
+    String text = VALID.replace("/var/lib/baton", "\"${BASE:-/srv}/${NAME}\"");
 
     assertThat(load(text, Map.of("NAME", "x"), Map.of()).config().node().dataDir())
         .hasToString("/srv/x");
@@ -163,16 +163,16 @@ class ConfigLoaderTest {
           default-ttl: 4s      | max-ttl: 4s          | baton.yaml:16:3: lease: 'max-ttl' is given twice
           timing:              | timming:             | baton.yaml:12:1: unknown key 'timming' (did you mean 'timing'?)
           """)
-  void oneMistakeIsNamedWithItsPlace(String good, String bad, String expected) {
-    List<String> problems = problems(GOOD.replace(good, bad));
+  void reportsAnErrorWithItsLocation(String good, String bad, String expected) {
+    List<String> problems = problems(VALID.replace(good, bad));
 
     assertThat(problems).anySatisfy(p -> assertThat(p).startsWith(expected));
   }
 
   @Test
-  void keysMayBeWrittenInTheStyleOfOthers() throws InvalidSettingsException {
+  void acceptsAlternativeSpellingsOfKeysAndValues() throws InvalidSettingsException {
     String text =
-        GOOD.replace("data-dir", "dataDir")
+        VALID.replace("data-dir", "dataDir")
             .replace("insecure: true", "Insecure: Yes\nadvanced.disk_floor: 32 MiB")
             .replace("default-ttl: 4s", "DEFAULT_TTL: 4 sec");
     ServerConfig config = load(text, Map.of(), Map.of()).config();
@@ -187,8 +187,8 @@ class ConfigLoaderTest {
    * that.
    */
   @Test
-  void ofAKeyThatIsGivenTwiceTheLaterOneCounts() throws InvalidSettingsException {
-    ConfigLoader.LoadedConfig loaded = load(GOOD + "node.id: n2\n", Map.of(), Map.of());
+  void usesTheLastValueOfADuplicateKey() throws InvalidSettingsException {
+    ConfigLoader.LoadedConfig loaded = load(VALID + "node.id: n2\n", Map.of(), Map.of());
 
     assertThat(loaded.config().node().id()).isEqualTo("n2");
     assertThat(loaded.warnings())
@@ -196,20 +196,20 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void whatATemplateLeavesEmptyTakesItsDefault() throws InvalidSettingsException {
-    String text = GOOD.replace("default-ttl: 4s", "default-ttl:").replace("1s..2s", "null");
+  void usesTheDefaultForAnEmptyOrNullValue() throws InvalidSettingsException {
+    String text = VALID.replace("default-ttl: 4s", "default-ttl:").replace("1s..2s", "null");
     ServerConfig config = load(text, Map.of(), Map.of()).config();
 
     assertThat(config.lease().defaultTtl()).isEqualTo(Duration.ofSeconds(5));
     assertThat(config.timing().electionMin()).isEqualTo(Duration.ofMillis(300));
-    assertThat(problems(GOOD.replace("cluster: prod", "cluster: null")))
+    assertThat(problems(VALID.replace("cluster: prod", "cluster: null")))
         .containsExactly(
             "baton.yaml: cluster: is not set (set it in the file, or with BATON_CLUSTER or"
                 + " --cluster)");
   }
 
   @Test
-  void aVariableThatNoKeyHasIsNoticed() throws InvalidSettingsException {
+  void warnsAboutUnknownEnvironmentVariables() throws InvalidSettingsException {
     Map<String, String> environment =
         Map.of(
             "BATON_DATA_DIR", "/x",
@@ -219,7 +219,7 @@ class ConfigLoaderTest {
             "BATON_SERVICE_HOST", "10.0.0.1",
             "BATON_PORT_7000_TCP_PORT", "7000");
 
-    assertThat(load(GOOD, environment, Map.of()).warnings())
+    assertThat(load(VALID, environment, Map.of()).warnings())
         .containsExactly(
             "environment BATON_DATA_DIR: unknown setting, ignored (did you mean"
                 + " 'BATON_NODE_DATA_DIR'?)",
@@ -228,9 +228,9 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void allMistakesAreNamedAtOnce() {
+  void reportsAllErrorsAtOnce() {
     String text =
-        GOOD.replace("cluster: prod", "cluster: ''")
+        VALID.replace("cluster: prod", "cluster: ''")
             .replace("4s", "x")
             .replace("insecure: true", "insecure: maybe");
 
@@ -241,7 +241,7 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void aFileThatIsNoYamlIsNamedWithThePlaceAndNothingElse() {
+  void reportsOnlyTheSyntaxErrorForInvalidYaml() {
     assertThat(problems("cluster: prod\nnode: {id: n1\n"))
         .singleElement()
         .satisfies(p -> assertThat(p).startsWith("baton.yaml:3:1: "));
@@ -251,9 +251,9 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void everyKeyHasItsOwnNameInTheEnvironment() {
-    assertThat(ConfigKey.NODE_DATA_DIR.environment()).isEqualTo("BATON_NODE_DATA_DIR");
-    assertThat(Arrays.stream(ConfigKey.values()).map(ConfigKey::environment).distinct())
+  void everyKeyHasADistinctEnvironmentVariable() {
+    assertThat(ConfigKey.NODE_DATA_DIR.environmentVariable()).isEqualTo("BATON_NODE_DATA_DIR");
+    assertThat(Arrays.stream(ConfigKey.values()).map(ConfigKey::environmentVariable).distinct())
         .hasSize(ConfigKey.values().length);
   }
 
@@ -272,9 +272,9 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void aHostWithoutAnAddressIsNamed() {
-    String tooLongToBeAskedFor = "x".repeat(64);
-    assertThatThrownBy(HostPort.parse(tooLongToBeAskedFor + ":1")::resolve)
-        .hasMessageContaining(tooLongToBeAskedFor);
+  void theErrorForAnUnresolvableHostNamesTheHost() {
+    String tooLongForDns = "x".repeat(64);
+    assertThatThrownBy(HostPort.parse(tooLongForDns + ":1")::resolve)
+        .hasMessageContaining(tooLongForDns);
   }
 }

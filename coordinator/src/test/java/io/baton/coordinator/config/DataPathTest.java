@@ -14,10 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataPathTest {
-  private static DataPath.Places with(String... directories) {
-    Set<Path> there = Set.of(directories).stream().map(Path::of).collect(Collectors.toSet());
-    return new DataPath.Places(
-        Path.of("/home/baton"), Path.of("/etc/baton"), Path.of("/run"), there::contains);
+  private static DataPath.BaseDirectories withDataIn(String... directories) {
+    Set<Path> existing = Set.of(directories).stream().map(Path::of).collect(Collectors.toSet());
+    return new DataPath.BaseDirectories(
+        Path.of("/home/baton"), Path.of("/etc/baton"), Path.of("/run"), existing::contains);
   }
 
   @ParameterizedTest
@@ -29,15 +29,15 @@ class DataPathTest {
     "./data/../x, /etc/baton/x, /run/x",
     "~other/x, /etc/baton/~other/x, /run/~other/x"
   })
-  void aPathIsWhatItsWriterMeant(String text, String ofFile, String ofFlag) {
-    assertThat(DataPath.of(text, true, with())).isEqualTo(new DataPath(Path.of(ofFile), ""));
-    assertThat(DataPath.of(text, false, with())).isEqualTo(new DataPath(Path.of(ofFlag), ""));
+  void resolvesHomeAndRelativePaths(String text, String fromFile, String fromFlag) {
+    assertThat(DataPath.of(text, true, withDataIn())).isEqualTo(new DataPath(Path.of(fromFile), ""));
+    assertThat(DataPath.of(text, false, withDataIn())).isEqualTo(new DataPath(Path.of(fromFlag), ""));
   }
 
   @Test
-  void dataStaysWhereAnEarlierVersionHasPutIt() {
-    DataPath relative = DataPath.of("data", true, with("/run/data"));
-    DataPath home = DataPath.of("~/data", true, with("/run/~/data"));
+  void keepsUsingTheDirectoryOfAnEarlierVersion() {
+    DataPath relative = DataPath.of("data", true, withDataIn("/run/data"));
+    DataPath home = DataPath.of("~/data", true, withDataIn("/run/~/data"));
 
     assertThat(relative.path()).hasToString("/run/data");
     assertThat(home.path()).hasToString("/run/~/data");
@@ -45,19 +45,19 @@ class DataPathTest {
         .isEqualTo(
             "node.data-dir: '~/data' resolves to /home/baton/data, but the existing data is in"
                 + " /run/~/data, which is used instead: configure that absolute path");
-    assertThat(DataPath.of("data", true, with("/run/data", "/etc/baton/data")).path())
+    assertThat(DataPath.of("data", true, withDataIn("/run/data", "/etc/baton/data")).path())
         .hasToString("/etc/baton/data");
   }
 
   @Test
-  void aCoordinatorsDataAreRecognised(@TempDir Path home) throws IOException {
-    DataPath.Places places = DataPath.Places.ofThisProcess(home.resolve("baton.yaml"));
+  void detectsAnExistingDataDirectory(@TempDir Path home) throws IOException {
+    DataPath.BaseDirectories baseDirectories = DataPath.BaseDirectories.ofThisProcess(home.resolve("baton.yaml"));
     Path data = home.resolve("data");
     Files.createDirectories(data);
-    assertThat(places.hasData().test(data)).isFalse();
+    assertThat(baseDirectories.hasData().test(data)).isFalse();
 
     DataDirectory.open(data, "prod", "n1").close();
 
-    assertThat(places.hasData().test(data)).isTrue();
+    assertThat(baseDirectories.hasData().test(data)).isTrue();
   }
 }

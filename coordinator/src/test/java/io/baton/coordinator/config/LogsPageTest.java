@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class LogsPageTest {
   private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
-  private static final String LEAST =
+  private static final String MINIMAL =
       """
       cluster: prod
       node: {id: n1, data-dir: /data}
@@ -28,7 +28,7 @@ final class LogsPageTest {
       """;
 
   @Test
-  void whatThePageShowsIsTakenAndItsSecretsAreNotRepeated()
+  void loadsTheDocumentedSettingsAndRedactsSecrets()
       throws IOException, InvalidSettingsException {
     String shown =
         YAML.matcher(Files.readString(Path.of("../docs/operations/logging.md")))
@@ -58,20 +58,20 @@ final class LogsPageTest {
           on-failover: {authorization: secret}          | requires on-failover.url
           on-failover: {command: "true", timeout: 2m}   | on-failover.timeout must be between
           """)
-  void aMistakeIsNamedWithItsPlace(String line, String words) {
+  void reportsAnErrorWithItsLocation(String line, String expected) {
     assertThatThrownBy(() -> load(line))
         .isInstanceOfSatisfying(
             InvalidSettingsException.class,
-            refusal ->
-                assertThat(refusal.mistakes())
+            error ->
+                assertThat(error.mistakes())
                     .singleElement()
                     .asString()
-                    .contains("baton.yaml:4:", words)
+                    .contains("baton.yaml:4:", expected)
                     .doesNotContain("secret"));
   }
 
-  private static ConfigLoader.LoadedConfig load(String more) throws InvalidSettingsException {
+  private static ConfigLoader.LoadedConfig load(String extraSettings) throws InvalidSettingsException {
     return ConfigLoader.load(
-        TestSources.of(LEAST + more, Map.of("HOOK_TOKEN", "secret"), Map.of(), "host"));
+        TestSources.of(MINIMAL + extraSettings, Map.of("HOOK_TOKEN", "secret"), Map.of(), "host"));
   }
 }

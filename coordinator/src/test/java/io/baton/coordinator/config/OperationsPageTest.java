@@ -23,7 +23,7 @@ final class OperationsPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2", "n3"})
-  void itsConfigurationIsTaken(String id) throws IOException, InvalidSettingsException {
+  void loadsTheDocumentedConfiguration(String id) throws IOException, InvalidSettingsException {
     Matcher shown = YAML.matcher(Files.readString(PAGE));
     assertThat(shown.find()).isTrue();
 

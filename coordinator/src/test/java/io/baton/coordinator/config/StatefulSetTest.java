@@ -23,7 +23,7 @@ final class StatefulSetTest {
       Path.of("../deploy/src/main/dist/examples/kubernetes-coordinators.yaml");
 
   @Test
-  void eachPodIsACoordinatorUnderTheNameThatKubernetesGivesIt()
+  void eachPodAdvertisesItsKubernetesDnsName()
       throws IOException, InvalidSettingsException {
     Map<Object, Object> kinds = new HashMap<>();
     new Load(LoadSettings.builder().build())
@@ -44,10 +44,10 @@ final class StatefulSetTest {
 
       assertThat(loaded.warnings()).isEmpty();
       assertThat(loaded.config().coordinators()).hasSize(replicas);
-      CoordinatorEntry own = loaded.config().own();
-      assertThat(own.api().advertise()).hasToString(host + ":7000");
-      assertThat(own.http().advertise()).hasToString(host + ":7001");
-      assertThat(own.raft().advertise()).hasToString(host + ":7002");
+      CoordinatorEntry localEntry = loaded.config().localEntry();
+      assertThat(localEntry.api().advertise()).hasToString(host + ":7000");
+      assertThat(localEntry.http().advertise()).hasToString(host + ":7001");
+      assertThat(localEntry.raft().advertise()).hasToString(host + ":7002");
     }
   }
 

@@ -13,9 +13,9 @@ public final class TestSources {
   /** Returns sources for a machine that has no data directory yet. */
   public static ConfigSources of(
       String text, Map<String, String> environment, Map<String, String> flags, String hostname) {
-    DataPath.Places places =
-        new DataPath.Places(
+    DataPath.BaseDirectories baseDirectories =
+        new DataPath.BaseDirectories(
             Path.of("/home/baton"), Path.of("/etc/baton"), Path.of("/run"), path -> false);
-    return new ConfigSources("baton.yaml", text, environment, flags, hostname, places);
+    return new ConfigSources("baton.yaml", text, environment, flags, hostname, baseDirectories);
   }
 }

@@ -18,7 +18,7 @@ class DataDirectoryTest {
   @TempDir Path path;
 
   @Test
-  void anEmptyDirectoryIsMarkedWithAnIdThatStays() throws IOException {
+  void anEmptyDirectoryGetsAStableId() throws IOException {
     DirectoryMarker first = reopen();
 
     assertThat(first.phase()).isEqualTo(DirectoryMarker.Phase.EMPTY);
@@ -26,7 +26,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void anEmptiedDirectoryIsAnotherDirectory() throws IOException {
+  void aWipedDirectoryGetsANewId() throws IOException {
     String before = reopen().directory();
     DurableFiles.deleteTree(path.resolve("d"));
 
@@ -34,11 +34,11 @@ class DataDirectoryTest {
   }
 
   @Test
-  void whatWasDecidedIsThereAfterARestart() throws IOException {
+  void theBootstrapDecisionSurvivesARestart() throws IOException {
     TreeMap<String, String> founders = new TreeMap<>(Map.of("n1", "x", "n2", "y"));
     try (DataDirectory directory = open("c", "n1")) {
-      directory.decide(GROUP, founders);
-      directory.formatted();
+      directory.assignToGroup(GROUP, founders);
+      directory.markFormatted();
     }
 
     assertThat(reopen().phase()).isEqualTo(DirectoryMarker.Phase.MEMBER);
@@ -47,19 +47,19 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aPhaseIsNeverLeftOutAndNeverGoesBack() throws IOException {
+  void phasesCannotBeSkippedOrReversed() throws IOException {
     try (DataDirectory directory = open("c", "n1")) {
-      assertThatThrownBy(directory::formatted).isInstanceOf(IllegalStateException.class);
-      directory.decide(GROUP, new TreeMap<>());
-      directory.formatted();
+      assertThatThrownBy(directory::markFormatted).isInstanceOf(IllegalStateException.class);
+      directory.assignToGroup(GROUP, new TreeMap<>());
+      directory.markFormatted();
 
-      assertThatThrownBy(() -> directory.decide(GROUP, new TreeMap<>()))
+      assertThatThrownBy(() -> directory.assignToGroup(GROUP, new TreeMap<>()))
           .isInstanceOf(IllegalStateException.class);
     }
   }
 
   @Test
-  void aMarkerWithABrokenEscapeIsRefused() throws IOException {
+  void rejectsAMarkerWithAMalformedEscape() throws IOException {
     reopen();
     Files.writeString(path.resolve("d/baton.marker"), "format=1\nc\\uster=c\n");
 
@@ -69,7 +69,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void oneProcessOwnsIt() throws IOException {
+  void rejectsADirectoryThatIsInUse() throws IOException {
     try (DataDirectory held = open("c", "n1")) {
       assertThat(held.path()).exists();
       assertThatThrownBy(() -> open("c", "n1"))
@@ -79,7 +79,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void anotherCoordinatorsDirectoryIsRefused() throws IOException {
+  void rejectsTheDirectoryOfAnotherCoordinator() throws IOException {
     reopen();
 
     assertThatThrownBy(() -> open("c", "n2")).hasMessageContaining("belongs to coordinator n1");
@@ -87,7 +87,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void filesWithoutAMarkerAreRefused() throws IOException {
+  void rejectsANonEmptyDirectoryWithoutAMarker() throws IOException {
     Files.createDirectories(path.resolve("d/raft"));
 
     assertThatThrownBy(() -> open("c", "n1"))
@@ -97,7 +97,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aDamagedMarkerIsRefused() throws IOException {
+  void rejectsACorruptMarker() throws IOException {
     reopen();
     Files.writeString(path.resolve("d/baton.marker"), "format=1\n");
 

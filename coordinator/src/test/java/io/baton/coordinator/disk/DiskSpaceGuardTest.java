@@ -18,7 +18,7 @@ class DiskSpaceGuardTest {
   private final AtomicLong free = new AtomicLong(5_000);
 
   @Test
-  void levelsBeginBelowTheirBounds() {
+  void eachLevelStartsBelowItsThreshold() {
     assertThat(BOUNDS.level(2_000)).isEqualTo(DiskSpaceGuard.Level.OK);
     assertThat(BOUNDS.level(1_999)).isEqualTo(DiskSpaceGuard.Level.READ_ONLY);
     assertThat(BOUNDS.level(1_000)).isEqualTo(DiskSpaceGuard.Level.READ_ONLY);
@@ -26,12 +26,12 @@ class DiskSpaceGuardTest {
   }
 
   @Test
-  void aFullDiskIsNoPlaceToStart() throws IOException {
-    try (DiskSpaceGuard space = new DiskSpaceGuard(free::get, BOUNDS)) {
-      space.requireRoom(DATA);
+  void startupFailsOnAFullDisk() throws IOException {
+    try (DiskSpaceGuard guard = new DiskSpaceGuard(free::get, BOUNDS)) {
+      guard.requireFreeSpace(DATA);
       free.set(10);
 
-      assertThatThrownBy(() -> space.requireRoom(DATA))
+      assertThatThrownBy(() -> guard.requireFreeSpace(DATA))
           .isInstanceOf(UnusableDirectoryException.class)
           .hasMessageStartingWith("/data: ")
           .hasMessageContaining("free up disk space");
@@ -41,14 +41,14 @@ class DiskSpaceGuardTest {
   @Test
   void theProcessStopsBeforeTheDiskIsFull() {
     List<String> faults = new CopyOnWriteArrayList<>();
-    try (DiskSpaceGuard space = new DiskSpaceGuard(free::get, BOUNDS)) {
-      space.watch(
-          (what, cause) -> {
-            faults.add(what);
-            return new IllegalStateException(what, cause);
+    try (DiskSpaceGuard guard = new DiskSpaceGuard(free::get, BOUNDS)) {
+      guard.startMonitoring(
+          (message, cause) -> {
+            faults.add(message);
+            return new IllegalStateException(message, cause);
           });
       free.set(1_500);
-      await().until(() -> space.level() == DiskSpaceGuard.Level.READ_ONLY);
+      await().until(() -> guard.level() == DiskSpaceGuard.Level.READ_ONLY);
       assertThat(faults).isEmpty();
 
       free.set(500);

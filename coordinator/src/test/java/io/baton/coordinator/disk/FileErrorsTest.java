@@ -12,29 +12,29 @@ import org.junit.jupiter.api.Test;
 class FileErrorsTest {
   private static final Path DATA = Path.of("/var/lib/baton");
 
-  private static String said(IOException failure) {
-    return FileErrors.at(DATA, failure);
+  private static String format(IOException failure) {
+    return FileErrors.format(DATA, failure);
   }
 
   @Test
-  void aReasonWithoutAPlaceGetsOne() {
-    assertThat(said(new IOException("No space left on device")))
+  void addsThePathToAMessageWithoutOne() {
+    assertThat(format(new IOException("No space left on device")))
         .isEqualTo("/var/lib/baton: No space left on device");
   }
 
   @Test
-  void aPlaceWithoutAReasonGetsOne() {
-    assertThat(said(new AccessDeniedException("/var/lib/baton/baton.lock")))
+  void addsAReasonToAMessageThatIsOnlyAPath() {
+    assertThat(format(new AccessDeniedException("/var/lib/baton/baton.lock")))
         .isEqualTo("/var/lib/baton/baton.lock: permission denied");
-    assertThat(said(new NoSuchFileException("/var/lib/baton")))
+    assertThat(format(new NoSuchFileException("/var/lib/baton")))
         .isEqualTo("/var/lib/baton: no such file or directory");
   }
 
   @Test
-  void whatNamesBothStaysAsItIs() {
-    assertThat(said(new FileSystemException("/var/lib/baton/x", null, "Read-only file system")))
+  void keepsAMessageThatHasPathAndReason() {
+    assertThat(format(new FileSystemException("/var/lib/baton/x", null, "Read-only file system")))
         .isEqualTo("/var/lib/baton/x: Read-only file system");
-    assertThat(said(new UnusableDirectoryException("/var/lib/baton is in use by another process")))
+    assertThat(format(new UnusableDirectoryException("/var/lib/baton is in use by another process")))
         .isEqualTo("/var/lib/baton is in use by another process");
   }
 }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FsyncProbeTest {
   @Test
-  void aFewWritesAreTimedAndLeaveNothingBehind(@TempDir Path directory) {
-    Diagnostics.Disk disk = FsyncProbe.in(directory);
+  void timesAFewWritesAndLeavesNoFiles(@TempDir Path directory) {
+    Diagnostics.Disk disk = FsyncProbe.measure(directory);
 
     assertThat(disk.failure()).isEmpty();
     assertThat(disk.fsyncMicros()).hasSizeBetween(1, 5);
@@ -19,8 +19,8 @@ final class FsyncProbeTest {
   }
 
   @Test
-  void aFailureIsToldWithItsPlace(@TempDir Path directory) {
-    Diagnostics.Disk disk = FsyncProbe.in(directory.resolve("gone"));
+  void reportsAFailureWithItsPath(@TempDir Path directory) {
+    Diagnostics.Disk disk = FsyncProbe.measure(directory.resolve("gone"));
 
     assertThat(disk.failure()).contains(directory.resolve("gone").toString());
     assertThat(disk.fsyncMicros()).isEmpty();

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CommandHookTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final FailoverNotification notice = Notices.of("web", 100);
+  private final FailoverNotification notification = Notices.of("web", 100);
 
   @Test
-  void aCommandGetsTheNoticeInVariablesAndOnItsInput(@TempDir Path directory) throws Exception {
+  void passesTheNotificationInEnvironmentVariablesAndOnStdin(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("told");
     String names = "$BATON_CLUSTER $BATON_GROUP $BATON_SLOT $BATON_FROM $BATON_TO $BATON_EPOCH";
 
-    new CommandHook("{ echo " + names + " $BATON_CAUSE; cat; } >'" + file + "'", LONG).tell(notice);
+    new CommandHook("{ echo " + names + " $BATON_CAUSE; cat; } >'" + file + "'", TIMEOUT).deliver(notification);
 
     assertThat(Files.readAllLines(file))
         .containsExactly(
@@ -35,10 +35,10 @@ final class CommandHookTest {
   }
 
   @Test
-  void oneThatFailsIsQuotedByItsLastWordsHoweverMuchItSays() {
-    CommandHook talkative = new CommandHook("seq 50000; echo no route >&2; exit 3", LONG);
+  void reportsOnlyTheOutputTailOfAFailedCommand() {
+    CommandHook verbose = new CommandHook("seq 50000; echo no route >&2; exit 3", TIMEOUT);
 
-    assertThatThrownBy(() -> talkative.tell(notice))
+    assertThatThrownBy(() -> verbose.deliver(notification))
         .isInstanceOf(IOException.class)
         .message()
         .startsWith("exit code 3: ")
@@ -47,28 +47,28 @@ final class CommandHookTest {
   }
 
   @Test
-  void oneThatHangsIsKilled() {
-    assertThatThrownBy(() -> new CommandHook("sleep 600", Duration.ofMillis(50)).tell(notice))
+  void killsACommandThatTimesOut() {
+    assertThatThrownBy(() -> new CommandHook("sleep 600", Duration.ofMillis(50)).deliver(notification))
         .hasMessage("killed after 50ms");
   }
 
   @Test
-  void whatItHasStartedEndsWithIt(@TempDir Path directory) throws IOException {
+  void killsChildProcessesWithTheCommand(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("pid");
-    CommandHook parent = new CommandHook("sleep 600 & echo $! >'" + file + "'; wait", LONG);
+    CommandHook parent = new CommandHook("sleep 600 & echo $! >'" + file + "'; wait", TIMEOUT);
     ExecutorService caller = Executors.newSingleThreadExecutor();
     var unused =
         caller.submit(
             () -> {
-              parent.tell(notice);
-              return notice;
+              parent.deliver(notification);
+              return notification;
             });
-    await().atMost(LONG).until(() -> Files.exists(file) && Files.readString(file).endsWith("\n"));
+    await().atMost(TIMEOUT).until(() -> Files.exists(file) && Files.readString(file).endsWith("\n"));
     ProcessHandle child = ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).get();
 
     caller.shutdownNow();
 
     // A killed process that has not been reaped yet has no command.
-    await().atMost(LONG).until(() -> child.info().command().isEmpty());
+    await().atMost(TIMEOUT).until(() -> child.info().command().isEmpty());
   }
 }

@@ -26,20 +26,20 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the whole path from a history event to an HTTP request at a webhook server. */
 final class FailoverHooksTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final List<String> posted = new CopyOnWriteArrayList<>();
-  private final Queue<Integer> refusals = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean leads = new AtomicBoolean(true);
+  private final Queue<Integer> errorStatuses = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean isLeader = new AtomicBoolean(true);
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
   FailoverHooksTest() throws IOException {
-    server.createContext("/secret", this::answer);
+    server.createContext("/secret", this::handle);
     server.start();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       posted.add(
           String.join(
@@ -47,7 +47,7 @@ final class FailoverHooksTest {
               exchange.getRequestMethod(),
               exchange.getRequestHeaders().getFirst("Authorization"),
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
-      exchange.sendResponseHeaders(Optional.ofNullable(refusals.poll()).orElse(204), -1);
+      exchange.sendResponseHeaders(Optional.ofNullable(errorStatuses.poll()).orElse(204), -1);
     }
   }
 
@@ -57,43 +57,43 @@ final class FailoverHooksTest {
   }
 
   @Test
-  void aFailoverIsPostedUntilItIsTakenAndASwitchoverIsNot() {
-    refusals.add(503);
+  void retriesAFailoverUntilAcceptedAndSkipsASwitchover() {
+    errorStatuses.add(503);
     try (FailoverHooks hooks = hooks(false)) {
-      hooks.changed(Notices.event("web", 0, 100, Cause.SWITCHOVER));
-      hooks.changed(Notices.event("web", 0, 200, Cause.UNHEALTHY));
+      hooks.onEvent(Notices.event("web", 0, 100, Cause.SWITCHOVER));
+      hooks.onEvent(Notices.event("web", 0, 200, Cause.UNHEALTHY));
 
-      await().atMost(LONG).until(() -> posted.size() == 2);
-      assertThat(posted).allMatch(one -> one.matches("(?s)POST Bearer x \\{.*\"epoch\":200,.*"));
+      await().atMost(TIMEOUT).until(() -> posted.size() == 2);
+      assertThat(posted).allMatch(request -> request.matches("(?s)POST Bearer x \\{.*\"epoch\":200,.*"));
     }
   }
 
   @Test
-  void whoComesToLeadPostsWhatItHasKept() {
-    leads.set(false);
+  void aNewLeaderPostsItsBacklog() {
+    isLeader.set(false);
     try (FailoverHooks hooks = hooks(true)) {
-      hooks.changed(Notices.event("web", 0, 100, Cause.SWITCHOVER));
-      leads.set(true);
+      hooks.onEvent(Notices.event("web", 0, 100, Cause.SWITCHOVER));
+      isLeader.set(true);
 
-      await().atMost(LONG).until(() -> posted.size() == 1);
+      await().atMost(TIMEOUT).until(() -> posted.size() == 1);
       assertThat(posted.get(0)).contains("\"planned\":true", "\"text\":\"LEASE_STARTED\"");
     }
   }
 
   @Test
   void aRedirectIsAFailureAndItsMessageHidesThePath() {
-    refusals.add(302);
+    errorStatuses.add(302);
 
-    assertThatThrownBy(() -> new Webhook(url(port()), "", LONG).tell(Notices.of("web", 1)))
+    assertThatThrownBy(() -> new Webhook(url(port()), "", TIMEOUT).deliver(Notices.of("web", 1)))
         .hasMessage("127.0.0.1 responded with status 302");
   }
 
   @Test
-  void aServerThatSaysNothingIsNotWaitedFor() throws IOException {
-    try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Webhook receiver = new Webhook(url(mute.getLocalPort()), "", Duration.ofMillis(50));
+  void timesOutIfTheServerDoesNotRespond() throws IOException {
+    try (ServerSocket unresponsive = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Webhook webhook = new Webhook(url(unresponsive.getLocalPort()), "", Duration.ofMillis(50));
 
-      assertThatThrownBy(() -> receiver.tell(Notices.of("web", 1)))
+      assertThatThrownBy(() -> webhook.deliver(Notices.of("web", 1)))
           .isInstanceOf(IOException.class)
           .hasMessageNotContaining("secret");
     }
@@ -101,8 +101,8 @@ final class FailoverHooksTest {
 
   private FailoverHooks hooks(boolean planned) {
     HookConfig config =
-        new HookConfig(Optional.empty(), Optional.of(url(port())), "Bearer x", LONG, planned);
-    return new FailoverHooks("prod", config, leads::get, event -> event.type().name());
+        new HookConfig(Optional.empty(), Optional.of(url(port())), "Bearer x", TIMEOUT, planned);
+    return new FailoverHooks("prod", config, isLeader::get, event -> event.type().name());
   }
 
   private int port() {

@@ -17,53 +17,53 @@ final class HookBacklogTest {
   private final FailoverNotification second = Notices.of("web", 200);
 
   @Test
-  void theLeaderCallsOnceForAFailover() {
+  void theLeaderCallsTheHookOncePerFailover() {
     backlog.add(first, 0);
 
-    assertThat(backlog.begin(true, 0)).containsExactly(first);
-    assertThat(backlog.begin(true, SECOND)).isEmpty();
-    backlog.succeeded(first);
+    assertThat(backlog.startDueCalls(true, 0)).containsExactly(first);
+    assertThat(backlog.startDueCalls(true, SECOND)).isEmpty();
+    backlog.onSuccess(first);
     assertThat(backlog.isEmpty()).isTrue();
   }
 
   @Test
-  void aFollowerThatComesToLeadCallsForTheLastMinute() {
+  void aNewLeaderCallsTheHookForFailoversOfTheLastMinute() {
     backlog.add(first, 0);
     backlog.add(second, 30 * SECOND);
 
-    assertThat(backlog.begin(false, 61 * SECOND)).isEmpty();
-    assertThat(backlog.begin(true, 62 * SECOND)).containsExactly(second);
+    assertThat(backlog.startDueCalls(false, 61 * SECOND)).isEmpty();
+    assertThat(backlog.startDueCalls(true, 62 * SECOND)).containsExactly(second);
   }
 
   @Test
-  void theLeaderForgetsNothingThatOnlyHadToWait() {
+  void theLeaderNeverDropsACallThatItHasNotAttempted() {
     backlog.add(first, 0);
 
-    assertThat(backlog.begin(true, 600 * SECOND)).containsExactly(first);
+    assertThat(backlog.startDueCalls(true, 600 * SECOND)).containsExactly(first);
   }
 
   @Test
-  void aGroupsFailoversGoInOrderAndHoldNoOtherGroupUp() {
+  void callsAreOrderedPerGroupAndDoNotBlockOtherGroups() {
     FailoverNotification other = Notices.of("mail", 300);
-    List.of(first, second, other).forEach(notice -> backlog.add(notice, 0));
+    List.of(first, second, other).forEach(notification -> backlog.add(notification, 0));
 
-    assertThat(backlog.begin(true, 0)).containsExactly(first, other);
-    backlog.failed(first, "down", 0);
-    assertThat(backlog.begin(true, SECOND - 1)).isEmpty();
-    assertThat(backlog.begin(true, SECOND)).containsExactly(first);
-    backlog.succeeded(first);
-    assertThat(backlog.begin(true, SECOND)).containsExactly(second);
+    assertThat(backlog.startDueCalls(true, 0)).containsExactly(first, other);
+    backlog.onFailure(first, "down", 0);
+    assertThat(backlog.startDueCalls(true, SECOND - 1)).isEmpty();
+    assertThat(backlog.startDueCalls(true, SECOND)).containsExactly(first);
+    backlog.onSuccess(first);
+    assertThat(backlog.startDueCalls(true, SECOND)).containsExactly(second);
   }
 
   @Test
-  void aHookThatFailsIsTriedLessAndLessOftenForAMinute() {
+  void retriesWithExponentialBackoffForAMinute() {
     backlog.add(first, 0);
     List<Long> tried = new ArrayList<>();
 
     for (long second = 0; second < 300; second++) {
-      for (FailoverNotification notice : backlog.begin(true, second * SECOND)) {
+      for (FailoverNotification notification : backlog.startDueCalls(true, second * SECOND)) {
         tried.add(second);
-        backlog.failed(notice, "down", second * SECOND);
+        backlog.onFailure(notification, "down", second * SECOND);
       }
     }
 
@@ -73,9 +73,9 @@ final class HookBacklogTest {
   }
 
   @Test
-  void theSlotsThatAMemberLostTogetherAreOneFailover() {
+  void slotsThatAMemberLostTogetherCountAsOneFailover() {
     backlog.add(first, 0);
-    backlog.begin(true, 0).forEach(backlog::succeeded);
+    backlog.startDueCalls(true, 0).forEach(backlog::onSuccess);
 
     backlog.add(Notices.of(Notices.event("web", 1, 100, Cause.SESSION_EXPIRED)), 0);
 
@@ -83,13 +83,13 @@ final class HookBacklogTest {
   }
 
   @Test
-  void callsAndWhatWaitsForThemHaveBounds() {
-    for (int group = 0; group <= HookBacklog.MOST; group++) {
+  void limitsConcurrentAndPendingCalls() {
+    for (int group = 0; group <= HookBacklog.MAX_PENDING; group++) {
       backlog.add(Notices.of("g" + group, 100), 0);
     }
 
-    assertThat(backlog.begin(true, 0)).hasSize(HookBacklog.AT_ONCE);
-    assertThat(backlog.begin(true, 0)).isEmpty();
+    assertThat(backlog.startDueCalls(true, 0)).hasSize(HookBacklog.MAX_CONCURRENT_CALLS);
+    assertThat(backlog.startDueCalls(true, 0)).isEmpty();
     assertThat(warnings)
         .containsExactly(
             "skipped for group=g10000 epoch=100: the backlog is full (10000 pending calls)");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class LogLevelControllerTest {
-  private static final String AT_START = "baton=info,raft=error,grpc=info";
+  private static final String STARTUP_LEVELS = "baton=info,raft=error,grpc=info";
 
   private final AtomicLong nanos = new AtomicLong();
   private final List<Runnable> timers = new ArrayList<>();
@@ -29,32 +29,32 @@ final class LogLevelControllerTest {
   }
 
   @Test
-  void aChangeTakesThePlaceOfTheOneBefore() {
+  void aChangeReplacesThePreviousChange() {
     levels.set(LogLevels.parse("raft=debug"), Duration.ZERO);
     assertThat(logback.getLogger("org.apache.ratis.server.Any").isDebugEnabled()).isTrue();
 
     levels.set(LogLevels.parse("warn"), Duration.ZERO);
-    assertThat(levels.inForce().levels().text()).isEqualTo("baton=warn,raft=error,grpc=info");
+    assertThat(levels.effectiveLevels().levels().text()).isEqualTo("baton=warn,raft=error,grpc=info");
   }
 
   @Test
-  void aChangeForSomeTimeEnds() {
+  void aTemporaryChangeExpires() {
     levels.set(LogLevels.parse("debug"), Duration.ofMinutes(10));
     nanos.addAndGet(Duration.ofMinutes(4).toNanos());
-    assertThat(levels.inForce().left()).isEqualTo(Duration.ofMinutes(6));
+    assertThat(levels.effectiveLevels().remaining()).isEqualTo(Duration.ofMinutes(6));
 
     timers.get(0).run();
-    assertThat(levels.inForce())
-        .isEqualTo(new LogLevelController.InForce(LogLevels.parse(AT_START), Duration.ZERO));
+    assertThat(levels.effectiveLevels())
+        .isEqualTo(new LogLevelController.EffectiveLevels(LogLevels.parse(STARTUP_LEVELS), Duration.ZERO));
   }
 
   @Test
-  void theTimeOfAnEarlierChangeEndsNoLaterOne() {
+  void theTimerOfAnEarlierChangeDoesNotRevertALaterChange() {
     levels.set(LogLevels.parse("debug"), Duration.ofMinutes(10));
     levels.set(LogLevels.parse("trace"), Duration.ZERO);
 
     timers.get(0).run();
-    assertThat(levels.inForce().levels().of(LogComponent.BATON)).isEqualTo("trace");
+    assertThat(levels.effectiveLevels().levels().levelName(LogComponent.BATON)).isEqualTo("trace");
   }
 
   @ParameterizedTest
@@ -65,12 +65,12 @@ final class LogLevelControllerTest {
         "raft:debug baton:warn",
         "warn;raft=debug,"
       })
-  void levelsAreReadAsPeopleWriteThem(String text) {
+  void parsesCommonSpellingsOfLevels(String text) {
     assertThat(LogLevels.parse(text).text()).isEqualTo("baton=warn,raft=debug");
   }
 
   @Test
-  void anUnknownWordIsNamed() {
+  void rejectsAnUnknownLevelOrComponent() {
     assertThatThrownBy(() -> LogLevels.parse("loud"))
         .hasMessage("'loud' is not one of off, error, warn, info, debug, trace");
     assertThatThrownBy(() -> LogLevels.parse("audit=off"))

@@ -43,13 +43,13 @@ final class LogSetupTest {
    * JVM.
    */
   @AfterEach
-  void levelsBack() {
+  void resetLevels() {
     logback.getLogger("ROOT").setLevel(Level.INFO);
     logback.getLogger("io.grpc").setLevel(Level.INFO);
   }
 
   @Test
-  void inJsonALineIsOneObjectWhateverItHolds() {
+  void jsonFormatWritesOneObjectPerLine() {
     LogSetup.apply(logback, new LogConfig(LogLevels.NONE, true));
 
     logback
@@ -70,7 +70,7 @@ final class LogSetupTest {
   }
 
   @Test
-  void noLevelSilencesTheAuditOrShowsWhatIsOnTheWire() {
+  void noLevelDisablesTheAuditLogOrEnablesFrameLogging() {
     LogSetup.apply(logback, new LogConfig(LogLevels.parse("off,grpc=trace"), false));
 
     logback.getLogger("baton").error("unwanted");
@@ -83,7 +83,7 @@ final class LogSetupTest {
   }
 
   @Test
-  void ofAFloodFromGrpcSomeLinesPassEachAsOne() {
+  void throttlesGrpcMessagesAndLogsEachOnOneLine() {
     GrpcLogBridge handler = new GrpcLogBridge(logback, () -> 0);
     LogRecord record = new LogRecord(java.util.logging.Level.WARNING, "from {0}");
     record.setLoggerName("io.grpc.Any");

@@ -36,9 +36,9 @@ class CoordinatorMetersTest {
   private MeasuredNode node;
 
   @BeforeEach
-  void lead() throws IOException {
-    node = another();
-    node.lead(1);
+  void startLeader() throws IOException {
+    node = newNode();
+    node.becomeLeader(1);
     node.accept(new GroupCommand.CreateGroup("g", GroupSpec.DEFAULT));
   }
 
@@ -47,9 +47,9 @@ class CoordinatorMetersTest {
     stores.forEach(RocksStore::close);
   }
 
-  private MeasuredNode another() throws IOException {
-    Path own = Files.createTempDirectory(directory, "store");
-    stores.add(0, new RocksStore(own, Disks.ROOMY, IllegalStateException::new));
+  private MeasuredNode newNode() throws IOException {
+    Path storeDirectory = Files.createTempDirectory(directory, "store");
+    stores.add(0, new RocksStore(storeDirectory, Disks.UNLIMITED, IllegalStateException::new));
     return new MeasuredNode(stores.get(0));
   }
 
@@ -69,15 +69,15 @@ class CoordinatorMetersTest {
   }
 
   @Test
-  void aGroupHasAnActiveOnceItsHolderHasStarted() {
+  void aSlotCountsAsActiveOnceItsHolderHasStarted() {
     node.join("g", "a", Readiness.READY);
     node.join("g", "b", Readiness.SYNCING);
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_groups_without_active", 1.0)
         .containsEntry("baton_group_active_slots{group=g}", 0.0);
 
     Lease lease = node.start("g", 0);
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_groups_without_active", 0.0)
         .containsEntry("baton_groups_without_standby", 1.0)
         .containsEntry("baton_group_active_slots{group=g}", 1.0)
@@ -87,20 +87,20 @@ class CoordinatorMetersTest {
 
     node.join("g", "c", Readiness.READY);
     node.accept(new OperatorCommand.Pause("", 0));
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_group_standbys{group=g}", 1.0)
         .containsEntry("baton_group_paused{group=g}", 1.0);
   }
 
   @Test
-  void whereAllWorkTheOthersStandByForOne() {
+  void allButOneMemberCountAsStandbysInAllActiveAndShardedGroups() {
     node.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
     node.accept(new GroupCommand.CreateGroup("shards", GroupSpec.of(GroupMode.SHARDED, 8)));
     for (String member : List.of("a", "b", "c")) {
       node.join("all", member, Readiness.READY);
       node.join("shards", member, Readiness.READY);
     }
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_group_slots{group=all}", 3.0)
         .containsEntry("baton_group_standbys{group=all}", 2.0)
         .containsEntry("baton_group_slots{group=shards}", 8.0)
@@ -110,7 +110,7 @@ class CoordinatorMetersTest {
   @Test
   void aFailoverIsCountedWithItsPhases() {
     failOver("g");
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_failovers_total{cause=session_expired}", 1.0)
         .containsEntry("baton_failovers_total{cause=lapsed}", 0.0)
         .containsEntry("baton_group_failovers_total{group=g}", 1.0)
@@ -123,7 +123,7 @@ class CoordinatorMetersTest {
   }
 
   @Test
-  void aSwitchoverIsNoFailover() {
+  void aSwitchoverIsNotCountedAsAFailover() {
     node.join("g", "a", Readiness.READY);
     Lease lease = node.start("g", 0);
     node.join("g", "b", Readiness.READY);
@@ -132,7 +132,7 @@ class CoordinatorMetersTest {
     node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
     node.start("g", 0);
 
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_planned_handovers_total{cause=switchover}", 1.0)
         .containsEntry("baton_planned_handover_seconds_sum{phase=freed}", 0.04)
         .containsEntry("baton_planned_handover_seconds_count{phase=silent}", 0.0)
@@ -148,7 +148,7 @@ class CoordinatorMetersTest {
     node.join("g", "b", Readiness.READY);
     node.accept(new AgentCommand.EnableReleaseRequests(lease.session(), "g", lease.joinRevision()));
     node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_handovers_waiting", 1.0)
         .containsEntry("baton_group_handovers_waiting{group=g}", 1.0);
 
@@ -156,7 +156,7 @@ class CoordinatorMetersTest {
     node.accept(
         new AgentCommand.Stopped(
             lease.session(), "g", 0, lease.epoch(), StopRecord.forcedBecause("killed")));
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_handovers_waiting", 0.0)
         .containsEntry("baton_handovers_aborted_total{reason=operator}", 1.0)
         .containsEntry("baton_stops_total{kind=forced}", 1.0)
@@ -164,7 +164,7 @@ class CoordinatorMetersTest {
   }
 
   @Test
-  void aFailureOfTheServiceIsAFailover() {
+  void aServiceFailureIsCountedAsAFailover() {
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
     node.join("g", "a", Readiness.READY);
     Lease lease = node.start("g", 0);
@@ -174,7 +174,7 @@ class CoordinatorMetersTest {
     node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), StopRecord.CLEAN));
     node.start("g", 0);
 
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_failovers_total{cause=service_failed}", 1.0)
         .containsEntry("baton_stops_total{kind=clean}", 0.0);
   }
@@ -202,48 +202,48 @@ class CoordinatorMetersTest {
   }
 
   @Test
-  void aFollowerCountsNoFailoverButKnowsOfItWhenItLeads() throws IOException {
+  void aFollowerDoesNotCountAFailoverButReportsItsTimeOnceLeader() throws IOException {
     failOver("g");
-    MeasuredNode follower = another();
+    MeasuredNode follower = newNode();
     follower.entries.addAll(node.entries);
     follower.commit();
-    assertThat(follower.page().keySet()).noneMatch(series -> series.startsWith("baton_group"));
+    assertThat(follower.scrape().keySet()).noneMatch(series -> series.startsWith("baton_group"));
 
-    follower.lead(2);
-    assertThat(follower.page())
+    follower.becomeLeader(2);
+    assertThat(follower.scrape())
         .containsEntry("baton_failovers_total{cause=session_expired}", 0.0)
         .containsEntry("baton_group_failovers_total{group=g}", 0.0)
         .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 1_000.3);
   }
 
   @Test
-  void whatAStartReplaysIsNoNews() throws IOException {
+  void eventsReplayedAtStartupAreNotCounted() throws IOException {
     failOver("g");
-    MeasuredNode restarted = another();
+    MeasuredNode restarted = newNode();
     restarted.entries.addAll(node.entries);
-    restarted.pastIndex = node.entries.size();
+    restarted.committedIndex = node.entries.size();
     restarted.commit();
-    restarted.lead(2);
-    assertThat(restarted.page())
+    restarted.becomeLeader(2);
+    assertThat(restarted.scrape())
         .containsEntry("baton_rounds_total{result=applied}", 0.0)
         .containsEntry("baton_failovers_total{cause=session_expired}", 0.0)
         .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 0.0);
   }
 
   @Test
-  void seriesOfGroupsEndWithTheGroupAndWithLeadership() {
+  void removesGroupSeriesOnDeletionAndOnLossOfLeadership() {
     node.accept(new GroupCommand.CreateGroup("short", GroupSpec.DEFAULT));
-    assertThat(node.page()).containsKey("baton_group_slots{group=short}");
+    assertThat(node.scrape()).containsKey("baton_group_slots{group=short}");
     node.accept(new GroupCommand.DeleteGroup("short", 0));
-    assertThat(node.page().keySet()).noneMatch(series -> series.contains("short"));
+    assertThat(node.scrape().keySet()).noneMatch(series -> series.contains("short"));
 
     node.listener.notLeader();
-    assertThat(node.page().keySet()).noneMatch(series -> series.startsWith("baton_group"));
+    assertThat(node.scrape().keySet()).noneMatch(series -> series.startsWith("baton_group"));
   }
 
   @Test
   void roundsAndElectionsAreCounted() {
-    double before = Objects.requireNonNull(node.page().get("baton_rounds_total{result=applied}"));
+    double before = Objects.requireNonNull(node.scrape().get("baton_rounds_total{result=applied}"));
     var unused = node.submit(new OperatorCommand.Pause("g", 0));
     node.millis += 7;
     node.commit();
@@ -253,7 +253,7 @@ class CoordinatorMetersTest {
     node.listener.leaderChanged(3, "b");
     node.listener.leaderChanged(3, "b");
 
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_rounds_total{result=applied}", before + 1)
         .containsEntry("baton_rounds_total{result=failed}", 1.0)
         .containsEntry("baton_round_commit_seconds_sum", 0.007)
@@ -261,9 +261,9 @@ class CoordinatorMetersTest {
   }
 
   @Test
-  void ofManyGroupsAllAreCountedAndTheUrgentOnesAreNamed() {
-    int many = GroupStatsCollector.PAGE + 1;
-    for (int i = 0; i < many; i++) {
+  void countsAllGroupsButLimitsSeriesToTheMostUrgent() {
+    int idleGroups = GroupStatsCollector.PAGE_SIZE + 1;
+    for (int i = 0; i < idleGroups; i++) {
       var unused = node.submit(new GroupCommand.CreateGroup("idle-" + i, GroupSpec.DEFAULT));
       unused = node.submit(new OperatorCommand.Pause("idle-" + i, 0));
     }
@@ -271,30 +271,30 @@ class CoordinatorMetersTest {
     node.accept(new GroupCommand.CreateGroup("z-failed", GroupSpec.DEFAULT));
     failOver("z-failed");
 
-    Map<String, Double> page = node.page();
+    Map<String, Double> page = node.scrape();
     assertThat(page)
-        .containsEntry("baton_groups", many + 3.0)
-        .containsEntry("baton_groups_paused", (double) many)
-        .containsEntry("baton_groups_omitted", many + 3.0 - GroupMeters.MOST)
+        .containsEntry("baton_groups", idleGroups + 3.0)
+        .containsEntry("baton_groups_paused", (double) idleGroups)
+        .containsEntry("baton_groups_omitted", idleGroups + 3.0 - GroupMeters.MAX_GROUPS)
         .containsKeys("baton_group_slots{group=y-empty}", "baton_group_slots{group=z-failed}");
     assertThat(page.keySet())
         .filteredOn(series -> series.startsWith("baton_group_slots{"))
-        .hasSize(GroupMeters.MOST);
+        .hasSize(GroupMeters.MAX_GROUPS);
 
     // The reads of the node statistics and of the first page of groups succeed. The read of the
     // second page fails.
     node.readsLeft = 2;
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_core_responsive", 0.0)
         .doesNotContainKey("baton_groups");
   }
 
   @Test
-  void withoutTheCoreThreadNoOldFiguresAreShown() {
-    assertThat(node.page()).containsEntry("baton_core_responsive", 1.0);
-    assertThat(node.page().get("baton_rocksdb_memtables_bytes")).isPositive();
+  void omitsStaleValuesIfTheCoreThreadDoesNotRespond() {
+    assertThat(node.scrape()).containsEntry("baton_core_responsive", 1.0);
+    assertThat(node.scrape().get("baton_rocksdb_memtables_bytes")).isPositive();
     node.readsLeft = 0;
-    assertThat(node.page())
+    assertThat(node.scrape())
         .containsEntry("baton_core_responsive", 0.0)
         .containsEntry("baton_raft_is_leader", 1.0)
         .doesNotContainKeys("baton_sessions", "baton_groups", "baton_rocksdb_memtables_bytes");

@@ -46,7 +46,7 @@ final class MeasuredNode implements ReplicatedLog {
   long millis = 1_000_000;
 
   /** The commit index that {@link #status} reports. */
-  long pastIndex;
+  long committedIndex;
 
   /** The number of reads that the core thread still accepts. */
   int readsLeft = Integer.MAX_VALUE;
@@ -69,13 +69,13 @@ final class MeasuredNode implements ReplicatedLog {
                 UUID.randomUUID(),
                 this::nanos,
                 () -> millis,
-                log.counting(this),
+                log.instrument(this),
                 store,
                 () -> List.of(new ClusterCommand.Found("id", 60_000, 5_000, List.of(self))),
                 () -> false,
-                EventJournal.SILENT.and(handovers::count)),
+                EventJournal.SILENT.withListener(handovers::count)),
             store.reload());
-    listener = log.counting(node);
+    listener = log.instrument(node);
     source =
         new CoordinatorMeters(
             new CoordinatorMeters.Sources(
@@ -86,7 +86,7 @@ final class MeasuredNode implements ReplicatedLog {
                 () -> RocksStats.of(store),
                 () -> millis,
                 unused -> {}));
-    source.describe(meters);
+    source.register(meters);
   }
 
   private long nanos() {
@@ -102,7 +102,7 @@ final class MeasuredNode implements ReplicatedLog {
   }
 
   /** Scrapes the metrics and returns the values by series name. */
-  Map<String, Double> page() {
+  Map<String, Double> scrape() {
     source.refresh();
     Map<String, Double> values = new TreeMap<>();
     for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
@@ -113,7 +113,7 @@ final class MeasuredNode implements ReplicatedLog {
     return values;
   }
 
-  void lead(long term) {
+  void becomeLeader(long term) {
     listener.ready(term);
     commit();
   }
@@ -134,8 +134,8 @@ final class MeasuredNode implements ReplicatedLog {
   Outcome.Result accept(Command command) {
     CompletableFuture<Outcome> outcome = submit(command);
     commit();
-    if (outcome.join() instanceof Outcome.Applied taken) {
-      return taken.result();
+    if (outcome.join() instanceof Outcome.Applied success) {
+      return success.result();
     }
     throw new AssertionError(command + ": " + outcome.join());
   }
@@ -181,12 +181,12 @@ final class MeasuredNode implements ReplicatedLog {
 
   @Override
   public LogStatus status() {
-    return new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", applied, pastIndex, applied, List.of());
+    return new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", applied, committedIndex, applied, List.of());
   }
 
   @Override
-  public void stepDown(String why) {}
+  public void stepDown(String reason) {}
 
   @Override
-  public void transferLeadership(String why) {}
+  public void transferLeadership(String reason) {}
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OpsServerTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ExecutorService core = Executors.newSingleThreadExecutor();
   private final HttpClient client = HttpClient.newHttpClient();
@@ -36,7 +36,7 @@ class OpsServerTest {
   @BeforeEach
   void start() throws IOException {
     InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new OpsServer(bind, "prod", "n1", "1.2", PageAuthorizer.NONE, readiness::obstacle);
+    server = new OpsServer(bind, "prod", "n1", "1.2", PageAuthorizer.NONE, readiness::notReadyReason);
   }
 
   @AfterEach
@@ -46,7 +46,7 @@ class OpsServerTest {
     core.shutdownNow();
   }
 
-  private HttpResponse<String> ask(String method, String path) throws Exception {
+  private HttpResponse<String> send(String method, String path) throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
     HttpRequest request =
         HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build();
@@ -55,18 +55,18 @@ class OpsServerTest {
 
   private HttpResponse<String> awaitReady(int status) {
     return await()
-        .atMost(PATIENCE)
-        .until(() -> ask("GET", "/ready"), answer -> answer.statusCode() == status);
+        .atMost(TIMEOUT)
+        .until(() -> send("GET", "/ready"), response -> response.statusCode() == status);
   }
 
   private void awaitReason(String reason) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
-              HttpResponse<String> answer = ask("GET", "/ready");
-              assertThat(answer.statusCode()).isEqualTo(503);
-              assertThat(answer.body()).contains("\"reason\":\"" + reason);
+              HttpResponse<String> response = send("GET", "/ready");
+              assertThat(response.statusCode()).isEqualTo(503);
+              assertThat(response.body()).contains("\"reason\":\"" + reason);
             });
   }
 
@@ -77,36 +77,36 @@ class OpsServerTest {
 
   @Test
   void healthIsOkWhileTheProcessServes() throws Exception {
-    HttpResponse<String> answer = ask("GET", "/health");
+    HttpResponse<String> response = send("GET", "/health");
 
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/json");
-    assertThat(answer.body())
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
+    assertThat(response.body())
         .isEqualTo("{\"status\":\"ok\",\"cluster\":\"prod\",\"id\":\"n1\",\"version\":\"1.2\"}\n");
-    assertThat(ask("GET", "/livez").statusCode()).isEqualTo(200);
+    assertThat(send("GET", "/livez").statusCode()).isEqualTo(200);
   }
 
   @Test
-  void notReadyBeforeItServes() throws Exception {
-    assertThat(ask("GET", "/ready").statusCode()).isEqualTo(503);
+  void notReadyBeforeStartupCompletes() throws Exception {
+    assertThat(send("GET", "/ready").statusCode()).isEqualTo(503);
   }
 
   @Test
-  void readyOnceItKnowsALeaderAndHasAppliedWhatIsCommitted() throws Exception {
+  void readyOnceALeaderIsKnownAndCommittedEntriesAreApplied() throws Exception {
     api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
     api.log = log(10, 10);
-    readiness.serving(ready -> {});
+    readiness.start(ready -> {});
 
     awaitReady(200);
-    assertThat(ask("GET", "/readyz").statusCode()).isEqualTo(200);
+    assertThat(send("GET", "/readyz").statusCode()).isEqualTo(200);
   }
 
   @Test
-  void whoFollowsIsToldOfEveryChange() {
-    List<Boolean> told = new CopyOnWriteArrayList<>();
+  void notifiesTheListenerOfEveryReadinessChange() {
+    List<Boolean> changes = new CopyOnWriteArrayList<>();
     api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
     api.log = log(10, 10);
-    readiness.serving(told::add);
+    readiness.start(changes::add);
     awaitReady(200);
 
     api.hint = new LeaderHint(3, "", "");
@@ -115,64 +115,64 @@ class OpsServerTest {
     awaitReady(200);
     readiness.close();
 
-    assertThat(told).containsExactly(true, false, true, false);
+    assertThat(changes).containsExactly(true, false, true, false);
     awaitReason("the coordinator is starting or stopping");
   }
 
   @Test
   void notReadyWithoutALeader() {
     api.log = log(10, 10);
-    readiness.serving(ready -> {});
+    readiness.start(ready -> {});
 
     awaitReason("no coordinator leader is known");
   }
 
   @Test
-  void notReadyWhereWhatWasCommittedIsNotAppliedWithinASecond() {
+  void notReadyIfCommittedEntriesAreNotAppliedWithinASecond() {
     api.hint = new LeaderHint(3, "n2", "127.0.0.1:7000");
     api.log = log(7, 10);
-    readiness.serving(ready -> {});
+    readiness.start(ready -> {});
 
     awaitReason("the coordinator is behind: applied 7 of 10 entries");
   }
 
   @Test
-  void notReadyWhereTheCoreThreadDoesNotAnswer() {
+  void notReadyIfTheCoreThreadDoesNotRespond() {
     core.execute(
         () -> {
           try {
             new CountDownLatch(1).await();
-          } catch (InterruptedException end) {
+          } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
           }
         });
-    readiness.serving(ready -> {});
+    readiness.start(ready -> {});
 
     awaitReason("the core thread is busy");
   }
 
   @Test
-  void notReadyWhereTheCoreThreadIsGone() {
+  void notReadyIfTheCoreThreadHasStopped() {
     core.shutdown();
-    readiness.serving(ready -> {});
+    readiness.start(ready -> {});
 
     awaitReason("cannot query the core thread");
   }
 
   @Test
-  void headAnswersLikeGetWithoutABody() throws Exception {
-    HttpResponse<String> answer = ask("HEAD", "/health");
+  void headRespondsLikeGetWithoutABody() throws Exception {
+    HttpResponse<String> response = send("HEAD", "/health");
 
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.body()).isEmpty();
-    assertThat(ask("HEAD", "/ready").statusCode()).isEqualTo(503);
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.body()).isEmpty();
+    assertThat(send("HEAD", "/ready").statusCode()).isEqualTo(503);
   }
 
   @Test
-  void anythingElseIsNotFoundOrNotAllowed() throws Exception {
-    assertThat(ask("GET", "/").statusCode()).isEqualTo(404);
-    assertThat(ask("GET", "/health/x").statusCode()).isEqualTo(404);
-    HttpResponse<String> posted = ask("POST", "/health");
+  void rejectsUnknownPathsAndMethods() throws Exception {
+    assertThat(send("GET", "/").statusCode()).isEqualTo(404);
+    assertThat(send("GET", "/health/x").statusCode()).isEqualTo(404);
+    HttpResponse<String> posted = send("POST", "/health");
     assertThat(posted.statusCode()).isEqualTo(405);
     assertThat(posted.headers().firstValue("Allow")).hasValue("GET, HEAD, OPTIONS");
   }

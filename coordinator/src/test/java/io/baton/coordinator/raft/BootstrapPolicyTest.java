@@ -3,7 +3,7 @@ package io.baton.coordinator.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.DirectoryMarker;
-import io.baton.coordinator.raft.BootstrapPolicy.Verdict;
+import io.baton.coordinator.raft.BootstrapPolicy.Decision;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.Founder;
 import io.baton.internal.v1.Phase;
@@ -19,117 +19,117 @@ class BootstrapPolicyTest {
       Map.of("a", "dir-a", "b", "dir-b", "c", "dir-c");
 
   @Test
-  void whoIsListedAloneFoundsAlone() {
-    BootstrapPolicy founding = new BootstrapPolicy(config(List.of("a")), marker("a", "dir-a"));
+  void aSingleListedCoordinatorBootstrapsAlone() {
+    BootstrapPolicy policy = new BootstrapPolicy(config(List.of("a")), marker("a", "dir-a"));
 
-    assertThat(founding.judge(Map.of()))
-        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-a"))));
+    assertThat(policy.decide(Map.of()))
+        .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-a"))));
   }
 
   @Test
-  void threeThatAreEmptyFoundTogether() {
-    assertThat(judge(empty("b"), empty("c")))
-        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(FOUNDERS)));
+  void threeEmptyCoordinatorsBootstrapTogether() {
+    assertThat(decide(empty("b"), empty("c")))
+        .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS)));
   }
 
   @Test
-  void aSilentOneIsWaitedForByName() {
-    BootstrapPolicy founding = founding("dir-a");
+  void waitsForAnUnreachableCoordinatorAndNamesIt() {
+    BootstrapPolicy policy = policy("dir-a");
 
-    assertThat(founding.judge(Map.of("b", Optional.of(empty("b").build()), "c", Optional.empty())))
-        .isEqualTo(new Verdict.Later("a response from c"));
+    assertThat(policy.decide(Map.of("b", Optional.of(empty("b").build()), "c", Optional.empty())))
+        .isEqualTo(new Decision.Wait("a response from c"));
   }
 
   @Test
-  void whoIsNamedByAFounderTakesItsSet() {
+  void adoptsThePeersFounderSetIfItIsIncluded() {
     Map<String, String> older = Map.of("a", "dir-a", "b", "dir-b", "c", "older-c");
 
-    assertThat(judge(founder("b", older), empty("c")))
-        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(older)));
+    assertThat(decide(founder("b", older), empty("c")))
+        .isEqualTo(new Decision.Bootstrap("test", new TreeMap<>(older)));
   }
 
   @Test
-  void whoWasFoundedWithUnderAnotherDirectoryIsRefused() {
-    assertThat(judge(founder("b", Map.of("a", "lost", "b", "dir-b", "c", "dir-c")), empty("c")))
+  void refusesAFounderWhoseDirectoryHasChanged() {
+    assertThat(decide(founder("b", Map.of("a", "lost", "b", "dir-b", "c", "dir-c")), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Refuse.class,
-            refuse -> assertThat(refuse.why()).contains("coordinator a lost its disk"));
+            Decision.Refuse.class,
+            refuse -> assertThat(refuse.reason()).contains("coordinator a lost its disk"));
   }
 
   @Test
-  void oneObjectionOutweighsAnyNumberOfConsents() {
+  void refusesIfAnyPeerObjects() {
     assertThat(
-            judge(
+            decide(
                 founder("b", FOUNDERS),
                 founder("c", Map.of("a", "lost", "b", "dir-b", "c", "dir-c"))))
-        .isInstanceOf(Verdict.Refuse.class);
+        .isInstanceOf(Decision.Refuse.class);
   }
 
   @Test
-  void whoIsRegisteredWithAnotherDirectoryIsRefusedEvenWhileOthersAreSilent() {
-    BootstrapPolicy founding = founding("dir-a");
-    Description knows = founder("b", Map.of()).setRegisteredDirectory("lost").build();
+  void refusesAChangedDirectoryEvenIfOtherPeersAreUnreachable() {
+    BootstrapPolicy policy = policy("dir-a");
+    Description registered = founder("b", Map.of()).setRegisteredDirectory("lost").build();
 
-    assertThat(founding.judge(Map.of("b", Optional.of(knows), "c", Optional.empty())))
-        .isInstanceOf(Verdict.Refuse.class);
+    assertThat(policy.decide(Map.of("b", Optional.of(registered), "c", Optional.empty())))
+        .isInstanceOf(Decision.Refuse.class);
   }
 
   @Test
-  void whoWasRemovedIsRefused() {
-    assertThat(judge(founder("b", FOUNDERS).setRetired(true), empty("c")))
+  void refusesARemovedCoordinator() {
+    assertThat(decide(founder("b", FOUNDERS).setRetired(true), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Refuse.class,
-            refuse -> assertThat(refuse.why()).contains("its id cannot be reused"));
+            Decision.Refuse.class,
+            refuse -> assertThat(refuse.reason()).contains("its id cannot be reused"));
   }
 
   @Test
-  void whoIsUnknownToAClusterWaitsToBeAdded() {
-    assertThat(judge(founder("b", Map.of("b", "dir-b")), empty("c")))
+  void waitsToBeAddedToAnExistingCluster() {
+    assertThat(decide(founder("b", Map.of("b", "dir-b")), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Later.class, wait -> assertThat(wait.forWhom()).contains("coordinator add"));
+            Decision.Wait.class, wait -> assertThat(wait.waitingFor()).contains("coordinator add"));
   }
 
   @Test
-  void differentListsFoundNothing() {
-    assertThat(judge(empty("b").clearListed().addListed("b"), empty("c")))
+  void waitsWhileTheCoordinatorListsDiffer() {
+    assertThat(decide(empty("b").clearListed().addListed("b"), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Later.class,
-            wait -> assertThat(wait.forWhom()).contains("list the same coordinators"));
+            Decision.Wait.class,
+            wait -> assertThat(wait.waitingFor()).contains("list the same coordinators"));
   }
 
   @Test
-  void anotherClusterAtTheAddressIsRefused() {
-    assertThat(judge(empty("b").setClusterName("other"), empty("c")))
-        .isInstanceOf(Verdict.Refuse.class);
+  void refusesIfAPeerBelongsToAnotherCluster() {
+    assertThat(decide(empty("b").setClusterName("other"), empty("c")))
+        .isInstanceOf(Decision.Refuse.class);
   }
 
   @Test
-  void whoFoundsWithAnotherSetFoundsAnotherRaftGroup() {
-    Verdict.Begin three = new Verdict.Begin("test", new TreeMap<>(FOUNDERS));
-    Verdict.Begin same = new Verdict.Begin("test", new TreeMap<>(FOUNDERS));
-    Verdict.Begin alone = new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-a")));
-    Verdict.Begin wiped = new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-new")));
+  void differentFounderSetsYieldDifferentRaftGroups() {
+    Decision.Bootstrap three = new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS));
+    Decision.Bootstrap same = new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS));
+    Decision.Bootstrap alone = new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-a")));
+    Decision.Bootstrap wiped = new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-new")));
 
     assertThat(three.group()).isEqualTo(same.group());
     assertThat(List.of(three.group(), alone.group(), wiped.group())).doesNotHaveDuplicates();
   }
 
   @Test
-  void foundersBeginWithTheSameBackupOrWithNone() {
-    var answers = Map.of("b", Optional.of(empty("b").setBackup("one").build()));
+  void foundersMustBeRestoredFromTheSameBackupOrFromNone() {
+    var responses = Map.of("b", Optional.of(empty("b").setBackup("one").build()));
 
-    assertThat(BootstrapPolicy.ofOtherBackup("one", answers)).isEmpty();
-    assertThat(BootstrapPolicy.ofOtherBackup("other", answers))
-        .containsInstanceOf(Verdict.Later.class);
-    assertThat(BootstrapPolicy.ofOtherBackup("", answers)).containsInstanceOf(Verdict.Later.class);
+    assertThat(BootstrapPolicy.checkSameBackup("one", responses)).isEmpty();
+    assertThat(BootstrapPolicy.checkSameBackup("other", responses))
+        .containsInstanceOf(Decision.Wait.class);
+    assertThat(BootstrapPolicy.checkSameBackup("", responses)).containsInstanceOf(Decision.Wait.class);
   }
 
-  private static Verdict judge(Description.Builder b, Description.Builder c) {
-    return founding("dir-a")
-        .judge(Map.of("b", Optional.of(b.build()), "c", Optional.of(c.build())));
+  private static Decision decide(Description.Builder b, Description.Builder c) {
+    return policy("dir-a")
+        .decide(Map.of("b", Optional.of(b.build()), "c", Optional.of(c.build())));
   }
 
-  private static BootstrapPolicy founding(String directory) {
+  private static BootstrapPolicy policy(String directory) {
     return new BootstrapPolicy(config(List.of("a", "b", "c")), marker("a", directory));
   }
 

@@ -7,69 +7,69 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class CoreThreadWatchdogTest {
-  private static final int PATIENCE = 6;
+  private static final int TIMEOUT_TICKS = 6;
 
   private final Queue<Runnable> core = new ArrayDeque<>();
-  private int stuck;
+  private int stuckReports;
   private long applied;
-  private final CoreThreadWatchdog watch =
-      new CoreThreadWatchdog(core::add, () -> applied, PATIENCE, () -> stuck++);
+  private final CoreThreadWatchdog watchdog =
+      new CoreThreadWatchdog(core::add, () -> applied, TIMEOUT_TICKS, () -> stuckReports++);
 
   @Test
-  void aCoreThatAnswersIsLeftAlone() {
-    for (int i = 0; i < 10 * PATIENCE; i++) {
+  void aResponsiveCoreIsNotReported() {
+    for (int i = 0; i < 10 * TIMEOUT_TICKS; i++) {
       tick(1);
       runCore();
     }
 
-    assertThat(stuck).isZero();
+    assertThat(stuckReports).isZero();
   }
 
   @Test
-  void aCoreThatAnswersLateButInTimeIsLeftAlone() {
-    tick(PATIENCE);
+  void aCoreThatRespondsJustInTimeIsNotReported() {
+    tick(TIMEOUT_TICKS);
     runCore();
-    tick(PATIENCE);
+    tick(TIMEOUT_TICKS);
 
-    assertThat(stuck).isZero();
+    assertThat(stuckReports).isZero();
   }
 
   @Test
-  void aCoreThatAppliesWhatHasPiledUpIsNotStuck() {
-    for (int i = 0; i < 10 * PATIENCE; i++) {
+  void aCoreThatIsApplyingABacklogIsNotReported() {
+    for (int i = 0; i < 10 * TIMEOUT_TICKS; i++) {
       applied += 3;
       tick(1);
     }
 
-    assertThat(stuck).isZero();
+    assertThat(stuckReports).isZero();
   }
 
   @Test
-  void aCoreThatNeedsHalfAnEternityForEachEntryIsStuck() {
-    for (int i = 0; i <= PATIENCE; i++) {
+  void aCoreThatAppliesOnlyOneEntryPerTickIsReported() {
+    for (int i = 0; i <= TIMEOUT_TICKS; i++) {
       applied++;
       tick(1);
     }
 
-    assertThat(stuck).isEqualTo(1);
+    assertThat(stuckReports).isEqualTo(1);
   }
 
   @Test
-  void aStuckCoreIsToldOfAgainAndAgain() {
-    tick(PATIENCE);
-    assertThat(stuck).isZero();
+  void aStuckCoreIsReportedRepeatedly() {
+    tick(TIMEOUT_TICKS);
+    assertThat(stuckReports).isZero();
     tick(1);
-    assertThat(stuck).isEqualTo(1);
-    tick(4 * PATIENCE);
-    assertThat(stuck).isEqualTo(5);
+    assertThat(stuckReports).isEqualTo(1);
+    tick(4 * TIMEOUT_TICKS);
+    assertThat(stuckReports).isEqualTo(5);
 
     runCore();
-    tick(PATIENCE);
-    assertThat(stuck).isEqualTo(5);
+    tick(TIMEOUT_TICKS);
+    assertThat(stuckReports).isEqualTo(5);
   }
 
   @Test
-  void aStuckCoreIsNotFloodedWithQuestions() {
+  void aStuckCoreGetsOnlyOnePing() {
     tick(100);
 
     assertThat(core).hasSize(1);
@@ -77,7 +77,7 @@ class CoreThreadWatchdogTest {
 
   private void tick(int times) {
     for (int i = 0; i < times; i++) {
-      watch.tick();
+      watchdog.tick();
     }
   }
 

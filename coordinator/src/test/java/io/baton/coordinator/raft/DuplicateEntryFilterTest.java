@@ -28,22 +28,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs one follower and acts as its leader by sending it AppendEntries requests. */
 class DuplicateEntryFilterTest {
   private static final RaftPeerId LEADER = RaftPeerId.valueOf("n9");
-  private static final long CHANGE = 3;
+  private static final long CONFIGURATION_INDEX = 3;
 
   @TempDir Path root;
   private TestCluster cluster;
   private RaftServer.Division division;
   private RaftServer server;
-  private long calls;
+  private long lastCallId;
 
   @BeforeEach
   void start() throws Exception {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.list("n1");
-    TestNode node = cluster.startTrusting("n1");
-    await().atMost(TestCluster.PATIENCE).until(node::started);
+    cluster.configure("n1");
+    TestNode node = cluster.startWithoutElectionTimeout("n1");
+    await().atMost(TestCluster.TIMEOUT).until(node::isStarted);
     division = node.log.division();
-    server = DuplicateEntryFilter.keptFrom(division.getRaftServer());
+    server = DuplicateEntryFilter.wrap(division.getRaftServer());
   }
 
   @AfterEach
@@ -52,7 +52,7 @@ class DuplicateEntryFilterTest {
   }
 
   @Test
-  void whoVotesIsKnownStillWhenOlderEntriesComeAgain() throws Exception {
+  void keepsTheVotersWhenOlderEntriesAreResent() throws Exception {
     assertThat(send(entries(1, 0, 4)).getMatchIndex()).isEqualTo(4);
     assertThat(voters()).containsExactly("n1", "n2");
 
@@ -66,7 +66,7 @@ class DuplicateEntryFilterTest {
   }
 
   @Test
-  void whatIsNewIsAppended() throws Exception {
+  void appendsTheNewEntriesOfAnOverlappingRequest() throws Exception {
     send(entries(1, 0, 4));
 
     assertThat(send(entries(1, 2, 6)).getMatchIndex()).isEqualTo(6);
@@ -75,7 +75,7 @@ class DuplicateEntryFilterTest {
   }
 
   @Test
-  void whatAnotherLeaderHasReplacedIsForgotten() throws Exception {
+  void truncatesEntriesThatANewLeaderOverwrites() throws Exception {
     send(entries(1, 0, 4));
 
     List<LogEntryProto> others = new ArrayList<>(entries(1, 1, 1));
@@ -103,7 +103,7 @@ class DuplicateEntryFilterTest {
         .mapToObj(index -> LogEntryProto.newBuilder().setTerm(term).setIndex(index))
         .map(
             entry ->
-                entry.getIndex() == CHANGE
+                entry.getIndex() == CONFIGURATION_INDEX
                     ? entry.setConfigurationEntry(
                         RaftConfigurationProto.newBuilder()
                             .addPeers(peer("n1"))
@@ -129,7 +129,7 @@ class DuplicateEntryFilterTest {
                     .setReplyId(division.getId().toByteString())
                     .setRaftGroupId(
                         ProtoUtils.toRaftGroupIdProtoBuilder(division.getGroup().getGroupId()))
-                    .setCallId(++calls))
+                    .setCallId(++lastCallId))
             .setLeaderTerm(entries.get(entries.size() - 1).getTerm())
             .addAllEntries(entries);
     if (entries.get(0).getIndex() > 0) {

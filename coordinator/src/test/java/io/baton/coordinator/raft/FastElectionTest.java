@@ -16,10 +16,10 @@ class FastElectionTest {
   @BeforeEach
   void prepare() throws Exception {
     cluster = new TestCluster(root, TestCluster.tiny());
-    cluster.list("n1", "n2", "n3");
+    cluster.configure("n1", "n2", "n3");
     cluster.start("n1");
-    cluster.startTrusting("n2");
-    cluster.startTrusting("n3");
+    cluster.startWithoutElectionTimeout("n2");
+    cluster.startWithoutElectionTimeout("n3");
   }
 
   @AfterEach
@@ -28,7 +28,7 @@ class FastElectionTest {
   }
 
   @Test
-  void aDeadLeaderIsFollowedThoughNoTimeoutHasPassed() throws Exception {
+  void replacesADeadLeaderBeforeTheElectionTimeout() throws Exception {
     assertThat(cluster.leader().config.self()).isEqualTo("n1");
     cluster.createGroups("before-", 3);
     cluster.awaitEqualStates();
@@ -41,10 +41,10 @@ class FastElectionTest {
   }
 
   @Test
-  void aLivingLeaderIsNotDeclaredDead() {
+  void aRunningLeaderIsNotDeclaredDead() {
     TestNode leader = cluster.leader();
 
-    assertThat(cluster.follower().log.testify(leader.config.self()).getEnded()).isFalse();
+    assertThat(cluster.follower().log.checkPeerDown(leader.config.self()).getEnded()).isFalse();
   }
 
   /**
@@ -52,7 +52,7 @@ class FastElectionTest {
    * election timeout.
    */
   @Test
-  void onlyAMajorityOfAllMayDeclareALeaderDead() {
+  void onlyAMajorityOfAllVotersCanDeclareALeaderDead() {
     LogEnd own = new LogEnd("n1", 2, 8);
     LogEnd second = new LogEnd("n2", 2, 8);
     LogEnd third = new LogEnd("n3", 2, 8);
@@ -65,15 +65,15 @@ class FastElectionTest {
   }
 
   @Test
-  void theNewestLogGoesFirstAndEqualOnesByName() {
+  void ranksCandidatesByNewestLogThenById() {
     LogEnd newerTerm = new LogEnd("n5", 3, 7);
     LogEnd longer = new LogEnd("n4", 2, 9);
     LogEnd first = new LogEnd("n1", 2, 8);
     LogEnd second = new LogEnd("n2", 2, 8);
 
-    assertThat(newerTerm.turnAmong(List.of(longer, first, second))).isZero();
-    assertThat(longer.turnAmong(List.of(newerTerm, first, second))).isEqualTo(1);
-    assertThat(first.turnAmong(List.of(newerTerm, longer, second))).isEqualTo(2);
-    assertThat(second.turnAmong(List.of(newerTerm, longer, first))).isEqualTo(3);
+    assertThat(newerTerm.rankAmong(List.of(longer, first, second))).isZero();
+    assertThat(longer.rankAmong(List.of(newerTerm, first, second))).isEqualTo(1);
+    assertThat(first.rankAmong(List.of(newerTerm, longer, second))).isEqualTo(2);
+    assertThat(second.rankAmong(List.of(newerTerm, longer, first))).isEqualTo(3);
   }
 }

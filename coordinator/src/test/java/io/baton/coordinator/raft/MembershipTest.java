@@ -38,17 +38,17 @@ class MembershipTest {
   }
 
   @Test
-  void anAddedCoordinatorCatchesUpByASnapshotAndVotes() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void anAddedCoordinatorCatchesUpFromASnapshotAndVotes() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     cluster.createGroups("g-", 400);
-    cluster.awaitForgottenLogs();
+    cluster.awaitPurgedLogs();
     TestNode joiner = startJoiner("n4");
 
     add("n4", joiner.config);
 
-    await().atMost(TestCluster.PATIENCE).until(joiner::started);
+    await().atMost(TestCluster.TIMEOUT).until(joiner::isStarted);
     cluster.awaitEqualStates();
-    assertThat(joiner.ask(() -> joiner.replica.replaced)).isPositive();
+    assertThat(joiner.callOnCore(() -> joiner.replica.stateReplacements)).isPositive();
     assertThat(peersOf(cluster.leader())).hasSize(3);
     // With one founder stopped, a majority of three out of four needs the new coordinator.
     cluster.stop("n1".equals(cluster.leader().config.self()) ? "n2" : "n1");
@@ -57,8 +57,8 @@ class MembershipTest {
   }
 
   @Test
-  void aRemovedCoordinatorEndsAndTheOthersGoOn() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void aRemovedCoordinatorHaltsAndTheOthersContinue() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode removed = cluster.follower();
     String id = removed.config.self();
 
@@ -69,18 +69,18 @@ class MembershipTest {
 
     assertThat(peersOf(cluster.leader())).hasSize(1);
     TestNode leader = cluster.leader();
-    assertThat(leader.ask(() -> leader.replica.state.coordinators().values()))
+    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators().values()))
         .filteredOn(CoordinatorInfo::retired)
         .extracting(CoordinatorInfo::id)
         .containsExactly(id);
     cluster.stop(id);
     cluster.createGroups("more-", 1);
-    TestNode back = cluster.start(id);
+    TestNode restarted = cluster.start(id);
     await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .until(
             () ->
-                back.faults.contains(
+                restarted.faults.contains(
                     "coordinator "
                         + id
                         + " was removed from the cluster, and its id cannot be reused; add it again"
@@ -88,27 +88,27 @@ class MembershipTest {
   }
 
   @Test
-  void aLeaderThatIsToBeRemovedHandsOnFirst() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void theLeaderTransfersLeadershipBeforeItIsRemoved() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode first = cluster.leader();
 
     assertThatThrownBy(() -> remove(first.config.self(), true))
         .hasMessageContaining("retry in a moment");
 
-    await().atMost(TestCluster.PATIENCE).until(() -> cluster.leader() != first);
+    await().atMost(TestCluster.TIMEOUT).until(() -> cluster.leader() != first);
   }
 
   @Test
-  void aWipedCoordinatorIsRefusedAndComesBackUnderANewId() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void aWipedCoordinatorIsRefusedAndRejoinsWithANewId() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     String lost = cluster.follower().config.self();
     cluster.stop(lost);
     cluster.wipe(lost);
 
     TestNode wiped = cluster.start(lost);
 
-    await().atMost(TestCluster.PATIENCE).until(() -> wiped.refusal() != null);
-    assertThat(wiped.refusal())
+    await().atMost(TestCluster.TIMEOUT).until(() -> wiped.startupFailure() != null);
+    assertThat(wiped.startupFailure())
         .hasMessageContaining("coordinator " + lost + " lost its disk: ")
         .hasMessageContaining("with a new id");
     assertThat(Files.exists(cluster.directory(lost).resolve("raft"))).isFalse();
@@ -116,13 +116,13 @@ class MembershipTest {
     remove(lost, true);
     TestNode replacement = startJoiner("n4");
     add("n4", replacement.config);
-    await().atMost(TestCluster.PATIENCE).until(replacement::started);
+    await().atMost(TestCluster.TIMEOUT).until(replacement::isStarted);
     cluster.awaitEqualStates();
   }
 
   @Test
   void aWipedCoordinatorIsNeverAdmittedUnderItsOldId() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig config = cluster.follower().config;
     String lost = config.self();
@@ -132,16 +132,16 @@ class MembershipTest {
 
     assertThatThrownBy(() -> add(leader, lost, config))
         .hasMessageContaining("another data directory");
-    assertThat(wiped.started()).isFalse();
+    assertThat(wiped.isStarted()).isFalse();
   }
 
   @Test
-  void aCoordinatorThatFoundedAClusterOfItsOwnIsNotAdded() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void aCoordinatorThatBootstrappedItsOwnClusterIsNotAdded() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     RaftConfig.Addresses alone = TestCluster.newPeer("n4");
     TestNode founder = cluster.start(cluster.config("n4", List.of(alone)));
-    await().atMost(TestCluster.PATIENCE).until(founder::ready);
+    await().atMost(TestCluster.TIMEOUT).until(founder::isReadyLeader);
 
     assertThatThrownBy(() -> add(leader, "n4", founder.config))
         .hasMessageContaining("belongs to another cluster; empty its data directory first");
@@ -156,7 +156,7 @@ class MembershipTest {
                         leader.directory.marker().group()))
         .hasMessageContaining("belongs to another cluster");
 
-    assertThat(leader.ask(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
+    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
     assertThat(leader.log.voters()).hasSize(3);
   }
 
@@ -165,40 +165,40 @@ class MembershipTest {
    * voters.
    */
   @Test
-  void aCoordinatorIsNotAddedAtAnothersAddress() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void aCoordinatorIsNotAddedWithTheAddressOfAnother() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     TestNode joiner = startJoiner("n4");
-    CoordinatorInfo own = coordinator(joiner.config.own());
-    CoordinatorInfo atAnothers =
+    CoordinatorInfo advertised = coordinator(joiner.config.ownAddresses());
+    CoordinatorInfo withWrongAddress =
         new CoordinatorInfo(
-            "n4", "", own.apiAddress(), cluster.follower().config.own().raftAddress(), "", false);
+            "n4", "", advertised.apiAddress(), cluster.follower().config.ownAddresses().raftAddress(), "", false);
 
     assertThatThrownBy(
             () ->
-                leader.membership.add(atAnothers, 1, false, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
-        .hasMessageContaining("the coordinator advertises " + own.raftAddress());
+                leader.voterChanges.add(withWrongAddress, 1, false, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+        .hasMessageContaining("the coordinator advertises " + advertised.raftAddress());
 
     assertThat(leader.log.voters()).hasSize(3);
-    assertThat(leader.ask(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
+    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
   }
 
   @Test
-  void oneThatTakesPlaintextIsNotAddedWhileRolesCount() throws Exception {
-    foundAndRegister("n1");
+  void aPlaintextCoordinatorIsNotAddedWhileAccessControlIsEnabled() throws Exception {
+    bootstrapAndRegister("n1");
     TestNode leader = cluster.leader();
-    CoordinatorInfo lenient = coordinator(startJoiner("n2").config.own());
+    CoordinatorInfo plaintext = coordinator(startJoiner("n2").config.ownAddresses());
 
     assertThatThrownBy(
-            () -> leader.membership.add(lenient, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+            () -> leader.voterChanges.add(plaintext, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
         .hasMessageContaining("start it with tls.mode set to require");
 
     assertThat(leader.log.voters()).hasSize(1);
   }
 
   @Test
-  void anAddThatIsAskedForAgainChangesNothing() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
+  void addingAnExistingCoordinatorChangesNothing() throws Exception {
+    bootstrapAndRegister("n1", "n2", "n3");
     TestNode founder = cluster.follower();
 
     add(founder.config.self(), founder.config);
@@ -212,22 +212,22 @@ class MembershipTest {
    */
   @Test
   void aWipedCoordinatorThatListsOnlyItselfHasNoVoteInTheOldCluster() throws Exception {
-    foundAndRegister("n1", "n2", "n3");
-    RaftConfig.Addresses lost = cluster.follower().config.own();
+    bootstrapAndRegister("n1", "n2", "n3");
+    RaftConfig.Addresses lost = cluster.follower().config.ownAddresses();
     String group = cluster.leader().directory.marker().group();
     cluster.stop(lost.id());
     cluster.wipe(lost.id());
 
     TestNode wiped = cluster.start(cluster.config(lost.id(), List.of(lost)));
 
-    await().atMost(TestCluster.PATIENCE).until(wiped::ready);
+    await().atMost(TestCluster.TIMEOUT).until(wiped::isReadyLeader);
     assertThat(wiped.directory.marker().group()).isNotEqualTo(group);
     assertThat(wiped.log.voters()).hasSize(1);
     assertThat(cluster.directory(lost.id()).resolve("raft").resolve(group)).doesNotExist();
   }
 
   @Test
-  void aLoneEmptyCoordinatorOfThreeWaits() throws Exception {
+  void bootstrapWaitsForAllListedCoordinators() throws Exception {
     List<RaftConfig.Addresses> listed = new ArrayList<>();
     for (String id : List.of("n1", "n2", "n3")) {
       listed.add(TestCluster.newPeer(id));
@@ -239,16 +239,16 @@ class MembershipTest {
     // existing cluster.
     await()
         .during(2, TimeUnit.SECONDS)
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> !alone.started() && !second.started());
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> !alone.isStarted() && !second.isStarted());
 
     assertThat(alone.log.status().role()).isEqualTo(LogStatus.RaftRole.UNKNOWN);
     cluster.start(cluster.config("n3", listed));
     cluster.leader();
   }
 
-  private void foundAndRegister(String... ids) throws Exception {
-    cluster.found(ids);
+  private void bootstrapAndRegister(String... ids) throws Exception {
+    cluster.bootstrap(ids);
     TestNode leader = cluster.leader();
     cluster.apply(
         BootstrapPolicy.commands(
@@ -260,7 +260,7 @@ class MembershipTest {
                 5_000,
                 cluster.listed().stream().map(MembershipTest::coordinator).toList())
             .get(0));
-    assertThat(new TreeMap<>(leader.ask(() -> leader.replica.state.coordinators())))
+    assertThat(new TreeMap<>(leader.callOnCore(() -> leader.replica.state.coordinators())))
         .containsOnlyKeys(ids);
   }
 
@@ -279,41 +279,41 @@ class MembershipTest {
   }
 
   private static void add(TestNode leader, String id, RaftConfig config) throws Exception {
-    CoordinatorInfo wanted =
+    CoordinatorInfo requested =
         config.coordinators().stream()
             .filter(p -> p.id().equals(id))
             .map(MembershipTest::coordinator)
             .findFirst()
             .orElseThrow();
     leader
-        .membership
-        .add(wanted, FeatureLevel.LATEST, false, Actor.SYSTEM)
+        .voterChanges
+        .add(requested, FeatureLevel.LATEST, false, Actor.SYSTEM)
         .get(90, TimeUnit.SECONDS);
   }
 
   private void remove(String id, boolean allowShrink) throws Exception {
-    cluster.leader().membership.remove(id, allowShrink, Actor.SYSTEM).get(90, TimeUnit.SECONDS);
+    cluster.leader().voterChanges.remove(id, allowShrink, Actor.SYSTEM).get(90, TimeUnit.SECONDS);
   }
 
-  private static List<LogStatus.LogCopy> peersOf(TestNode node) {
+  private static List<LogStatus.PeerStatus> peersOf(TestNode node) {
     return node.log.status().peers();
   }
 
   @Test
-  void aChangeThatComesWhileTheCoordinatorStopsIsRefused() throws Exception {
-    cluster.found("n1");
+  void rejectsAChangeDuringShutdown() throws Exception {
+    cluster.bootstrap("n1");
     TestNode node = cluster.leader();
-    node.membership.close();
+    node.voterChanges.close();
 
     assertThatThrownBy(
-            () -> node.membership.remove("n1", true, Actor.SYSTEM).get(60, TimeUnit.SECONDS))
+            () -> node.voterChanges.remove("n1", true, Actor.SYSTEM).get(60, TimeUnit.SECONDS))
         .hasCauseInstanceOf(MembershipException.class)
         .hasMessageContaining("is shutting down");
   }
 
   @Test
   void onlyTheLeaderChangesMembers() throws Exception {
-    cluster.found("n1", "n2", "n3");
+    cluster.bootstrap("n1", "n2", "n3");
     cluster.apply(new AgentCommand.OpenSession("a"));
     // The commands so far needed only a majority, so the third node may still be opening its log.
     cluster.awaitEqualStates();
@@ -322,7 +322,7 @@ class MembershipTest {
             () ->
                 cluster
                     .follower()
-                    .membership
+                    .voterChanges
                     .remove("n1", true, Actor.SYSTEM)
                     .get(60, TimeUnit.SECONDS))
         .hasMessageContaining("only the leader");

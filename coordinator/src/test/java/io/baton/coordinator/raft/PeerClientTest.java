@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests snapshot transfers from a peer that is slow or has stalled. */
 class PeerClientTest {
-  private static final long PREPARING_MILLIS = 500;
+  private static final long FIRST_CHUNK_DELAY_MILLIS = 500;
 
   @TempDir Path directory;
-  private final CompletableFuture<Boolean> awaitedPreparation = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> waitedForFirstChunk = new CompletableFuture<>();
   private final CompletableFuture<Optional<Deadline>> deadline = new CompletableFuture<>();
   private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
   private Server server;
@@ -43,7 +43,7 @@ class PeerClientTest {
   void serve() throws IOException {
     server =
         Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
-            .addService(new Stalling())
+            .addService(new StallingPeer())
             .build()
             .start();
     channel =
@@ -58,9 +58,9 @@ class PeerClientTest {
   }
 
   @Test
-  void onlySilenceEndsASnapshotOnItsWay() throws Exception {
+  void aTransferHasAChunkTimeoutButNoOverallDeadline() throws Exception {
     PeerClient client = new PeerClient("test", PeerGrpc.newBlockingStub(channel));
-    try (RocksStore store = new RocksStore(directory, Disks.ROOMY, IllegalStateException::new)) {
+    try (RocksStore store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       await()
           .until(
               () -> {
@@ -69,7 +69,7 @@ class PeerClientTest {
                     .hasMessageContaining("no snapshot data received");
                 return cancelled.isDone();
               });
-      assertThat(awaitedPreparation).isCompletedWithValue(true);
+      assertThat(waitedForFirstChunk).isCompletedWithValue(true);
       assertThat(store.newest()).isEmpty();
     }
     assertThat(deadline).isCompletedWithValue(Optional.empty());
@@ -79,17 +79,17 @@ class PeerClientTest {
    * A peer that sends the first chunk after a delay longer than the chunk timeout, and then sends
    * nothing more.
    */
-  private final class Stalling extends PeerGrpc.PeerImplBase {
+  private final class StallingPeer extends PeerGrpc.PeerImplBase {
     @Override
-    public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> answer) {
+    public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> responseObserver) {
       deadline.complete(Optional.ofNullable(Context.current().getDeadline()));
       ServerCallStreamObserver<SnapshotChunk> call =
-          (ServerCallStreamObserver<SnapshotChunk>) answer;
+          (ServerCallStreamObserver<SnapshotChunk>) responseObserver;
       call.setOnCancelHandler(() -> cancelled.complete(null));
-      CompletableFuture.delayedExecutor(PREPARING_MILLIS, TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(FIRST_CHUNK_DELAY_MILLIS, TimeUnit.MILLISECONDS)
           .execute(
               () -> {
-                awaitedPreparation.complete(!call.isCancelled());
+                waitedForFirstChunk.complete(!call.isCancelled());
                 call.onNext(
                     SnapshotChunk.newBuilder().setTerm(1).setIndex(9).setFile("CURRENT").build());
               });

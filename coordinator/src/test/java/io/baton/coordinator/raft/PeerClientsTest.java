@@ -20,21 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PeerClientsTest {
   @Test
-  void aPeerThatHasComeBackIsReachedByTheVeryNextCall(@TempDir Path root) throws Exception {
+  void theFirstCallAfterAPeerRestartsReachesIt(@TempDir Path root) throws Exception {
     RaftConfig.Addresses peer = TestCluster.newPeer("n2");
     RaftConfig config =
         new TestCluster(root, TestCluster.tiny())
             .config("n1", List.of(TestCluster.newPeer("n1"), peer));
-    List<CoordinatorInfo> all =
+    List<CoordinatorInfo> coordinators =
         List.of(new CoordinatorInfo("n2", "d", peer.apiAddress(), "", "", false));
     try (PeerClients peers = new PeerClients(config, TrustSettings.NONE)) {
-      PeerCapabilityQuery survey = new PeerCapabilityQuery("n1", peers);
-      assertThat(survey.lenient(all).join()).containsExactly("n2");
+      PeerCapabilityQuery capabilities = new PeerCapabilityQuery("n1", peers);
+      assertThat(capabilities.notRequiringTls(coordinators).join()).containsExactly("n2");
       assertThat(peers.describe("n2", peer.apiAddress())).isEmpty();
 
       Server server =
           NettyServerBuilder.forAddress(NetUtils.createSocketAddr(peer.apiAddress()))
-              .addService(new Strict())
+              .addService(new TlsRequiringPeer())
               .build()
               .start();
       try {
@@ -42,18 +42,18 @@ final class PeerClientsTest {
         // UNAVAILABLE.
         assertThat(String.valueOf(catchThrowable(() -> peers.to(peer).describe("n1"))))
             .doesNotContain("UNAVAILABLE");
-        await().atMost(TestCluster.PATIENCE).until(() -> survey.lenient(all).join().isEmpty());
+        await().atMost(TestCluster.TIMEOUT).until(() -> capabilities.notRequiringTls(coordinators).join().isEmpty());
       } finally {
         server.shutdownNow();
       }
     }
   }
 
-  private static final class Strict extends PeerGrpc.PeerImplBase {
+  private static final class TlsRequiringPeer extends PeerGrpc.PeerImplBase {
     @Override
-    public void describe(DescribeRequest request, StreamObserver<Description> answer) {
-      answer.onNext(Description.newBuilder().setRequiresTls(true).build());
-      answer.onCompleted();
+    public void describe(DescribeRequest request, StreamObserver<Description> responseObserver) {
+      responseObserver.onNext(Description.newBuilder().setRequiresTls(true).build());
+      responseObserver.onCompleted();
     }
   }
 }

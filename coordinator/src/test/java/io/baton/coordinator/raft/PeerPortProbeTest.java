@@ -20,41 +20,41 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PeerPortProbeTest {
   @Test
-  void eachPortOfTheOthersIsTriedByItself(@TempDir Path root) throws Exception {
+  void probesEachPortOfEachPeerSeparately(@TempDir Path root) throws Exception {
     RaftConfig.Addresses self = TestCluster.newPeer("n1");
-    RaftConfig.Addresses half = TestCluster.newPeer("n2");
-    RaftConfig config = new TestCluster(root, TestCluster.tiny()).config("n1", List.of(self, half));
-    List<CoordinatorInfo> all =
+    RaftConfig.Addresses apiOnly = TestCluster.newPeer("n2");
+    RaftConfig config = new TestCluster(root, TestCluster.tiny()).config("n1", List.of(self, apiOnly));
+    List<CoordinatorInfo> coordinators =
         List.of(
             new CoordinatorInfo("n1", "d", self.apiAddress(), self.raftAddress(), "", false),
-            new CoordinatorInfo("n2", "d", half.apiAddress(), half.raftAddress(), "", false),
-            new CoordinatorInfo("n3", "d", half.raftAddress(), half.apiAddress(), "", false));
+            new CoordinatorInfo("n2", "d", apiOnly.apiAddress(), apiOnly.raftAddress(), "", false),
+            new CoordinatorInfo("n3", "d", apiOnly.raftAddress(), apiOnly.apiAddress(), "", false));
     Server server =
-        NettyServerBuilder.forAddress(NetUtils.createSocketAddr(half.apiAddress()))
-            .addService(new Describing())
+        NettyServerBuilder.forAddress(NetUtils.createSocketAddr(apiOnly.apiAddress()))
+            .addService(new RespondingPeer())
             .build()
             .start();
     try (PeerClients peers = new PeerClients(config, TrustSettings.NONE)) {
       await()
-          .atMost(TestCluster.PATIENCE)
+          .atMost(TestCluster.TIMEOUT)
           .untilAsserted(
               () ->
-                  assertThat(new PeerPortProbe(config, peers).to(all))
+                  assertThat(new PeerPortProbe(config, peers).probe(coordinators))
                       .extracting(
-                          way -> way.id(),
-                          way -> way.apiFailure().isEmpty() && way.roundTripMicros() > 0,
-                          way -> way.raftFailure().isEmpty())
+                          probe -> probe.id(),
+                          probe -> probe.apiFailure().isEmpty() && probe.roundTripMicros() > 0,
+                          probe -> probe.raftFailure().isEmpty())
                       .containsExactly(tuple("n2", true, false), tuple("n3", false, true)));
     } finally {
       server.shutdownNow();
     }
   }
 
-  private static final class Describing extends PeerGrpc.PeerImplBase {
+  private static final class RespondingPeer extends PeerGrpc.PeerImplBase {
     @Override
-    public void describe(DescribeRequest request, StreamObserver<Description> answer) {
-      answer.onNext(Description.getDefaultInstance());
-      answer.onCompleted();
+    public void describe(DescribeRequest request, StreamObserver<Description> responseObserver) {
+      responseObserver.onNext(Description.getDefaultInstance());
+      responseObserver.onCompleted();
     }
   }
 }

@@ -10,31 +10,31 @@ import org.junit.jupiter.api.Test;
 
 class PeerReconnectorTest {
   @Test
-  void aPeerWhoseHostIsGoneHoldsUpNothing() {
-    CountDownLatch gone = new CountDownLatch(1);
+  void anUnreachablePeerDoesNotBlockTheOthers() {
+    CountDownLatch unblock = new CountDownLatch(1);
     List<String> reset = new CopyOnWriteArrayList<>();
-    PeerReconnector reconnections =
+    PeerReconnector reconnector =
         new PeerReconnector(
             peer -> {
               if (peer.equals("gone")) {
-                awaitUninterrupted(gone);
+                awaitUninterrupted(unblock);
               }
               reset.add(peer);
             });
 
-    reconnections.begin(List.of("gone", "well"));
+    reconnector.reconnect(List.of("gone", "well"));
     await().until(() -> reset.equals(List.of("well")));
     await()
         .until(
             () -> {
-              reconnections.begin(List.of("gone", "well"));
+              reconnector.reconnect(List.of("gone", "well"));
               return reset.size() >= 3;
             });
     assertThat(reset).doesNotContain("gone");
 
-    gone.countDown();
+    unblock.countDown();
     await().until(() -> reset.stream().filter("gone"::equals).count() == 1);
-    reconnections.close();
+    reconnector.close();
   }
 
   private static void awaitUninterrupted(CountDownLatch latch) {

@@ -42,17 +42,17 @@ class PeerServiceTest {
   @TempDir Path root;
   private final AtomicInteger reads = new AtomicInteger();
   private final CountDownLatch disk = new CountDownLatch(1);
-  private final Calls calls = new Calls();
+  private final CallCounter calls = new CallCounter();
 
   @Test
-  void noSnapshotIsReadForWhoHasGivenUp() throws Exception {
+  void doesNotReadASnapshotForACancelledRequest() throws Exception {
     RaftConfig config =
         new TestCluster(root, TestCluster.tiny()).config("n1", List.of(TestCluster.newPeer("n1")));
     try (DataDirectory directory = DataDirectory.open(config.directory(), "test", "n1")) {
-      directory.decide(GROUP, new TreeMap<>());
+      directory.assignToGroup(GROUP, new TreeMap<>());
       Server server =
           Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
-              .addService(new PeerService(config, directory, slowlyRead(), TrustSettings.NONE))
+              .addService(new PeerService(config, directory, blockingStore(), TrustSettings.NONE))
               .intercept(calls)
               .build()
               .start();
@@ -61,12 +61,12 @@ class PeerServiceTest {
                   "127.0.0.1:" + server.getPort(), InsecureChannelCredentials.create())
               .build();
       try {
-        ask(channel);
-        ask(channel);
+        requestSnapshot(channel);
+        requestSnapshot(channel);
         await().until(() -> reads.get() == 2);
         Context.CancellableContext third = Context.current().withCancellation();
-        third.run(() -> ask(channel));
-        await().until(() -> calls.taken.get() == 3);
+        third.run(() -> requestSnapshot(channel));
+        await().until(() -> calls.received.get() == 3);
         third.cancel(null);
         await().until(() -> calls.cancelled.get() == 1);
         disk.countDown();
@@ -82,7 +82,7 @@ class PeerServiceTest {
   }
 
   /** Requests a snapshot and ignores the response. */
-  private static void ask(ManagedChannel channel) {
+  private static void requestSnapshot(ManagedChannel channel) {
     PeerGrpc.newStub(channel)
         .fetchSnapshot(
             REQUEST,
@@ -101,7 +101,7 @@ class PeerServiceTest {
   /**
    * Returns a store without a snapshot, whose reads block until the {@code disk} latch is released.
    */
-  private SnapshotStore slowlyRead() {
+  private SnapshotStore blockingStore() {
     return (SnapshotStore)
         Proxy.newProxyInstance(
             SnapshotStore.class.getClassLoader(),
@@ -114,8 +114,8 @@ class PeerServiceTest {
   }
 
   /** Counts the calls that the server has received, and the cancellations that it has seen. */
-  private static final class Calls implements ServerInterceptor {
-    private final AtomicInteger taken = new AtomicInteger();
+  private static final class CallCounter implements ServerInterceptor {
+    private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger cancelled = new AtomicInteger();
 
     @Override
@@ -125,7 +125,7 @@ class PeerServiceTest {
         @Override
         public void onHalfClose() {
           super.onHalfClose();
-          taken.incrementAndGet();
+          received.incrementAndGet();
         }
 
         @Override

@@ -18,23 +18,23 @@ import org.junit.jupiter.api.io.TempDir;
  * whole JVM.
  */
 class ProxyTest {
-  private static final int NOBODY_LISTENS = 1;
+  private static final int CLOSED_PORT = 1;
 
   @TempDir Path root;
-  private final ProxySelector usual = ProxySelector.getDefault();
+  private final ProxySelector originalSelector = ProxySelector.getDefault();
 
   @AfterEach
   void restore() {
-    ProxySelector.setDefault(usual);
+    ProxySelector.setDefault(originalSelector);
   }
 
   @Test
-  void coordinatorsFindEachOtherPastAProxyThatLeadsNowhere() throws Exception {
+  void coordinatorsConnectDespiteAnUnreachableProxy() throws Exception {
     ProxySelector.setDefault(
-        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), NOBODY_LISTENS)));
+        ProxySelector.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), CLOSED_PORT)));
     TestCluster cluster = new TestCluster(root, TestCluster.tiny());
     try {
-      cluster.found("n1", "n2", "n3");
+      cluster.bootstrap("n1", "n2", "n3");
 
       assertThat(cluster.apply(new GroupCommand.CreateGroup("g", GroupSpec.DEFAULT)))
           .isInstanceOf(Outcome.Applied.class);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that connections to the Raft port cannot exhaust the process's file descriptors. */
 class RaftConnectionLimiterTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration NEVER = Duration.ofHours(1);
   private static final int LIMIT = 2;
 
@@ -52,58 +52,58 @@ class RaftConnectionLimiterTest {
   }
 
   @Test
-  void withoutTlsAnAddressHasItsLimitAndGetsBackWhatItCloses() throws IOException {
+  void limitsPlaintextConnectionsPerAddressAndFreesClosedOnes() throws IOException {
     start(TrustSettings.NONE, NEVER);
     List<Socket> served = new ArrayList<>();
-    for (int i = 0; i < LIMIT + RaftConnectionLimiter.SURPLUS; i++) {
+    for (int i = 0; i < LIMIT + RaftConnectionLimiter.EXTRA_CONNECTIONS; i++) {
       served.add(connect());
       assertThat(served.get(i).getInputStream().read()).isNotNegative();
     }
     assertThat(audit).isEmpty();
 
-    awaitEnd(connect());
+    awaitClose(connect());
     assertThat(audit).singleElement().asString().contains("limits.connections");
 
     served.get(0).close();
-    await().atMost(PATIENCE).until(this::isServed);
+    await().atMost(TIMEOUT).until(this::isServed);
   }
 
   @Test
-  void plaintextIsClosedWhereTlsIsRequired() throws Exception {
-    start(required(), NEVER);
+  void closesAPlaintextConnectionIfTlsIsRequired() throws Exception {
+    start(requireTls(), NEVER);
     Socket plain = connect();
     plain.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
 
-    awaitEnd(plain);
+    awaitClose(plain);
     assertThat(audit).singleElement().asString().contains("the connection is plaintext");
   }
 
   @Test
-  void aHandshakeThatDoesNotBeginOrEndIsClosed() throws Exception {
-    start(required(), Duration.ofMillis(200));
+  void closesAConnectionWhoseHandshakeTimesOut() throws Exception {
+    start(requireTls(), Duration.ofMillis(200));
     Socket silent = connect();
     Socket slow = connect();
     slow.getOutputStream().write(TlsOrPlain.HANDSHAKE);
 
-    awaitEnd(silent);
-    awaitEnd(slow);
+    awaitClose(silent);
+    awaitClose(slow);
     assertThat(audit).hasSize(2).allMatch(line -> line.contains("no TLS handshake within"));
   }
 
-  private TrustSettings required() throws Exception {
+  private TrustSettings requireTls() throws Exception {
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
-    Path own = directory.resolve("own");
+    Path credentialsDirectory = directory.resolve("own");
     Authority.create(directory.resolve("ca"), tomorrow)
-        .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, own);
-    return new TrustSettings(Credentials.in(own), TlsMode.REQUIRE, List.of("coordinator-*"));
+        .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, credentialsDirectory);
+    return new TrustSettings(Credentials.in(credentialsDirectory), TlsMode.REQUIRE, List.of("coordinator-*"));
   }
 
-  private void start(TrustSettings trust, Duration handshake) throws IOException {
-    RaftConnectionLimiter connections =
-        new RaftConnectionLimiter(trust, LIMIT, handshake, new Audit(audit::add));
+  private void start(TrustSettings trust, Duration handshakeTimeout) throws IOException {
+    RaftConnectionLimiter limiter =
+        new RaftConnectionLimiter(trust, LIMIT, handshakeTimeout, new Audit(audit::add));
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
+            .protocolNegotiator(new RaftNegotiator(trust.credentials(), limiter))
             .build()
             .start();
     opened.push(server::shutdownNow);
@@ -113,7 +113,7 @@ class RaftConnectionLimiterTest {
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     opened.push(socket);
-    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.setSoTimeout((int) TIMEOUT.toMillis());
     return socket;
   }
 
@@ -122,11 +122,11 @@ class RaftConnectionLimiterTest {
    * the server sends any data.
    */
   private boolean isServed() throws IOException {
-    int refusals = audit.size();
-    return connect().getInputStream().read() >= 0 && audit.size() == refusals;
+    int rejections = audit.size();
+    return connect().getInputStream().read() >= 0 && audit.size() == rejections;
   }
 
-  private static void awaitEnd(Socket socket) throws IOException {
+  private static void awaitClose(Socket socket) throws IOException {
     try {
       var unused = socket.getInputStream().readAllBytes();
     } catch (SocketException reset) {

@@ -39,10 +39,10 @@ class RaftDirectoryTest {
 
   @BeforeAll
   void runOnce(@TempDir Path root) throws Exception {
-    RaftConfig.Retention everything =
+    RaftConfig.Retention keepEverything =
         new RaftConfig.Retention(100_000, Duration.ofHours(1), 1L << 40, 0, 16 << 10);
-    TestCluster cluster = new TestCluster(root, everything);
-    cluster.found("n1");
+    TestCluster cluster = new TestCluster(root, keepEverything);
+    cluster.bootstrap("n1");
     cluster.createGroups("g-", 600);
     config = cluster.leader().config;
     group = config.groupDirectory(cluster.leader().directory.marker().group());
@@ -68,51 +68,51 @@ class RaftDirectoryTest {
   }
 
   @Test
-  void aDirectoryThatWasLeftInGoodOrderIsTaken() throws IOException {
-    byte[] before = Files.readAllBytes(open());
+  void acceptsADirectoryAfterAGracefulShutdown() throws IOException {
+    byte[] before = Files.readAllBytes(openSegment());
 
     prepare();
 
-    assertThat(Files.readAllBytes(open())).isEqualTo(before);
-    assertThat(closed()).isNotEmpty();
+    assertThat(Files.readAllBytes(openSegment())).isEqualTo(before);
+    assertThat(closedSegments()).isNotEmpty();
   }
 
   @Test
-  void aRecordWhoseEndWasNeverWrittenIsCut() throws IOException {
-    byte[] bytes = Files.readAllBytes(open());
+  void truncatesATornRecord() throws IOException {
+    byte[] bytes = Files.readAllBytes(openSegment());
     int last = lastRecord(bytes);
     Arrays.fill(bytes, last + 9, bytes.length, (byte) 0);
-    Files.write(open(), bytes);
+    Files.write(openSegment(), bytes);
 
     prepare();
 
-    assertThat(Files.readAllBytes(open())).isEqualTo(Arrays.copyOf(bytes, last));
+    assertThat(Files.readAllBytes(openSegment())).isEqualTo(Arrays.copyOf(bytes, last));
     prepare();
   }
 
   @Test
-  void aFileThatEndsWithinItsLastRecordIsCut() throws IOException {
-    byte[] bytes = Files.readAllBytes(open());
+  void truncatesAnIncompleteLastRecord() throws IOException {
+    byte[] bytes = Files.readAllBytes(openSegment());
     int last = lastRecord(bytes);
-    Files.write(open(), Arrays.copyOf(bytes, last + 9));
+    Files.write(openSegment(), Arrays.copyOf(bytes, last + 9));
 
     prepare();
 
-    assertThat(Files.size(open())).isEqualTo(last);
+    assertThat(Files.size(openSegment())).isEqualTo(last);
   }
 
   @Test
-  void aFlippedBitInTheMiddleIsRefused() throws IOException {
-    flip(open(), HEADER_BYTES + 20);
+  void rejectsAFlippedBitInTheMiddle() throws IOException {
+    flip(openSegment(), HEADER_BYTES + 20);
 
-    refused(open());
+    assertRejected(openSegment());
   }
 
   @Test
-  void aFlippedBitInTheLastWholeRecordIsRefused() throws IOException {
-    flip(open(), lastRecord(Files.readAllBytes(open())) + 2);
+  void rejectsAFlippedBitInTheLastCompleteRecord() throws IOException {
+    flip(openSegment(), lastRecord(Files.readAllBytes(openSegment())) + 2);
 
-    refused(open());
+    assertRejected(openSegment());
   }
 
   /**
@@ -120,13 +120,13 @@ class RaftDirectoryTest {
    * torn write.
    */
   @Test
-  void aFlippedBitInAnyLengthIsRefused() throws IOException {
-    byte[] good = Files.readAllBytes(open());
+  void rejectsAFlippedBitInAnyRecordLength() throws IOException {
+    byte[] good = Files.readAllBytes(openSegment());
     for (int record : records(good)) {
       for (int bit = 0; bit < 2 * Byte.SIZE; bit++) {
         byte[] bad = good.clone();
         bad[record + bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-        Files.write(open(), bad);
+        Files.write(openSegment(), bad);
         assertThatThrownBy(() -> SegmentCheck.run(current, -1))
             .as("bit %d of the record at byte %d", bit, record)
             .isInstanceOf(UnusableDirectoryException.class);
@@ -135,35 +135,35 @@ class RaftDirectoryTest {
   }
 
   @Test
-  void aLengthThatPointsBeyondWholeRecordsIsRefused() throws IOException {
-    byte[] bytes = Files.readAllBytes(open());
+  void rejectsALengthThatSkipsValidRecords() throws IOException {
+    byte[] bytes = Files.readAllBytes(openSegment());
     List<Integer> records = records(bytes);
     int record = records.get(records.size() - 2);
     Arrays.fill(bytes, record, record + 3, (byte) 0xFF);
     bytes[record + 3] = 0x7F;
-    Files.write(open(), bytes);
+    Files.write(openSegment(), bytes);
 
-    refused(open());
+    assertRejected(openSegment());
   }
 
   @Test
-  void aFlippedBitInAClosedSegmentIsRefused() throws IOException {
-    Path segment = closed().get(0);
+  void rejectsAFlippedBitInAClosedSegment() throws IOException {
+    Path segment = closedSegments().get(0);
     flip(segment, (int) Files.size(segment) - 20);
 
-    refused(segment);
+    assertRejected(segment);
   }
 
   @Test
-  void anEmptySegmentIsRefused() throws IOException {
-    Files.write(open(), new byte[0]);
+  void rejectsAnEmptySegment() throws IOException {
+    Files.write(openSegment(), new byte[0]);
 
-    refused(open());
+    assertRejected(openSegment());
   }
 
   @Test
-  void aSegmentThatWasPreallocatedAndNotBegunIsDeleted() throws IOException {
-    Path last = open();
+  void deletesAPreallocatedSegmentThatWasNeverWritten() throws IOException {
+    Path last = openSegment();
     Files.write(last, new byte[4096]);
 
     prepare();
@@ -173,40 +173,40 @@ class RaftDirectoryTest {
   }
 
   @Test
-  void aSegmentOfZerosThatDoesNotFollowTheLastClosedOneIsRefused() throws IOException {
+  void rejectsAZeroFilledSegmentAfterAGap() throws IOException {
     Path beyond = current.resolve("log_inprogress_9999");
-    Files.delete(open());
+    Files.delete(openSegment());
     Files.write(beyond, new byte[4096]);
 
-    refused(beyond);
+    assertRejected(beyond);
   }
 
   @Test
-  void aLogThatBeginsBehindTheNewestSnapshotIsRefused() throws IOException {
-    Files.delete(closed().get(0));
+  void rejectsAGapBetweenTheSnapshotAndTheLog() throws IOException {
+    Files.delete(closedSegments().get(0));
 
-    refused(current);
+    assertRejected(current);
   }
 
   @Test
-  void aClosedSegmentThatLostItsEndIsRefused() throws IOException {
-    Path segment = closed().get(0);
+  void rejectsATruncatedClosedSegment() throws IOException {
+    Path segment = closedSegments().get(0);
     try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
       channel.truncate(lastRecord(Files.readAllBytes(segment)));
     }
 
-    refused(segment);
+    assertRejected(segment);
   }
 
   @Test
-  void aMissingVoteIsRefused() throws IOException {
+  void rejectsAMissingVoteFile() throws IOException {
     Files.delete(vote());
 
-    refused(vote());
+    assertRejected(vote());
   }
 
   @Test
-  void anEmptiedVoteComesBackInATermThatWasNeverVotedIn() throws IOException {
+  void restoresAnEmptyVoteFileWithAnUnusedTerm() throws IOException {
     long term = term(Files.readString(vote()));
     Files.write(vote(), new byte[0]);
 
@@ -217,10 +217,10 @@ class RaftDirectoryTest {
   }
 
   @Test
-  void aMissingLogIsNeverFormattedAnew() throws IOException {
+  void rejectsAMissingLogInsteadOfFormattingIt() throws IOException {
     DurableFiles.deleteTree(current);
 
-    refused(group);
+    assertRejected(group);
   }
 
   private void prepare() throws IOException {
@@ -229,10 +229,10 @@ class RaftDirectoryTest {
     }
   }
 
-  private void refused(Path named) {
+  private void assertRejected(Path pathInMessage) {
     assertThatThrownBy(this::prepare)
         .isInstanceOf(UnusableDirectoryException.class)
-        .hasMessageContaining(named.toString())
+        .hasMessageContaining(pathInMessage.toString())
         .hasMessageContaining("To rejoin");
   }
 
@@ -248,11 +248,11 @@ class RaftDirectoryTest {
         .orElseThrow();
   }
 
-  private Path open() throws IOException {
+  private Path openSegment() throws IOException {
     return segments("log_inprogress_").get(0);
   }
 
-  private List<Path> closed() throws IOException {
+  private List<Path> closedSegments() throws IOException {
     return segments("log_").stream().filter(p -> !p.toString().contains("inprogress")).toList();
   }
 

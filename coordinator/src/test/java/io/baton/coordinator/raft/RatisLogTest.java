@@ -36,8 +36,8 @@ class RatisLogTest {
   }
 
   @Test
-  void oneNodeLeadsItself() throws Exception {
-    cluster.found("n1");
+  void aSingleNodeBecomesLeader() throws Exception {
+    cluster.bootstrap("n1");
 
     assertThat(cluster.apply(new GroupCommand.CreateGroup("g", GroupSpec.DEFAULT)))
         .isInstanceOf(Outcome.Applied.class);
@@ -52,8 +52,8 @@ class RatisLogTest {
   }
 
   @Test
-  void everyNodeAppliesEveryRoundInOneOrder() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void everyNodeAppliesAllRoundsInTheSameOrder() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     List<RoundId> proposed = new ArrayList<>();
     List<Renewal> renewals = LongStream.range(0, 1_000).mapToObj(i -> new Renewal(i, i)).toList();
@@ -62,16 +62,16 @@ class RatisLogTest {
     }
 
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> leader.ask(() -> leader.replica.outcomes.keySet().containsAll(proposed)));
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> leader.callOnCore(() -> leader.replica.outcomes.keySet().containsAll(proposed)));
     cluster.awaitEqualStates();
     LogStatus status = leader.log.status();
     assertThat(status.peers())
-        .extracting(LogStatus.LogCopy::id)
+        .extracting(LogStatus.PeerStatus::id)
         .doesNotContain(leader.config.self());
     assertThat(status.peers()).hasSize(2).allMatch(p -> p.silentMillis() >= 0);
     await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .until(
             () ->
                 leader.log.status().peers().stream()
@@ -81,7 +81,7 @@ class RatisLogTest {
   /** By default, Ratis appends a second entry to notify followers that the first is committed. */
   @Test
   void aRoundIsOneEntryAndFollowersApplyItWithoutAnother() throws Exception {
-    cluster.found("n1", "n2", "n3");
+    cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("before-", 3);
     cluster.awaitEqualStates();
     long before = cluster.leader().log.status().committedIndex();
@@ -94,8 +94,8 @@ class RatisLogTest {
   }
 
   @Test
-  void whoComesBackAloneShowsWhatWasCommitted() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void aNodeThatRestartsAloneRecoversTheCommittedState() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("g-", 20);
     String hash = cluster.awaitEqualStates();
     for (String id : List.of("n1", "n2", "n3")) {
@@ -105,14 +105,14 @@ class RatisLogTest {
     TestNode alone = cluster.start("n2");
 
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> alone.started() && alone.ask(() -> alone.replica.hash()).equals(hash));
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> alone.isStarted() && alone.callOnCore(() -> alone.replica.hash()).equals(hash));
     assertThat(alone.log.status().leaderId()).isEmpty();
   }
 
   @Test
-  void anotherLeadsWhereTheLeaderStops() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void anotherNodeTakesOverWhenTheLeaderStops() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("before-", 3);
     cluster
         .awaitEqualStates(); // a node with an empty log cannot help to elect a leader (Ratis
@@ -123,43 +123,43 @@ class RatisLogTest {
     cluster.createGroups("after-", 3);
     assertThat(cluster.leader().config.self()).isNotEqualTo(stopped);
 
-    TestNode back = cluster.start(stopped);
-    await().atMost(TestCluster.PATIENCE).until(back::started);
+    TestNode restarted = cluster.start(stopped);
+    await().atMost(TestCluster.TIMEOUT).until(restarted::isStarted);
     cluster.awaitEqualStates();
   }
 
   @Test
-  void aDeposedLeaderIsToldAndItsProposalsFail() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void aDeposedLeaderIsNotifiedAndItsProposalsFail() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     TestNode first = cluster.leader();
 
     first.log.transferLeadership("test");
-    await().atMost(TestCluster.PATIENCE).until(() -> first.ask(() -> first.replica.readyTerm == 0));
+    await().atMost(TestCluster.TIMEOUT).until(() -> first.callOnCore(() -> first.replica.readyTerm == 0));
     RoundId late = first.proposeRound(List.of(), List.of());
 
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> first.ask(() -> first.replica.failed.contains(late)));
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> first.callOnCore(() -> first.replica.failed.contains(late)));
     String next = cluster.leader().config.self();
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> first.ask(() -> first.replica.leader.equals(next)));
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> first.callOnCore(() -> first.replica.leader.equals(next)));
   }
 
   @Test
-  void aLeaderThatStepsDownIsFollowedByOne() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void aLeaderIsElectedAfterAStepDown() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     TestNode first = cluster.leader();
     long term = first.log.status().term();
 
     first.log.stepDown("test");
 
-    await().atMost(TestCluster.PATIENCE).until(() -> cluster.leader().log.status().term() > term);
+    await().atMost(TestCluster.TIMEOUT).until(() -> cluster.leader().log.status().term() > term);
   }
 
   @Test
-  void aRestartAfterSnapshotAndPurgeFindsTheSameState() throws Exception {
-    cluster.found("n1");
+  void aRestartAfterSnapshotAndPurgeRecoversTheState() throws Exception {
+    cluster.bootstrap("n1");
     cluster.createGroups("g-", 400);
     cluster.awaitSnapshot(cluster.leader(), 200);
     String hash = cluster.awaitEqualStates();
@@ -173,8 +173,8 @@ class RatisLogTest {
   }
 
   @Test
-  void allRestartedTogetherAfterSnapshotFindTheSameState() throws Exception {
-    cluster.found("n1", "n2", "n3");
+  void aFullClusterRestartAfterASnapshotRecoversTheState() throws Exception {
+    cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("g-", 400);
     for (TestNode node : cluster.nodes.values()) {
       cluster.awaitSnapshot(node, 200);
@@ -193,17 +193,17 @@ class RatisLogTest {
 
   @Test
   void aFollowerFarBehindGetsTheSnapshot() throws Exception {
-    cluster.found("n1", "n2", "n3");
-    String away = cluster.follower().config.self();
-    cluster.stop(away);
+    cluster.bootstrap("n1", "n2", "n3");
+    String lagging = cluster.follower().config.self();
+    cluster.stop(lagging);
     cluster.createGroups("g-", 500);
-    cluster.awaitForgottenLogs();
+    cluster.awaitPurgedLogs();
 
-    TestNode back = cluster.start(away);
+    TestNode restarted = cluster.start(lagging);
 
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> back.started() && back.ask(() -> back.replica.replaced > 0));
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> restarted.isStarted() && restarted.callOnCore(() -> restarted.replica.stateReplacements > 0));
     cluster.awaitEqualStates();
     cluster.createGroups("more-", 1);
     cluster.awaitEqualStates();

@@ -34,16 +34,16 @@ class RatisStateMachineTest {
 
   @BeforeEach
   void takeSnapshot() throws IOException {
-    store = new RocksStore(directory, Disks.ROOMY, IllegalStateException::new);
+    store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new);
     Replica replica = new Replica(store);
-    store.mark(SNAPSHOT.term(), SNAPSHOT.index());
+    store.markApplied(SNAPSHOT.term(), SNAPSHOT.index());
     Position unused = store.draft(Stream.of()).orElseThrow().publish().orElseThrow();
     machine =
         new RatisStateMachine(
             replica,
             store,
-            (leader, least) -> {
-              fetched.add(least);
+            (leader, minIndex) -> {
+              fetched.add(minIndex);
               return CompletableFuture.completedFuture(SNAPSHOT);
             },
             Runnable::run,
@@ -62,7 +62,7 @@ class RatisStateMachineTest {
   }
 
   @Test
-  void theNextSnapshotIsFetchedWhenTheLastIsLoaded() throws Exception {
+  void fetchesTheNextSnapshotOnlyAfterThePreviousOneIsLoaded() throws Exception {
     assertThat(notifyInstall(8)).isCompletedWithValue(TermIndex.valueOf(1, 9));
     machine.pause();
 
@@ -76,7 +76,7 @@ class RatisStateMachineTest {
   }
 
   @Test
-  void aSnapshotThatComesTooSoonAllTheSameEndsTheProcess() {
+  void anOverlappingInstallationIsFatal() {
     machine.pause();
 
     assertThatThrownBy(machine::pause).hasMessageContaining("before the previous one was loaded");

@@ -24,7 +24,7 @@ final class Replica implements LogListener {
   ClusterState state;
   long readyTerm;
   long appliedIndex;
-  int replaced;
+  int stateReplacements;
   String leader = "";
 
   Replica(RocksStore store) {
@@ -47,9 +47,9 @@ final class Replica implements LogListener {
   }
 
   @Override
-  public void appliedOwn(long term, long index) {
+  public void appliedInternalEntry(long term, long index) {
     advance(index);
-    store.mark(term, index);
+    store.markApplied(term, index);
   }
 
   private void advance(long index) {
@@ -84,7 +84,7 @@ final class Replica implements LogListener {
   public void stateReplaced(ClusterState newState) {
     state = newState;
     appliedIndex = store.newest().orElseThrow().index();
-    replaced++;
+    stateReplacements++;
   }
 
   String hash() {

@@ -10,22 +10,22 @@ import org.junit.jupiter.api.Test;
 /** Checks that a corrupt commit index file or vote file is never parsed as a valid number. */
 final class SmallFilesTest {
   @Test
-  void noBitOfACommitMarkTurnsUnnoticed() {
+  void detectsEveryFlippedBitInTheCommitIndexFile() {
     UUID group = new UUID(1, 2);
-    byte[] mark = CommitIndexFile.encode(group, 17);
-    assertThat(CommitIndexFile.decode(group, mark)).hasValue(17);
-    assertThat(CommitIndexFile.decode(new UUID(1, 3), mark)).isEmpty();
+    byte[] content = CommitIndexFile.encode(group, 17);
+    assertThat(CommitIndexFile.decode(group, content)).hasValue(17);
+    assertThat(CommitIndexFile.decode(new UUID(1, 3), content)).isEmpty();
 
-    for (int bit = 0; bit < mark.length * Byte.SIZE; bit++) {
-      byte[] damaged = mark.clone();
-      damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-      assertThat(CommitIndexFile.decode(group, damaged)).as("bit %d", bit).isEmpty();
+    for (int bit = 0; bit < content.length * Byte.SIZE; bit++) {
+      byte[] corrupted = content.clone();
+      corrupted[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+      assertThat(CommitIndexFile.decode(group, corrupted)).as("bit %d", bit).isEmpty();
     }
   }
 
   @Test
-  void aVoteWithoutAWholeTermHasNone() {
-    assertThat(VoteFile.termIn("#a day\nterm=17\nvotedFor=n1\n".getBytes(UTF_8))).hasValue(17);
+  void parsesNoTermFromAMalformedVoteFile() {
+    assertThat(VoteFile.parseTerm("#a day\nterm=17\nvotedFor=n1\n".getBytes(UTF_8))).hasValue(17);
     assertThat(
             List.of(
                 "",
@@ -34,6 +34,6 @@ final class SmallFilesTest {
                 "term=1x\n",
                 "term=-1\n",
                 "term=" + "9".repeat(19) + "\n"))
-        .allMatch(text -> VoteFile.termIn(text.getBytes(UTF_8)).isEmpty());
+        .allMatch(text -> VoteFile.parseTerm(text.getBytes(UTF_8)).isEmpty());
   }
 }

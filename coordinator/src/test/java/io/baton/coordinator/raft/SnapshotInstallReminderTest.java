@@ -22,11 +22,11 @@ final class SnapshotInstallReminderTest {
   private TestCluster cluster;
 
   @BeforeEach
-  void found() throws Exception {
+  void bootstrap() throws Exception {
     cluster =
         new TestCluster(
             root, new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 1L << 40, 0, 1 << 20));
-    cluster.found("n1", "n2", "n3");
+    cluster.bootstrap("n1", "n2", "n3");
   }
 
   @AfterEach
@@ -41,26 +41,26 @@ final class SnapshotInstallReminderTest {
    * minute.
    */
   @Test
-  void aSnapshotThatTheLeaderSpokeOfOnceIsLoaded() throws Exception {
+  void loadsASnapshotThatTheLeaderAnnouncedOnlyOnce() throws Exception {
     TestNode leader = cluster.leader();
     TestNode follower = cluster.follower();
     propose(leader);
-    Position taken = snapshotOfAll(leader, follower);
+    Position snapshot = snapshotEntireLog(leader, follower);
 
-    SnapshotInstallReminder leadersWord =
+    SnapshotInstallReminder reminder =
         new SnapshotInstallReminder(
-            follower.log.division(), TermIndex.valueOf(taken.term(), taken.index() + 1));
-    leadersWord.remind();
-    leadersWord.remind();
+            follower.log.division(), TermIndex.valueOf(snapshot.term(), snapshot.index() + 1));
+    reminder.remind();
+    reminder.remind();
 
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> follower.ask(() -> follower.replica.replaced) == 1);
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> follower.callOnCore(() -> follower.replica.stateReplacements) == 1);
     propose(leader);
     long newest = lastIndex(leader);
     await()
-        .atMost(TestCluster.PATIENCE)
-        .until(() -> follower.ask(() -> follower.replica.appliedIndex) >= newest);
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> follower.callOnCore(() -> follower.replica.appliedIndex) >= newest);
     assertThat(follower.faults).isEmpty();
   }
 
@@ -74,27 +74,27 @@ final class SnapshotInstallReminderTest {
     for (int i = 0; i < rounds; i++) {
       var unused = node.proposeRound(List.of(), List.of());
     }
-    await().atMost(TestCluster.PATIENCE).until(() -> lastIndex(node) >= before + rounds);
+    await().atMost(TestCluster.TIMEOUT).until(() -> lastIndex(node) >= before + rounds);
   }
 
   /** Takes a snapshot on the leader that covers every entry in both logs. */
-  private static Position snapshotOfAll(TestNode leader, TestNode follower) {
-    Position taken;
+  private static Position snapshotEntireLog(TestNode leader, TestNode follower) {
+    Position snapshot;
     do {
       await()
-          .atMost(TestCluster.PATIENCE)
+          .atMost(TestCluster.TIMEOUT)
           .until(
               () ->
                   lastIndex(leader) == lastIndex(follower)
-                      && leader.ask(() -> leader.replica.appliedIndex) == lastIndex(leader)
-                      && follower.ask(() -> follower.replica.appliedIndex) == lastIndex(leader));
-      taken =
+                      && leader.callOnCore(() -> leader.replica.appliedIndex) == lastIndex(leader)
+                      && follower.callOnCore(() -> follower.replica.appliedIndex) == lastIndex(leader));
+      snapshot =
           leader
-              .ask(() -> leader.store.draft(leader.replica.state.unorderedEntities()).orElseThrow())
+              .callOnCore(() -> leader.store.draft(leader.replica.state.unorderedEntities()).orElseThrow())
               .publish()
               .orElseThrow();
-    } while (taken.index() < lastIndex(leader));
-    return taken;
+    } while (snapshot.index() < lastIndex(leader));
+    return snapshot;
   }
 
   private static long lastIndex(TestNode node) {

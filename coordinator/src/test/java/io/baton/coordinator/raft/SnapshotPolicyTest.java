@@ -14,66 +14,66 @@ class SnapshotPolicyTest {
   private static final long NEVER = Long.MAX_VALUE / 8;
 
   @Test
-  void coordinatorsTakeTurnsByEntries() {
+  void staggersSnapshotsTriggeredByEntryCount() {
     RaftConfig.Retention retention =
         new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1);
 
-    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
-    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
-    assertThat(takenAt("n3", retention)).containsExactly(100L, 400L, 700L, 1_000L);
+    assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
+    assertThat(snapshotIndexes("n3", retention)).containsExactly(100L, 400L, 700L, 1_000L);
   }
 
   @Test
-  void coordinatorsTakeTurnsByTime() {
+  void staggersSnapshotsTriggeredByTime() {
     RaftConfig.Retention retention =
         new RaftConfig.Retention(NEVER, Duration.ofNanos(300), NEVER, 0, 1);
 
-    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
-    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
+    assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
   }
 
   @Test
-  void coordinatorsTakeTurnsByTheLogsGrowth() {
+  void staggersSnapshotsTriggeredByLogSize() {
     RaftConfig.Retention retention =
         new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1);
 
-    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
-    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
+    assertThat(snapshotIndexes("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(snapshotIndexes("n2", retention)).containsExactly(200L, 500L, 800L);
   }
 
   @Test
-  void aLargeStateLetsAsMuchOfTheLogComeTogether() {
-    SnapshotPolicy turns =
+  void waitsUntilTheLogIsAsLargeAsTheState() {
+    SnapshotPolicy policy =
         new SnapshotPolicy(
             config("n1", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1)), 0);
 
-    assertThat(turns.isDue(-1, 1, 500, 501, 1)).isFalse();
-    assertThat(turns.isDue(-1, 1, 501, 501, 1)).isTrue();
+    assertThat(policy.isDue(-1, 1, 500, 501, 1)).isFalse();
+    assertThat(policy.isDue(-1, 1, 501, 501, 1)).isTrue();
   }
 
   @Test
-  void oneThatFailedIsNotTriedAgainAtOnce() {
-    SnapshotPolicy turns =
+  void delaysTheRetryOfAFailedSnapshot() {
+    SnapshotPolicy policy =
         new SnapshotPolicy(
             config("n1", new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1)), 0);
 
-    turns.failed(1_000);
+    policy.recordFailure(1_000);
 
-    assertThat(turns.isDue(-1, 300, 0, 0, 1_000)).isFalse();
-    assertThat(turns.isDue(-1, 300, 0, 0, Duration.ofSeconds(11).toNanos())).isTrue();
+    assertThat(policy.isDue(-1, 300, 0, 0, 1_000)).isFalse();
+    assertThat(policy.isDue(-1, 300, 0, 0, Duration.ofSeconds(11).toNanos())).isTrue();
   }
 
   /**
    * Returns the indexes at which a coordinator takes snapshots during 1,000 entries. Each entry is
    * one byte long and arrives one nanosecond after the previous one.
    */
-  private static List<Long> takenAt(String self, RaftConfig.Retention retention) {
-    SnapshotPolicy turns = new SnapshotPolicy(config(self, retention), 0);
+  private static List<Long> snapshotIndexes(String self, RaftConfig.Retention retention) {
+    SnapshotPolicy policy = new SnapshotPolicy(config(self, retention), 0);
     List<Long> taken = new ArrayList<>();
     long newest = -1;
     for (long index = 1; index <= 1_000; index++) {
-      if (turns.isDue(newest, index, index, 0, index)) {
-        turns.taken(index, index);
+      if (policy.isDue(newest, index, index, 0, index)) {
+        policy.recordSnapshot(index, index);
         taken.add(index);
         newest = index;
       }

@@ -27,8 +27,8 @@ class SnapshotTakerTest {
   }
 
   @Test
-  void theCoreThreadGoesOnWhileTheDiskIsWaitedFor() throws Exception {
-    SnapshotTaker taker = new SnapshotTaker(drafting(this::publish), Stream::of, core);
+  void writingASnapshotDoesNotBlockTheCoreThread() throws Exception {
+    SnapshotTaker taker = new SnapshotTaker(storeWithDraft(this::publish), Stream::of, core);
     CompletableFuture<Optional<Position>> taken = CompletableFuture.supplyAsync(taker::take);
 
     for (int i = 0; i < 3; i++) {
@@ -52,7 +52,7 @@ class SnapshotTakerTest {
   /**
    * Returns a store that yields the given draft, and fails the test if any other method is called.
    */
-  private static SnapshotStore drafting(SnapshotStore.Draft draft) {
+  private static SnapshotStore storeWithDraft(SnapshotStore.Draft draft) {
     return (SnapshotStore)
         Proxy.newProxyInstance(
             SnapshotStore.class.getClassLoader(),

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 
 /** Runs several coordinators in one process, on free loopback ports. */
 final class TestCluster {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path root;
   private final RaftConfig.Retention retention;
@@ -55,7 +55,7 @@ final class TestCluster {
     return new RaftConfig.Addresses(id, "127.0.0.1:" + freePort(), "127.0.0.1:" + freePort());
   }
 
-  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+  private static final Set<Integer> ASSIGNED_PORTS = ConcurrentHashMap.newKeySet();
 
   /**
    * Returns a free port below the ephemeral range, where an outgoing connection cannot take it
@@ -64,7 +64,7 @@ final class TestCluster {
    */
   private static int freePort() {
     return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(10_000, 20_000))
-        .filter(port -> isFree(port) && GIVEN.add(port))
+        .filter(port -> isFree(port) && ASSIGNED_PORTS.add(port))
         .findFirst()
         .orElseThrow();
   }
@@ -72,7 +72,7 @@ final class TestCluster {
   private static boolean isFree(int port) {
     try (ServerSocket free = new ServerSocket(port)) {
       return free.isBound();
-    } catch (IOException taken) {
+    } catch (IOException inUse) {
       return false;
     }
   }
@@ -98,12 +98,12 @@ final class TestCluster {
   }
 
   /** Adds the given coordinators to the configuration and starts them for the first time. */
-  void found(String... ids) throws IOException {
-    list(ids);
+  void bootstrap(String... ids) throws IOException {
+    configure(ids);
     startAll();
   }
 
-  void list(String... ids) throws IOException {
+  void configure(String... ids) throws IOException {
     for (String id : ids) {
       listed.add(newPeer(id));
     }
@@ -120,20 +120,20 @@ final class TestCluster {
   }
 
   /** Starts a node whose election timeout is longer than any test. */
-  TestNode startTrusting(String id) throws IOException {
-    RaftConfig usual = config(id, listed);
+  TestNode startWithoutElectionTimeout(String id) throws IOException {
+    RaftConfig defaults = config(id, listed);
     return start(
         new RaftConfig(
-            usual.clusterName(),
-            usual.self(),
-            usual.bindHost(),
-            usual.bindPort(),
-            usual.coordinators(),
-            usual.dialRaft(),
-            usual.dialApi(),
-            usual.directory(),
+            defaults.clusterName(),
+            defaults.self(),
+            defaults.bindHost(),
+            defaults.bindPort(),
+            defaults.coordinators(),
+            defaults.raftAddressOverrides(),
+            defaults.apiAddressOverrides(),
+            defaults.directory(),
             new RaftConfig.Elections(3_600_000, 7_200_000),
-            usual.retention()));
+            defaults.retention()));
   }
 
   TestNode start(RaftConfig config) throws IOException {
@@ -157,15 +157,15 @@ final class TestCluster {
 
   TestNode leader() {
     return await()
-        .atMost(PATIENCE)
-        .failFast("a coordinator refused to start", this::refused)
+        .atMost(TIMEOUT)
+        .failFast("a coordinator refused to start", this::hasStartupFailure)
         .until(
-            () -> nodes.values().stream().filter(TestNode::ready).findFirst(), Optional::isPresent)
+            () -> nodes.values().stream().filter(TestNode::isReadyLeader).findFirst(), Optional::isPresent)
         .orElseThrow();
   }
 
-  private boolean refused() {
-    return nodes.values().stream().anyMatch(node -> node.refusal() != null);
+  private boolean hasStartupFailure() {
+    return nodes.values().stream().anyMatch(node -> node.startupFailure() != null);
   }
 
   TestNode follower() {
@@ -179,7 +179,7 @@ final class TestCluster {
   /** Proposes the command to the current leader, and retries until it is applied. */
   Outcome apply(Command command) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> tryApply(command), Optional::isPresent)
         .orElseThrow();
   }
@@ -187,7 +187,7 @@ final class TestCluster {
   private Optional<Outcome> tryApply(Command command) throws InterruptedException {
     try {
       return Optional.of(
-          leader().propose(command, Actor.SYSTEM).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+          leader().propose(command, Actor.SYSTEM).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     } catch (ExecutionException | TimeoutException e) {
       return Optional.empty();
     }
@@ -205,10 +205,10 @@ final class TestCluster {
         leader.proposeRound(List.of(), List.of(CommandRequest.of(create(name))));
       }
       Outcome unused = apply(create(missing.get(0)));
-      List<String> wanted = missing;
-      TestNode now = leader();
+      List<String> requested = missing;
+      TestNode currentLeader = leader();
       missing =
-          now.ask(() -> wanted.stream().filter(n -> now.replica.state.group(n) == null).toList());
+          currentLeader.callOnCore(() -> requested.stream().filter(n -> currentLeader.replica.state.group(n) == null).toList());
     }
   }
 
@@ -219,10 +219,10 @@ final class TestCluster {
   /** Waits until all running nodes have the same state, and returns its hash. */
   String awaitEqualStates() {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
-                nodes.values().stream().map(n -> n.ask(() -> n.replica.hash())).distinct().toList(),
+                nodes.values().stream().map(n -> n.callOnCore(() -> n.replica.hash())).distinct().toList(),
             hashes -> hashes.size() == 1)
         .get(0);
   }
@@ -233,7 +233,7 @@ final class TestCluster {
    */
   void awaitSnapshot(TestNode node, long atLeast) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> node.store.newest().filter(p -> p.index() >= atLeast).isPresent());
   }
 
@@ -242,16 +242,16 @@ final class TestCluster {
    * catch up only from a snapshot. Keeps proposing rounds, because Ratis purges nothing while a
    * snapshot ends at the last entry.
    */
-  void awaitForgottenLogs() {
-    await().atMost(PATIENCE).until(() -> nodes.values().stream().allMatch(this::hasForgotten));
+  void awaitPurgedLogs() {
+    await().atMost(TIMEOUT).until(() -> nodes.values().stream().allMatch(this::hasPurged));
   }
 
-  private boolean hasForgotten(TestNode node) {
-    boolean forgotten = node.log.division().getRaftLog().getStartIndex() > 1;
-    if (!forgotten) {
+  private boolean hasPurged(TestNode node) {
+    boolean purged = node.log.division().getRaftLog().getStartIndex() > 1;
+    if (!purged) {
       leader().proposeRound(List.of(), List.of());
     }
-    return forgotten;
+    return purged;
   }
 
   /** Stops all nodes in parallel, because Ratis takes up to a second to stop an idle node. */
@@ -267,8 +267,8 @@ final class TestCluster {
               }));
     }
     closers.shutdown();
-    for (Future<?> one : closed) {
-      one.get();
+    for (Future<?> future : closed) {
+      future.get();
     }
   }
 }

@@ -48,7 +48,7 @@ final class TestNode {
   final RatisLog log;
   final AtomicLong syncedNanos = new AtomicLong();
   final Replica replica;
-  final RatisVoterChanges membership;
+  final RatisVoterChanges voterChanges;
   private final UUID proposer = UUID.randomUUID();
   private final AtomicLong rounds = new AtomicLong();
   private final ExecutorService core =
@@ -56,23 +56,23 @@ final class TestNode {
   final PeerClients peers;
   private final PeerService service;
   private final Server server;
-  private @Nullable Thread starting;
-  private volatile @Nullable Exception refusal;
-  private volatile boolean started;
+  private @Nullable Thread startupThread;
+  private volatile @Nullable Exception startupFailure;
+  private volatile boolean isStarted;
 
   TestNode(RaftConfig config) throws IOException {
     this.config = config;
     FaultHandler handler =
-        (what, cause) -> {
-          faults.add(what + (cause == null ? "" : " " + cause));
-          return new IllegalStateException(what, cause);
+        (message, cause) -> {
+          faults.add(message + (cause == null ? "" : " " + cause));
+          return new IllegalStateException(message, cause);
         };
     directory = DataDirectory.open(config.directory(), config.clusterName(), config.self());
-    store = new RocksStore(config.directory(), Disks.ROOMY, handler);
+    store = new RocksStore(config.directory(), Disks.UNLIMITED, handler);
     replica = new Replica(store);
     peers = new PeerClients(config, TrustSettings.NONE);
     service = new PeerService(config, directory, store, TrustSettings.NONE);
-    service.serve(
+    service.setRegistry(
         id ->
             CompletableFuture.supplyAsync(
                 () ->
@@ -85,8 +85,8 @@ final class TestNode {
         new RatisLog(
             config, directory, store, peers, ClientLimits.DEFAULT.connections(), core, handler);
     log.onSync(syncedNanos::addAndGet);
-    service.testifyBy(log::testify);
-    membership = new RatisVoterChanges(config, directory, log, peers, this::propose);
+    service.setPeerDownCheck(log::checkPeerDown);
+    voterChanges = new RatisVoterChanges(config, directory, log, peers, this::propose);
     server =
         Grpc.newServerBuilderForPort(apiPort(), InsecureServerCredentials.create())
             .addService(service)
@@ -95,7 +95,7 @@ final class TestNode {
   }
 
   private int apiPort() {
-    String address = config.own().apiAddress();
+    String address = config.ownAddresses().apiAddress();
     return Integer.parseInt(address.substring(address.indexOf(':') + 1));
   }
 
@@ -111,28 +111,28 @@ final class TestNode {
                   try {
                     new ClusterBootstrapper(config, directory, service, peers).await();
                     log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
-                    started = true;
+                    isStarted = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
                     LOG.info("{} failed to start", config.self(), e);
-                    refusal = e;
+                    startupFailure = e;
                   }
                 });
-    starting = thread;
+    startupThread = thread;
     thread.start();
   }
 
-  boolean started() {
-    return started;
+  boolean isStarted() {
+    return isStarted;
   }
 
-  @Nullable Exception refusal() {
-    return refusal;
+  @Nullable Exception startupFailure() {
+    return startupFailure;
   }
 
   /** Runs the query on the core thread and returns its result. */
-  <T> T ask(Callable<T> question) {
+  <T> T callOnCore(Callable<T> query) {
     try {
-      return core.submit(question).get(30, TimeUnit.SECONDS);
+      return core.submit(query).get(30, TimeUnit.SECONDS);
     } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {
@@ -141,8 +141,8 @@ final class TestNode {
     }
   }
 
-  boolean ready() {
-    return started && ask(() -> replica.readyTerm > 0);
+  boolean isReadyLeader() {
+    return isStarted && callOnCore(() -> replica.readyTerm > 0);
   }
 
   RoundId proposeRound(List<Renewal> renewals, List<CommandRequest> requests) {
@@ -162,10 +162,10 @@ final class TestNode {
 
   private Outcome await(RoundId id) {
     Awaitility.await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
-        .until(() -> ask(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
-    List<Outcome> outcomes = ask(() -> replica.outcomes.getOrDefault(id, List.of()));
+        .until(() -> callOnCore(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
+    List<Outcome> outcomes = callOnCore(() -> replica.outcomes.getOrDefault(id, List.of()));
     if (outcomes.isEmpty()) {
       throw new IllegalStateException("the proposal of round " + id + " failed");
     }
@@ -173,13 +173,13 @@ final class TestNode {
   }
 
   void close() throws IOException, InterruptedException {
-    Thread waiting = starting;
+    Thread waiting = startupThread;
     if (waiting != null) {
       waiting.interrupt();
       waiting.join(30_000);
     }
     server.shutdownNow().awaitTermination();
-    membership.close();
+    voterChanges.close();
     log.close();
     peers.close();
     core.shutdown();

@@ -48,16 +48,16 @@ class TrapsTest {
 
   /** Ratis pitfall 6: by default, Ratis calls {@code System.exit} if it cannot bind its port. */
   @Test
-  void aRaftPortInUseIsAnExceptionThatSaysSo() throws Exception {
+  void aRaftPortInUseCausesADescriptiveBindException() throws Exception {
     RaftConfig.Addresses peer = TestCluster.newPeer("n1");
     int port = Integer.parseInt(peer.raftAddress().substring("127.0.0.1:".length()));
-    try (ServerSocket taken = new ServerSocket(port)) {
+    try (ServerSocket occupant = new ServerSocket(port)) {
       TestNode node = cluster.start(cluster.config("n1", List.of(peer)));
 
-      await().atMost(TestCluster.PATIENCE).until(() -> node.refusal() != null);
-      assertThat(node.refusal())
+      await().atMost(TestCluster.TIMEOUT).until(() -> node.startupFailure() != null);
+      assertThat(node.startupFailure())
           .isInstanceOf(BindException.class)
-          .hasMessageContaining("the Raft port 127.0.0.1:" + taken.getLocalPort())
+          .hasMessageContaining("the Raft port 127.0.0.1:" + occupant.getLocalPort())
           .hasMessageContaining("in use");
     }
   }
@@ -67,14 +67,14 @@ class TrapsTest {
    * from.
    */
   @Test
-  void theVoteHasACopyOutOfRatissWay() throws Exception {
-    cluster.found("n1");
+  void theVoteFileIsCopiedOutsideTheRatisDirectory() throws Exception {
+    cluster.bootstrap("n1");
     RaftConfig config = cluster.leader().config;
     String group = cluster.leader().directory.marker().group();
     Path vote = config.groupDirectory(group).resolve("current/raft-meta");
 
     await()
-        .atMost(TestCluster.PATIENCE)
+        .atMost(TestCluster.TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -92,7 +92,7 @@ class TrapsTest {
         new TestCluster(
             root,
             new RaftConfig.Retention(1_000_000, Duration.ofSeconds(1), 1L << 40, 0, 16 << 10));
-    cluster.found("n1");
+    cluster.bootstrap("n1");
     cluster.createGroups("g-", 2);
 
     cluster.awaitSnapshot(cluster.leader(), 1);
@@ -106,7 +106,7 @@ class TrapsTest {
     cluster =
         new TestCluster(
             root, new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 64 << 10, 0, 16 << 10));
-    cluster.found("n1");
+    cluster.bootstrap("n1");
     cluster.createGroups("g-", 2_000);
 
     cluster.awaitSnapshot(cluster.leader(), 1);
@@ -117,8 +117,8 @@ class TrapsTest {
    * the Raft group.
    */
   @Test
-  void theRaftPortServesNeitherClientsNorAdministrators() throws Exception {
-    cluster.found("n1");
+  void theRaftPortRejectsRatisClientAndAdminCalls() throws Exception {
+    cluster.bootstrap("n1");
     ManagedChannel channel =
         ManagedChannelBuilder.forTarget(cluster.leader().config.coordinators().get(0).raftAddress())
             .usePlaintext()
@@ -144,8 +144,8 @@ class TrapsTest {
    * can no longer serve.
    */
   @Test
-  void whateverEndsRatisEndsTheProcessUnlessItWasAskedFor() throws Exception {
-    cluster.found("n1");
+  void anUnexpectedRatisShutdownIsFatal() throws Exception {
+    cluster.bootstrap("n1");
     TestNode node = cluster.leader();
     List<String> faults = new ArrayList<>();
     RatisStateMachine machine =
@@ -154,9 +154,9 @@ class TrapsTest {
             node.store,
             new SnapshotFetcher("", node.store, new PeerClients(node.config, TrustSettings.NONE)),
             Runnable::run,
-            (what, cause) -> {
-              faults.add(what);
-              return new IllegalStateException(what, cause);
+            (message, cause) -> {
+              faults.add(message);
+              return new IllegalStateException(message, cause);
             });
 
     assertThatThrownBy(machine::close).hasMessageContaining("closed its division");

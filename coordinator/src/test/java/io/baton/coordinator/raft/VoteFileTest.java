@@ -18,12 +18,12 @@ final class VoteFileTest {
   private static final String GROUP = UUID.randomUUID().toString();
 
   @Test
-  void theVoteIsCopied(@TempDir Path directory) throws IOException {
+  void copiesTheVoteFile(@TempDir Path directory) throws IOException {
     assertThat(copyVoteIn(directory)).hasContent("term=3\n");
   }
 
   @Test
-  void onWindowsTheVoteIsNotReadBecauseRatisCouldNotReplaceItMeanwhile() throws IOException {
+  void skipsTheCopyOnWindowsBecauseRatisCannotReplaceAnOpenFile() throws IOException {
     try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
       assertThat(copyVoteIn(windows.getPath("C:\\data"))).doesNotExist();
     }

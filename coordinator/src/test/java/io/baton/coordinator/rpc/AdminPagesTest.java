@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the pagination of the admin service's list calls. */
 final class AdminPagesTest extends AdminTest {
   @Test
-  void pagesFollowEachOtherWithoutGapOrRepetition() {
+  void pagesHaveNoGapsOrDuplicates() {
     for (String group : List.of("g1", "g2", "g3")) {
       groupWithTwoMembers(group);
     }
@@ -29,19 +29,19 @@ final class AdminPagesTest extends AdminTest {
     String token = "";
     do {
       Page page = Page.newBuilder().setLimit(2).setToken(token).build();
-      ListGroupsResponse answer =
+      ListGroupsResponse response =
           admin.listGroups(ListGroupsRequest.newBuilder().setPage(page).build());
-      assertThat(answer.getGroupsCount()).isLessThanOrEqualTo(2);
-      answer.getGroupsList().forEach(g -> groups.add(g.getName()));
-      token = answer.getNext();
+      assertThat(response.getGroupsCount()).isLessThanOrEqualTo(2);
+      response.getGroupsList().forEach(g -> groups.add(g.getName()));
+      token = response.getNext();
     } while (!token.isEmpty());
     do {
       Page page = Page.newBuilder().setLimit(1).setToken(token).build();
-      ListMembersResponse answer =
+      ListMembersResponse response =
           admin.listMembers(ListMembersRequest.newBuilder().setPage(page).build());
-      assertThat(answer.getMembersCount()).isEqualTo(1);
-      answer.getMembersList().forEach(m -> members.add(m.getGroup() + "/" + m.getId()));
-      token = answer.getNext();
+      assertThat(response.getMembersCount()).isEqualTo(1);
+      response.getMembersList().forEach(m -> members.add(m.getGroup() + "/" + m.getId()));
+      token = response.getNext();
     } while (!token.isEmpty());
 
     assertThat(groups).containsExactly("g1", "g2", "g3");
@@ -100,23 +100,23 @@ final class AdminPagesTest extends AdminTest {
   }
 
   @Test
-  void thePagesOfOneGroupHoldNoOther() {
+  void pagesFilteredByGroupContainNoOtherGroup() {
     List.of("g1", "g2", "g3").forEach(this::groupWithTwoMembers);
-    var ofSecond = ListMembersRequest.newBuilder().setGroup("g2");
+    var request = ListMembersRequest.newBuilder().setGroup("g2");
 
-    var first = admin.listMembers(ofSecond.setPage(Page.newBuilder().setLimit(1)).build());
+    var first = admin.listMembers(request.setPage(Page.newBuilder().setLimit(1)).build());
     Page rest = Page.newBuilder().setToken(first.getNext()).build();
-    var second = admin.listMembers(ofSecond.setPage(rest).build());
+    var second = admin.listMembers(request.setPage(rest).build());
 
     assertThat(second.getMembersList())
         .extracting(member -> member.getGroup() + "/" + member.getId())
         .containsExactly("g2/b");
     assertThat(second.getNext()).isEmpty();
-    assertThat(admin.listMembers(ofSecond.setGroup("g1").build()).getMembersList()).isEmpty();
+    assertThat(admin.listMembers(request.setGroup("g1").build()).getMembersList()).isEmpty();
   }
 
   @Test
-  void whoReadsInPagesGetsTheStatusWithoutGroups() {
+  void statusOmitsGroupsAndMembersOnRequest() {
     groupWithTwoMembers("g");
 
     GetStatusResponse status =

@@ -40,7 +40,7 @@ class AdminRefusalsTest extends AdminTest {
   // ------------------------------------------------------------------ bad input
 
   @Test
-  void badNamesNameTheField() {
+  void rejectsInvalidNames() {
     assertInvalid("name", () -> admin.createGroup(create("").build()));
     assertInvalid("name", () -> admin.createGroup(create("No Spaces").build()));
     assertInvalid("name", () -> admin.createGroup(create("x".repeat(64)).build()));
@@ -63,11 +63,11 @@ class AdminRefusalsTest extends AdminTest {
                     .setRaftAddress("h:7002")
                     .setApiAddress("h")
                     .build()));
-    assertThat(membership.added).isEmpty();
+    assertThat(voterChanges.added).isEmpty();
   }
 
   @Test
-  void absurdTtlsNameTheField() {
+  void rejectsTtlsOutOfRange() {
     for (long millis : new long[] {-1, Long.MIN_VALUE}) {
       CreateGroupRequest request = create("g").setSpec(ttl(millis)).build();
       assertInvalid("spec.ttl_millis", () -> admin.createGroup(request));
@@ -82,14 +82,14 @@ class AdminRefusalsTest extends AdminTest {
   }
 
   @Test
-  void anUnknownModeNamesTheField() {
+  void rejectsAnUnknownMode() {
     GroupSpec spec = GroupSpec.newBuilder().setModeValue(77).build();
 
     assertInvalid("spec.mode", () -> admin.createGroup(create("g").setSpec(spec).build()));
   }
 
   @Test
-  void aRequestWithoutAGoodIdIsRefused() {
+  void rejectsAnInvalidRequestId() {
     assertInvalid(
         "id.client", () -> admin.createGroup(CreateGroupRequest.newBuilder().setName("g").build()));
     assertInvalid(
@@ -106,14 +106,14 @@ class AdminRefusalsTest extends AdminTest {
   }
 
   @Test
-  void aLongReasonNamesTheField() {
+  void rejectsAReasonThatIsTooLong() {
     Actor actor = Actor.newBuilder().setReason("x".repeat(513)).build();
 
     assertInvalid("actor.reason", () -> admin.createGroup(create("g").setActor(actor).build()));
   }
 
   @Test
-  void badPagesNameTheField() {
+  void rejectsInvalidPageLimitsAndTokens() {
     for (int limit : new int[] {1_001, -1}) {
       Page page = Page.newBuilder().setLimit(limit).build();
       assertInvalid(
@@ -135,15 +135,15 @@ class AdminRefusalsTest extends AdminTest {
   }
 
   @Test
-  void aSpecOfMoreThan64KilobytesIsRefused() {
-    GroupSpec spec = GroupSpec.newBuilder().setUnknownFields(unknown(99, 65_536)).build();
+  void rejectsASpecLargerThan64Kilobytes() {
+    GroupSpec spec = GroupSpec.newBuilder().setUnknownFields(unknownField(99, 65_536)).build();
 
     assertInvalid("spec", () -> admin.createGroup(create("g").setSpec(spec).build()));
   }
 
   @Test
-  void aMessageOfMoreThan256KilobytesIsRefused() {
-    GroupSpec spec = GroupSpec.newBuilder().setUnknownFields(unknown(99, 300_000)).build();
+  void rejectsAMessageLargerThan256Kilobytes() {
+    GroupSpec spec = GroupSpec.newBuilder().setUnknownFields(unknownField(99, 300_000)).build();
 
     assertThat(failure(() -> admin.createGroup(create("g").setSpec(spec).build())).status())
         .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
@@ -182,7 +182,7 @@ class AdminRefusalsTest extends AdminTest {
   }
 
   @Test
-  void garbageOnThePortHarmsNothing() throws Exception {
+  void keepsServingAfterGarbageAndIdleConnections() throws Exception {
     Random random = new Random(7);
     for (int i = 0; i < 50; i++) {
       byte[] garbage = new byte[1 + random.nextInt(4_096)];
@@ -197,13 +197,13 @@ class AdminRefusalsTest extends AdminTest {
         assertThat(e).as("the server may close the connection first").isNotNull();
       }
     }
-    List<Socket> silent = new ArrayList<>();
+    List<Socket> idle = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      silent.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+      idle.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
     }
 
     assertThat(admin.hello(HelloRequest.getDefaultInstance()).getClusterName()).isEqualTo("prod");
-    for (Socket socket : silent) {
+    for (Socket socket : idle) {
       socket.close();
     }
   }
@@ -211,8 +211,8 @@ class AdminRefusalsTest extends AdminTest {
   // ------------------------------------------------------------------ unavailable coordinator
 
   @Test
-  void aFollowerNamesTheLeader() {
-    api.refusal = new RequestFailure.NotLeader(new LeaderHint(4, "n2", "h2:7000"));
+  void aFollowerRejectsRequestsWithALeaderHint() {
+    api.injectedFailure = new RequestFailure.NotLeader(new LeaderHint(4, "n2", "h2:7000"));
 
     Failure failure = failure(() -> admin.createGroup(create("g").build()));
 
@@ -231,11 +231,11 @@ class AdminRefusalsTest extends AdminTest {
                             RemoveCoordinatorRequest.newBuilder().setId("n1").build()))
                 .status())
         .isEqualTo(Status.Code.UNAVAILABLE);
-    assertThat(membership.removed).isEmpty();
+    assertThat(voterChanges.removed).isEmpty();
   }
 
   @Test
-  void aFullCoreQueueIsSaid() {
+  void reportsAFullCoreQueueAsOverloaded() {
     coreFull = true;
 
     Failure failure = failure(() -> admin.hello(HelloRequest.getDefaultInstance()));

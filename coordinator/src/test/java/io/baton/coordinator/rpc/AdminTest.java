@@ -74,7 +74,7 @@ public abstract class AdminTest extends WireTest {
     }
   }
 
-  static UnknownFieldSet unknown(int number, int bytes) {
+  static UnknownFieldSet unknownField(int number, int bytes) {
     return UnknownFieldSet.newBuilder()
         .addField(
             number,

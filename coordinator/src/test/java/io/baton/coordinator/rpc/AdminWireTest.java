@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the admin service's responses to valid requests over gRPC. */
 class AdminWireTest extends AdminTest {
   @Test
-  void helloTellsWhoAnswersAndWhoLeads() {
+  void helloIdentifiesTheCoordinatorAndTheLeader() {
     api.hint = new LeaderHint(4, "n2", "h2:7000");
 
     HelloResponse hello = admin.hello(HelloRequest.getDefaultInstance());
@@ -59,7 +59,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aGroupIsMadeWithDefaultsAndWarnsBelowTheSafeTtl() {
+  void createsAGroupWithDefaultsAndWarnsBelowTheSafeTtl() {
     Group plain = admin.createGroup(create("plain").build()).getGroup();
     Group fast = admin.createGroup(create("fast").setSpec(ttl(1_000)).build()).getGroup();
 
@@ -73,7 +73,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aGroupWarnsOfWhatGivesUpOneHolder() {
+  void warnsAboutSettingsThatAllowTwoActiveMembers() {
     FailoverPolicy.Builder weak =
         FailoverPolicy.newBuilder()
             .setDisconnectGraceMillis(500)
@@ -84,15 +84,15 @@ class AdminWireTest extends AdminTest {
 
     assertThat(group.getWarningsList())
         .satisfiesExactly(
-            one ->
-                assertThat(one)
+            warning ->
+                assertThat(warning)
                     .startsWith("two members may briefly be active at once")
                     .contains("0.5 s"),
             other -> assertThat(other).startsWith("two members may be working at once"));
   }
 
   @Test
-  void anUpdateKeepsWhatItDoesNotName() {
+  void anUpdateKeepsOmittedSettings() {
     GroupSpec first = GroupSpec.newBuilder().setTtlMillis(4_000).setDemoteMillis(7_000).build();
     admin.createGroup(create("g").setSpec(first).build());
 
@@ -107,7 +107,7 @@ class AdminWireTest extends AdminTest {
    * the setting is not shown and does not block updates.
    */
   @Test
-  void aSettingThatAnEarlierVersionDidNotKnowHasNoEffectYet() {
+  void aSettingStoredAsAnUnknownFieldHasNoEffect() {
     ByteString stored = GroupSpec.newBuilder().setGatherMillis(10_000).build().toByteString();
     io.baton.coordinator.state.spec.GroupSpec spec =
         io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withUnknownFields(
@@ -128,8 +128,8 @@ class AdminWireTest extends AdminTest {
    * fields.
    */
   @Test
-  void whatANewerVersionHasStoredMayComeBack() {
-    GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknown(99, 3)).build();
+  void acceptsUnknownFieldsThatAreAlreadyStored() {
+    GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknownField(99, 3)).build();
     io.baton.coordinator.state.spec.GroupSpec spec =
         io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withUnknownFields(
             newer.toByteString().toString(StandardCharsets.ISO_8859_1));
@@ -138,7 +138,7 @@ class AdminWireTest extends AdminTest {
     GroupSpec shown =
         admin.getGroup(GetGroupRequest.newBuilder().setName("g").build()).getGroup().getSpec();
     GroupSpec changed = shown.toBuilder().setTtlMillis(6_000).build();
-    GroupSpec other = GroupSpec.newBuilder().setUnknownFields(unknown(98, 3)).build();
+    GroupSpec other = GroupSpec.newBuilder().setUnknownFields(unknownField(98, 3)).build();
 
     assertThat(shown.getUnknownFields()).isEqualTo(newer.getUnknownFields());
     assertThat(admin.updateGroup(update("g", changed).build()).getGroup().getSpec())
@@ -148,8 +148,8 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aSettingThatNobodyWouldObeyIsRefused() {
-    GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknown(99, 3)).build();
+  void rejectsAnUnsupportedSetting() {
+    GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknownField(99, 3)).build();
 
     Failure failure = failure(() -> admin.createGroup(create("g").setSpec(newer).build()));
 
@@ -159,9 +159,9 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void anUpdateThatWasOvertakenIsTriedAnewUnlessTheClientNamedARevision() {
-    Group made = admin.createGroup(create("g").build()).getGroup();
-    overtake(20);
+  void retriesAConflictingUpdateUnlessItIsConditional() {
+    Group created = admin.createGroup(create("g").build()).getGroup();
+    updateConcurrently(20);
 
     Group after =
         admin
@@ -171,9 +171,9 @@ class AdminWireTest extends AdminTest {
     assertThat(after.getSpec().getTtlMillis()).as("the concurrent update is kept").isEqualTo(9_000);
     assertThat(after.getSpec().getDemoteMillis()).isEqualTo(1);
 
-    overtake(1);
+    updateConcurrently(1);
     UpdateGroupRequest conditional =
-        update("g", ttl(3_000)).setIfRevision(made.getSpecRevision()).build();
+        update("g", ttl(3_000)).setIfRevision(created.getSpecRevision()).build();
     Failure failure = failure(() -> admin.updateGroup(conditional));
     assertThat(failure.status()).isEqualTo(Status.Code.ABORTED);
     assertThat(failure.detail().getField()).isEqualTo("if_revision");
@@ -183,12 +183,12 @@ class AdminWireTest extends AdminTest {
    * Applies a concurrent update before each of the next {@code times} submissions. The last one
    * sets a TTL of 9 s.
    */
-  private void overtake(int times) {
+  private void updateConcurrently(int times) {
     api.beforeSubmit =
         () -> {
           api.beforeSubmit = () -> {};
           if (times > 1) {
-            overtake(times - 1);
+            updateConcurrently(times - 1);
           }
           api.apply(
               CommandRequest.of(
@@ -201,7 +201,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void anUpdateWaitsForOneRound() {
+  void onlyAConditionalUpdateNeedsALinearizableRead() {
     Group unused = admin.createGroup(create("g").build()).getGroup();
 
     long revision = admin.updateGroup(update("g", ttl(6_000)).build()).getRevision();
@@ -218,7 +218,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aRetryGetsTheFirstAnswer() {
+  void aRetryGetsTheOriginalResponse() {
     CreateGroupRequest request = create("g").build();
 
     long first = admin.createGroup(request).getRevision();
@@ -228,7 +228,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aRetriedUpdateGetsTheFirstAnswerThoughTheGroupIsGone() {
+  void aRetriedUpdateGetsTheOriginalResponseAfterTheGroupIsDeleted() {
     admin.createGroup(create("g").build());
     UpdateGroupRequest request = update("g", ttl(6_000)).build();
     long first = admin.updateGroup(request).getRevision();
@@ -241,7 +241,7 @@ class AdminWireTest extends AdminTest {
    * Regression test (torture seed 11): a client mistook another client's later update for its own.
    */
   @Test
-  void aRetryTellsTheRevisionThatItsOwnRequestStored() {
+  void aRetryReturnsTheSpecRevisionOfItsOwnRequest() {
     CreateGroupRequest create = create("g").build();
     long created = admin.createGroup(create).getSpecRevision();
     UpdateGroupRequest update = update("g", ttl(6_000)).build();
@@ -255,16 +255,16 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aSwitchoverTellsWhoIsToStop() {
+  void aSwitchoverReturnsItsSourceAndTarget() {
     groupWithTwoMembers("g");
 
-    var answer =
+    var response =
         admin.switchover(
             SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
 
-    assertThat(answer.getFrom()).isEqualTo("a");
-    assertThat(answer.getTo()).isEqualTo("b");
-    assertThat(answer.getEpoch()).isPositive();
+    assertThat(response.getFrom()).isEqualTo("a");
+    assertThat(response.getTo()).isEqualTo("b");
+    assertThat(response.getEpoch()).isPositive();
   }
 
   @Test
@@ -290,7 +290,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void statusShowsEverythingAndTheHashOnlyWhenAsked() {
+  void statusIncludesTheStateHashOnlyOnRequest() {
     groupWithTwoMembers("g");
 
     GetStatusResponse status = admin.getStatus(GetStatusRequest.getDefaultInstance());
@@ -328,7 +328,7 @@ class AdminWireTest extends AdminTest {
                 .setApiAddress("h4:7000")
                 .build());
 
-    assertThat(membership.added).extracting(c -> c.raftAddress()).containsExactly("h4:7002");
+    assertThat(voterChanges.added).extracting(c -> c.raftAddress()).containsExactly("h4:7002");
     assertThat(added.getCoordinators(0).getRaftRole()).isEqualTo("LEADER");
     assertThat(
             admin
@@ -337,7 +337,7 @@ class AdminWireTest extends AdminTest {
                 .getHttpAddress())
         .isEqualTo("h:7001");
 
-    membership.rejection =
+    voterChanges.rejection =
         new Outcome.Rejected(Outcome.Code.PRECONDITION, "allow_shrink", "two would remain");
     Failure failure =
         failure(
@@ -349,20 +349,20 @@ class AdminWireTest extends AdminTest {
 
   private ServingStatus health(String service) {
     return HealthGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+        .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .check(HealthCheckRequest.newBuilder().setService(service).build())
         .getStatus();
   }
 
   @Test
-  void aRefusalThatRepeatsALongRequestStillArrives() {
+  void deliversAnErrorWhoseDescriptionQuotesALongRequest() {
     assertThatThrownBy(() -> health("€".repeat(20_000)))
-        .extracting(refusal -> Status.fromThrowable(refusal).getCode())
+        .extracting(error -> Status.fromThrowable(error).getCode())
         .isEqualTo(Status.Code.NOT_FOUND);
   }
 
   @Test
-  void soDoesOneWhoseDetailRepeatsIt() {
+  void deliversAnErrorWhoseDetailQuotesALongRequest() {
     String text = "€".repeat(10_000);
     for (Check.Builder check :
         List.of(
@@ -379,7 +379,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void healthOfAServiceSaysWhetherThisCoordinatorIsReady() {
+  void healthOfANamedServiceReportsReadiness() {
     for (String service : List.of("Admin", "Session", "Watch")) {
       String name = "baton.v1." + service + "Service";
       assertThat(health(name)).as(name).isEqualTo(ServingStatus.NOT_SERVING);
@@ -393,7 +393,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void whoHearsNoLeaderSaysUntilWhenItKnows() {
+  void localStatusReportsItsAgeIfNoLeaderIsKnown() {
     api.log = new LogStatus(LogStatus.RaftRole.CANDIDATE, 4, "", 10, 10, 10, List.of());
     api.knownAtMillis = 7_000;
 
@@ -405,7 +405,7 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void healthWithoutANameSaysThatTheProcessLives() {
+  void healthWithoutAServiceNameReportsLiveness() {
     assertThat(health("")).isEqualTo(ServingStatus.SERVING);
   }
 }

@@ -36,17 +36,17 @@ final class AgentAccessTest extends GuardedPort {
   }
 
   @Test
-  void aCoordinatorThatHasNotCaughtUpDeniesNoAgent() throws Exception {
+  void aCoordinatorDoesNotDenyAnAgentBeforeItHasCaughtUp() throws Exception {
     try (ApiServer restarted = start(ClientLimits.DEFAULT)) {
-      ManagedChannel channel = channel(issued("granted-lately", tomorrow), restarted);
-      ThrowingCallable ask =
+      ManagedChannel channel = channel(issue("granted-lately", tomorrow), restarted);
+      ThrowingCallable getAudience =
           () ->
               AccessServiceGrpc.newBlockingStub(channel)
                   .getAudience(GetAudienceRequest.getDefaultInstance());
 
-      assertThatThrownBy(ask).hasMessageContaining("has not caught up with the current accounts");
+      assertThatThrownBy(getAudience).hasMessageContaining("has not caught up with the current accounts");
       restarted.ready(true);
-      refused("PERMISSION_DENIED", "has no role", ask);
+      assertRejected("PERMISSION_DENIED", "has no role", getAudience);
     }
   }
 
@@ -54,43 +54,43 @@ final class AgentAccessTest extends GuardedPort {
   void aMemberActsOnlyAsItself() throws Exception {
     apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
     apply(new AgentCommand.OpenSession("a"));
-    long others = api.state.revision();
-    apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(others));
-    refused("PERMISSION_DENIED", "may not act as member web-2", () -> session(others, 0).read());
+    long otherSession = api.state.revision();
+    apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(otherSession));
+    assertRejected("PERMISSION_DENIED", "may not act as member web-2", () -> session(otherSession, 0).read());
 
-    var own = session(0, 0);
-    assertThat(own.read().hasWelcome()).isTrue();
-    own.write(join("web", "web-2"));
-    assertThat(own.read().getJoinAnswer().getRefused().getCode())
+    var ownSession = session(0, 0);
+    assertThat(ownSession.read().hasWelcome()).isTrue();
+    ownSession.write(join("web", "web-2"));
+    assertThat(ownSession.read().getJoinAnswer().getRefused().getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_DENIED);
-    own.write(join("mail", "web-1"));
-    assertThat(own.read().getJoinAnswer().getRefused().getCode())
+    ownSession.write(join("mail", "web-1"));
+    assertThat(ownSession.read().getJoinAnswer().getRefused().getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_DENIED);
-    own.write(join("web", "web-1"));
-    assertThat(own.read().getJoinAnswer().getRefused().getField()).isEqualTo("limits.members");
+    ownSession.write(join("web", "web-1"));
+    assertThat(ownSession.read().getJoinAnswer().getRefused().getField()).isEqualTo("limits.members");
     assertThat(api.received).isEmpty();
 
     apply(new AgentCommand.OpenSession("b"));
-    refused("RESOURCE_EXHAUSTED", "limits.sessions", () -> session(0, 0).read());
+    assertRejected("RESOURCE_EXHAUSTED", "limits.sessions", () -> session(0, 0).read());
   }
 
   @Test
-  void anAgentThatKnowsMoreHoldsBackItsOwnGroupsOnly() throws Exception {
+  void anAgentThatDetectsARollbackBlocksOnlyItsOwnGroups() throws Exception {
     apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
     assertThat(session(0, api.state.revision()).read().hasWelcome()).isTrue();
 
     assertThatThrownBy(() -> session(0, api.state.revision() + 1).read())
         .hasMessageContaining("older copy");
 
-    assertThat(api.state.waits()).extracting(PendingDelay::group).containsExactly("web");
+    assertThat(api.state.pendingDelays()).extracting(PendingDelay::group).containsExactly("web");
   }
 
   @Test
-  void anAgentLearnsWhomToServeAndNothingOfOtherGroups() throws Exception {
+  void theAccessListRevealsNothingAboutOtherGroups() throws Exception {
     grant("mail-*", Account.Role.AGENT, List.of("mail"), "");
     grant("web-mailer", Account.Role.AGENT, List.of("mail"), "");
     grant("web-old-*", Account.Role.NONE, List.of(), "");
-    var access = AccessServiceGrpc.newBlockingStub(channel(issued("web-1", tomorrow)));
+    var access = AccessServiceGrpc.newBlockingStub(channel(issue("web-1", tomorrow)));
 
     var first = access.getAudience(GetAudienceRequest.getDefaultInstance());
     assertThat(first.getAccountsList())
@@ -109,9 +109,9 @@ final class AgentAccessTest extends GuardedPort {
     assertThat(access.getAudience(again).getAccountsList()).hasSize(5);
   }
 
-  private BlockingClientCall<AgentMessage, CoordinatorMessage> session(long id, long seen)
+  private BlockingClientCall<AgentMessage, CoordinatorMessage> session(long id, long seenRevision)
       throws Exception {
-    var call = SessionServiceGrpc.newBlockingV2Stub(channel(issued("web-1", tomorrow))).session();
+    var call = SessionServiceGrpc.newBlockingV2Stub(channel(issue("web-1", tomorrow))).session();
     call.write(
         AgentMessage.newBuilder()
             .setOpen(
@@ -122,7 +122,7 @@ final class AgentAccessTest extends GuardedPort {
                     .setStreamNumber(1)
                     .setSession(id)
                     .setClusterId("c-1")
-                    .setSeenRevision(seen))
+                    .setSeenRevision(seenRevision))
             .build());
     return call;
   }

@@ -24,23 +24,23 @@ final class ClientLimitsTest extends GuardedPort {
   }
 
   @Test
-  void strangersCallsHaveARateToo() throws Exception {
+  void rateLimitsUnauthenticatedClients() throws Exception {
     try (ApiServer strict = start(new ClientLimits(CONNECTIONS, 5, 1, 2, 2, 1))) {
-      var stranger = AdminServiceGrpc.newBlockingStub(channel(Credentials.NONE, strict));
+      var anonymous = AdminServiceGrpc.newBlockingStub(channel(Credentials.NONE, strict));
 
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(1))
           .untilAsserted(
               () ->
-                  assertThatThrownBy(() -> stranger.listGroups(LIST))
+                  assertThatThrownBy(() -> anonymous.listGroups(LIST))
                       .hasMessageContaining("limits.rate"));
     }
   }
 
   @Test
-  void aChangeCarriesTheProvenNameAndGroupsHaveALimit() throws Exception {
-    var admin = admin(issued("operator", tomorrow));
+  void recordsTheAuthenticatedNameAndLimitsTheNumberOfGroups() throws Exception {
+    var admin = admin(issue("operator", tomorrow));
     var unused = admin.createGroup(create("second"));
 
     assertThat(api.submitted.get(0).actor().name()).isEqualTo("operator (certificate) as root");
@@ -49,43 +49,43 @@ final class ClientLimitsTest extends GuardedPort {
   }
 
   @Test
-  void aWatchEndsWithItsAccountAndOneClientsStreamsLeaveRoomForOthers() throws Exception {
+  void limitsStreamsPerClientAndClosesWatchesOfARevokedAccount() throws Exception {
     var watches = WatchServiceGrpc.newBlockingStub(channel(token("secret")));
     var open =
         Stream.generate(() -> watches.watch(WatchRequest.getDefaultInstance())).limit(5).toList();
     await().atMost(Duration.ofMinutes(1)).until(() -> api.watches.size() == 5);
-    refused(
+    assertRejected(
         "RESOURCE_EXHAUSTED",
         "limits.streams",
         () -> watches.watch(WatchRequest.getDefaultInstance()).next());
-    assertThat(admin(issued("operator", tomorrow)).listGroups(LIST).getGroupsCount()).isOne();
+    assertThat(admin(issue("operator", tomorrow)).listGroups(LIST).getGroupsCount()).isOne();
 
     apply(new AccessCommand.RevokeAccess("viewer"));
     core.execute(() -> api.watches.forEach(watch -> watch.deliver(List.of(), 1)));
 
-    refused("UNAUTHENTICATED", "revoked", open.get(0)::next);
+    assertRejected("UNAUTHENTICATED", "revoked", open.get(0)::next);
     await().atMost(Duration.ofMinutes(1)).until(() -> api.cancelled == 5);
   }
 
   @Test
-  void aConnectionTooManyIsToldSoUntilAnotherEnds() throws Exception {
+  void rejectsCallsOnAnExcessConnectionUntilAnotherCloses() throws Exception {
     Credentials viewer = token("secret");
     for (int i = 0; i < CONNECTIONS; i++) {
       var unused = admin(viewer).listGroups(LIST);
     }
-    var late = admin(viewer);
-    refused("RESOURCE_EXHAUSTED", "limits.connections", () -> late.listGroups(LIST));
+    var excess = admin(viewer);
+    assertRejected("RESOURCE_EXHAUSTED", "limits.connections", () -> excess.listGroups(LIST));
 
     channels.get(0).shutdownNow();
     await()
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
-        .until(() -> late.listGroups(LIST).getGroupsCount() == 1);
+        .until(() -> excess.listGroups(LIST).getGroupsCount() == 1);
   }
 
   @Test
-  void aMessageThatIsTooLargeIsToldTheLimit() throws Exception {
-    var admin = admin(issued("operator", tomorrow));
+  void theErrorForAnOversizedMessageStatesTheLimit() throws Exception {
+    var admin = admin(issue("operator", tomorrow));
     assertThatThrownBy(() -> admin.createGroup(create("x".repeat(ApiServer.MAX_MESSAGE_BYTES))))
         .hasMessageStartingWith("RESOURCE_EXHAUSTED")
         .hasMessageContaining("maximum size 262144");

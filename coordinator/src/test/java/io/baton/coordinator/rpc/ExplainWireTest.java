@@ -18,34 +18,34 @@ import org.junit.jupiter.api.Test;
 /** Tests the Explain call, which reports why a member holds a slot or would get it. */
 final class ExplainWireTest extends AdminTest {
   @Test
-  void explainSaysWhoHoldsASlotAndWhoWouldGetIt() {
+  void reportsTheHolderAndTheCandidates() {
     groupWithTwoMembers("g");
 
-    ExplainResponse now = admin.explain(ExplainRequest.newBuilder().setGroup("g").build());
+    ExplainResponse current = admin.explain(ExplainRequest.newBuilder().setGroup("g").build());
 
-    assertThat(now.getHolder()).isEqualTo("a");
-    assertThat(now.getCandidatesList()).hasSize(2);
-    assertThat(now.getCandidatesList())
-        .allMatch(candidate -> !now.getRulesOrThrow(candidate.getRule()).isEmpty());
+    assertThat(current.getHolder()).isEqualTo("a");
+    assertThat(current.getCandidatesList()).hasSize(2);
+    assertThat(current.getCandidatesList())
+        .allMatch(candidate -> !current.getRulesOrThrow(candidate.getRule()).isEmpty());
   }
 
   @Test
-  void whoseTurnItIsOnADrainedHostIsSaid() {
+  void reportsWhichGroupADrainIsWaitingFor() {
     groupWithTwoMembers("g", "h1", "h2");
     groupWithTwoMembers("k", "h1", "h2");
 
     admin.drain(DrainRequest.newBuilder().setId(id()).setHost("h1").build());
 
-    ExplainResponse waits = admin.explain(ExplainRequest.newBuilder().setGroup("k").build());
-    assertThat(waits.getCandidatesList())
+    ExplainResponse waiting = admin.explain(ExplainRequest.newBuilder().setGroup("k").build());
+    assertThat(waiting.getCandidatesList())
         .anyMatch(c -> c.getMember().equals("a") && c.getRule().equals("NOT_ITS_TURN"));
-    assertThat(waits.getRulesOrThrow("NOT_ITS_TURN")).endsWith("another group is moving (g)");
+    assertThat(waiting.getRulesOrThrow("NOT_ITS_TURN")).endsWith("another group is moving (g)");
     assertThat(group("k").getLeases(0).getDrainWaitsFor()).isEqualTo("g");
     assertThat(group("g").getLeases(0).getDrainWaitsFor()).isEmpty();
   }
 
   @Test
-  void explainOfAPastDecisionReadsHistory() {
+  void explainsAPastDecisionFromTheHistory() {
     groupWithTwoMembers("g");
     long granted =
         api.history.stream()
@@ -54,34 +54,34 @@ final class ExplainWireTest extends AdminTest {
             .orElseThrow()
             .revision();
 
-    ExplainResponse then =
+    ExplainResponse past =
         admin.explain(ExplainRequest.newBuilder().setGroup("g").setAtRevision(granted).build());
 
-    assertThat(then.getEvent().getType()).isEqualTo("LEASE_GRANTED");
-    assertThat(then.getChosen()).isEqualTo("a");
-    assertThat(then.getCandidatesCount()).isEqualTo(then.getRulesCount()).isPositive();
-    for (long elsewhere : new long[] {1, granted + 100}) {
-      Failure none =
+    assertThat(past.getEvent().getType()).isEqualTo("LEASE_GRANTED");
+    assertThat(past.getChosen()).isEqualTo("a");
+    assertThat(past.getCandidatesCount()).isEqualTo(past.getRulesCount()).isPositive();
+    for (long otherRevision : new long[] {1, granted + 100}) {
+      Failure notFound =
           failure(
               () ->
                   admin.explain(
-                      ExplainRequest.newBuilder().setGroup("g").setAtRevision(elsewhere).build()));
-      assertThat(none.detail().getField()).isEqualTo("at_revision");
-      assertThat(none.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
+                      ExplainRequest.newBuilder().setGroup("g").setAtRevision(otherRevision).build()));
+      assertThat(notFound.detail().getField()).isEqualTo("at_revision");
+      assertThat(notFound.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
     }
   }
 
   @Test
-  void explainOfAGroupThatIsNotThere() {
-    Failure none =
+  void rejectsAnUnknownGroup() {
+    Failure notFound =
         failure(() -> admin.explain(ExplainRequest.newBuilder().setGroup("nope").build()));
 
-    assertThat(none.detail().getField()).isEqualTo("group");
-    assertThat(none.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
+    assertThat(notFound.detail().getField()).isEqualTo("group");
+    assertThat(notFound.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
   }
 
   @Test
-  void explainOfASlotThatIsNotThereSaysWhichThereAre() {
+  void rejectsAnUnknownSlotAndListsTheExistingOnes() {
     groupWithTwoMembers("g");
     groupWithTwoMembers("k", GroupSpec.of(GroupMode.SHARDED, 4), "", "");
     groupWithTwoMembers("m", GroupSpec.of(GroupMode.ALL_ACTIVE, 0), "", "");
@@ -95,7 +95,7 @@ final class ExplainWireTest extends AdminTest {
   }
 
   @Test
-  void explainOfAGroupWhereAllAreActiveTellsWhichSlotIsNext() {
+  void explainsTheNextFreeSlotOfAnAllActiveGroup() {
     groupWithTwoMembers("m", GroupSpec.of(GroupMode.ALL_ACTIVE, 0), "", "");
     ExplainRequest first = ExplainRequest.newBuilder().setGroup("m").build();
     assertThat(admin.explain(first).getHolder()).isEqualTo("a");
@@ -113,25 +113,25 @@ final class ExplainWireTest extends AdminTest {
   }
 
   private void assertNoSlot(String group, int slot, String message) {
-    Failure none =
+    Failure notFound =
         failure(
             () -> admin.explain(ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build()));
-    assertThat(none.detail().getField()).isEqualTo("slot");
-    assertThat(none.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
-    assertThat(none.detail().getMessage()).isEqualTo(message);
+    assertThat(notFound.detail().getField()).isEqualTo("slot");
+    assertThat(notFound.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
+    assertThat(notFound.detail().getMessage()).isEqualTo(message);
   }
 
   private void expire(String group, String member) {
-    Group now = group(group);
+    Group current = group(group);
     long session =
-        now.getLeasesList().stream()
+        current.getLeasesList().stream()
             .filter(lease -> lease.getMember().equals(member))
             .findFirst()
             .orElseThrow()
             .getSession();
     api.apply(
         CommandRequest.of(
-            new LeaderCommand.Expire(session, group, 1, now.getSpecRevision(), 5_000)));
+            new LeaderCommand.Expire(session, group, 1, current.getSpecRevision(), 5_000)));
   }
 
   private Group group(String name) {

@@ -61,16 +61,16 @@ public final class FakeApi implements CoordinatorApi {
       new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 1, 1, 1, List.of());
 
   /** If set, every command, linearizable read and stream fails with this error. */
-  public volatile @Nullable RequestFailure refusal;
+  public volatile @Nullable RequestFailure injectedFailure;
 
   /** Called before a command is applied. */
   public volatile Runnable beforeSubmit = () -> {};
 
-  private final List<HistoryEvent> lasting = new ArrayList<>();
+  private final List<HistoryEvent> retained = new ArrayList<>();
   private long sequence;
 
   /** Bootstraps the cluster and returns this instance. */
-  public FakeApi founded() {
+  public FakeApi bootstrapped() {
     apply(CommandRequest.of(new ClusterCommand.Found("c-1", 60_000, 5_000, List.of())));
     return this;
   }
@@ -80,7 +80,7 @@ public final class FakeApi implements CoordinatorApi {
         new Round(new RoundId(new UUID(0, 1), ++sequence), 1_000, List.of(), List.of(request));
     RoundResult result = state.apply(round);
     history.addAll(result.events());
-    lasting.addAll(result.lasting());
+    retained.addAll(result.lasting());
     return result.outcomes().get(0);
   }
 
@@ -88,9 +88,9 @@ public final class FakeApi implements CoordinatorApi {
   public AgentConnection open(OpenRequest open, AgentStream stream) {
     opened.add(open);
     streams.add(stream);
-    RequestFailure why = refusal;
-    if (why != null) {
-      stream.close(why);
+    RequestFailure failure = injectedFailure;
+    if (failure != null) {
+      stream.close(failure);
     } else {
       stream.send(new ToAgent.Welcome("c-1", 7, state.revision(), 10, 5_000, hint));
     }
@@ -110,14 +110,14 @@ public final class FakeApi implements CoordinatorApi {
 
   @Override
   public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
-    RequestFailure why = refusal;
-    if (why != null) {
-      reply.refuse(why);
+    RequestFailure failure = injectedFailure;
+    if (failure != null) {
+      reply.onFailure(failure);
       return;
     }
     beforeSubmit.run();
     submitted.add(request);
-    reply.answer(apply(request));
+    reply.onResponse(apply(request));
   }
 
   @Override
@@ -126,11 +126,11 @@ public final class FakeApi implements CoordinatorApi {
     if (linearizable) {
       linearizableReads.incrementAndGet();
     }
-    RequestFailure why = refusal;
-    if (linearizable && why != null) {
-      reply.refuse(why);
+    RequestFailure failure = injectedFailure;
+    if (linearizable && failure != null) {
+      reply.onFailure(failure);
     } else {
-      reply.answer(query.apply(new FakeView()));
+      reply.onResponse(query.apply(new FakeView()));
     }
   }
 
@@ -158,16 +158,16 @@ public final class FakeApi implements CoordinatorApi {
   public Subscription watchGroup(
       String group, long fromRevision, String clusterId, GroupSink sink) {
     groupWatches.add(sink);
-    RequestFailure why = refusal;
-    if (why != null) {
-      sink.refuse(why);
+    RequestFailure failure = injectedFailure;
+    if (failure != null) {
+      sink.refuse(failure);
     }
     return new CountedSubscription();
   }
 
   @Override
   @SuppressWarnings("NonAtomicVolatileUpdate")
-  public Subscription leaders(Consumer<LeaderHint> listener) {
+  public Subscription watchLeader(Consumer<LeaderHint> listener) {
     leaderListeners.add(listener);
     listener.accept(hint);
     return () -> cancelled++;
@@ -186,7 +186,7 @@ public final class FakeApi implements CoordinatorApi {
     public EventStore store() {
       long compacted = state.cluster().compactedRevision();
       return new ListStore(
-          history.stream().filter(e -> e.revision() > compacted).toList(), lasting);
+          history.stream().filter(e -> e.revision() > compacted).toList(), retained);
     }
 
     @Override
@@ -215,21 +215,21 @@ public final class FakeApi implements CoordinatorApi {
     }
   }
 
-  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> lasting)
+  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> retained)
       implements EventStore {
     @Override
     public void write(
         long term,
         long index,
         Map<Entity.Key, Optional<Entity>> touched,
-        List<HistoryEvent> more,
-        List<HistoryEvent> moreLasting,
+        List<HistoryEvent> newEvents,
+        List<HistoryEvent> newRetained,
         long compactedRevision) {
       throw new UnsupportedOperationException();
     }
 
     @Override
-    public void mark(long term, long index) {
+    public void markApplied(long term, long index) {
       throw new UnsupportedOperationException();
     }
 
@@ -244,16 +244,16 @@ public final class FakeApi implements CoordinatorApi {
     }
 
     @Override
-    public List<HistoryEvent> lastingFrom(String group, long from, int limit) {
-      return ofGroup(lasting.stream(), group)
+    public List<HistoryEvent> retainedFrom(String group, long from, int limit) {
+      return filterByGroup(retained.stream(), group)
           .filter(e -> e.revision() >= from)
           .limit(limit)
           .toList();
     }
 
     @Override
-    public List<HistoryEvent> lastingBackFrom(String group, long from, int limit) {
-      return ofGroup(newestFirst(lasting), group)
+    public List<HistoryEvent> retainedBackFrom(String group, long from, int limit) {
+      return filterByGroup(newestFirst(retained), group)
           .filter(e -> e.revision() <= from)
           .limit(limit)
           .toList();
@@ -265,7 +265,7 @@ public final class FakeApi implements CoordinatorApi {
       return newestFirst.stream();
     }
 
-    private static Stream<HistoryEvent> ofGroup(Stream<HistoryEvent> events, String group) {
+    private static Stream<HistoryEvent> filterByGroup(Stream<HistoryEvent> events, String group) {
       return events.filter(e -> group.isEmpty() || e.group().equals(group));
     }
   }

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
  * other packages.
  */
 public final class FakeCoordinator implements CoreQueue, AutoCloseable {
-  public final FakeApi api = new FakeApi().founded();
+  public final FakeApi api = new FakeApi().bootstrapped();
   public final List<String> audit = new CopyOnWriteArrayList<>();
   public final ApiServer server;
   private final ExecutorService core = Executors.newSingleThreadExecutor();
@@ -42,7 +42,7 @@ public final class FakeCoordinator implements CoreQueue, AutoCloseable {
             () -> 1,
             state -> "",
             List.of());
-    server.serving();
+    server.startServing();
     server.ready(true);
   }
 

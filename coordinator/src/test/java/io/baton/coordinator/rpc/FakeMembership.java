@@ -16,39 +16,39 @@ public final class FakeMembership implements VoterChanges {
   final List<CoordinatorInfo> added = new CopyOnWriteArrayList<>();
   final List<String> removed = new CopyOnWriteArrayList<>();
   volatile SortedMap<String, Integer> levels = new TreeMap<>();
-  public volatile boolean guarded;
+  public volatile boolean accessEnforced;
   public volatile List<String> lenient = List.of();
   volatile Outcome.@Nullable Rejected rejection;
 
   @Override
   public CompletableFuture<Void> add(
-      CoordinatorInfo coordinator, int level, boolean guarded, Actor actor) {
-    this.guarded = guarded;
+      CoordinatorInfo coordinator, int level, boolean accessEnforced, Actor actor) {
+    this.accessEnforced = accessEnforced;
     added.add(coordinator);
-    return answer();
+    return result();
   }
 
   @Override
   public CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor) {
     removed.add(id);
-    return answer();
+    return result();
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(levels);
   }
 
   @Override
-  public CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(lenient);
   }
 
   @SuppressWarnings("NullAway") // null is the only value of a CompletableFuture<Void>
-  private CompletableFuture<Void> answer() {
-    Outcome.Rejected why = rejection;
-    return why == null
+  private CompletableFuture<Void> result() {
+    Outcome.Rejected currentRejection = rejection;
+    return currentRejection == null
         ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.failedFuture(new MembershipException(why));
+        : CompletableFuture.failedFuture(new MembershipException(currentRejection));
   }
 }

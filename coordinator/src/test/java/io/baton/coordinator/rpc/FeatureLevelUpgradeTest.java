@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
  * Tests raising the feature level through the admin service, which is the last step of an upgrade.
  */
 final class FeatureLevelUpgradeTest extends AdminTest {
-  private void know(Map<String, Integer> levels) {
-    membership.levels = new TreeMap<>(levels);
+  private void setSupportedLevels(Map<String, Integer> levels) {
+    voterChanges.levels = new TreeMap<>(levels);
   }
 
   @Test
-  void theLevelIsRaisedOnceAllKnowTheNext() {
-    know(Map.of("n1", 3, "n2", 3, "n3", 3));
+  void raisesTheLevelOnceAllCoordinatorsSupportIt() {
+    setSupportedLevels(Map.of("n1", 3, "n2", 3, "n3", 3));
 
     RaiseLevelResponse raised = admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
 
@@ -36,8 +36,8 @@ final class FeatureLevelUpgradeTest extends AdminTest {
   }
 
   @Test
-  void whoDoesNotKnowTheNextLevelOrDoesNotAnswerIsNamed() {
-    know(Map.of("n1", 2, "n2", 1, "n3", 0));
+  void theErrorNamesOutdatedAndUnreachableCoordinators() {
+    setSupportedLevels(Map.of("n1", 2, "n2", 1, "n3", 0));
 
     Failure failure = failure(() -> admin.raiseLevel(RaiseLevelRequest.getDefaultInstance()));
 
@@ -47,8 +47,8 @@ final class FeatureLevelUpgradeTest extends AdminTest {
   }
 
   @Test
-  void theLevelIsRaisedOnlyAsFarAsTheOldestCoordinatorKnows() {
-    know(Map.of("n1", 3, "n2", 2, "n3", 3));
+  void raisesOnlyToTheLevelThatAllCoordinatorsSupport() {
+    setSupportedLevels(Map.of("n1", 3, "n2", 2, "n3", 3));
 
     admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
 
@@ -56,15 +56,15 @@ final class FeatureLevelUpgradeTest extends AdminTest {
   }
 
   @Test
-  void whoOnlyAsksChangesNothing() {
-    know(Map.of("n1", 2, "n2", 2));
+  void aDryRunChangesNothing() {
+    setSupportedLevels(Map.of("n1", 2, "n2", 2));
 
-    RaiseLevelResponse answer =
+    RaiseLevelResponse response =
         admin.raiseLevel(RaiseLevelRequest.newBuilder().setValidateOnly(true).build());
 
-    assertThat(answer.getLevel()).isEqualTo(FeatureLevel.FIRST);
-    assertThat(answer.getPossible()).isEqualTo(2);
-    assertThat(answer.getCoordinatorsList()).hasSize(2);
+    assertThat(response.getLevel()).isEqualTo(FeatureLevel.FIRST);
+    assertThat(response.getPossible()).isEqualTo(2);
+    assertThat(response.getCoordinatorsList()).hasSize(2);
     GetStatusResponse status = admin.getStatus(GetStatusRequest.getDefaultInstance());
     assertThat(status.getFeatureLevel()).isEqualTo(FeatureLevel.FIRST);
     assertThat(status.getLatestLevel()).isEqualTo(FeatureLevel.LATEST);

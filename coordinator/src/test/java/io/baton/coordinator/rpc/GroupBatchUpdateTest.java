@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GroupBatchUpdateTest extends AdminTest {
-  private static GroupToApply wanted(String name, GroupSpec spec, long revision) {
+  private static GroupToApply toApply(String name, GroupSpec spec, long revision) {
     return GroupToApply.newBuilder().setName(name).setSpec(spec).setIfRevision(revision).build();
   }
 
@@ -28,7 +28,7 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void groupsAreMadeChangedAndLeftAloneInOneRequest() {
+  void createsUpdatesAndSkipsGroupsInOneRequest() {
     long same = admin.createGroup(create("same").build()).getSpecRevision();
     long other = admin.createGroup(create("other").build()).getSpecRevision();
     api.submitted.clear();
@@ -38,9 +38,9 @@ class GroupBatchUpdateTest extends AdminTest {
         admin
             .applyGroups(
                 request(
-                    wanted("new", ttl(6_000), 0),
-                    wanted("same", GroupSpec.getDefaultInstance(), same),
-                    wanted("other", ttl(7_000), other)))
+                    toApply("new", ttl(6_000), 0),
+                    toApply("same", GroupSpec.getDefaultInstance(), same),
+                    toApply("other", ttl(7_000), other)))
             .getGroupsList();
 
     assertThat(results).noneMatch(AppliedGroup::hasRefusal);
@@ -55,15 +55,15 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void oneThatIsRefusedDoesNotHoldUpTheOthers() {
+  void aRejectedGroupDoesNotBlockTheOthers() {
     List<AppliedGroup> results =
         admin
             .applyGroups(
                 request(
-                    wanted("Bad", GroupSpec.getDefaultInstance(), 0),
-                    wanted("short", ttl(500), 0),
-                    wanted("good", GroupSpec.getDefaultInstance(), 0),
-                    wanted("gone", GroupSpec.getDefaultInstance(), 7)))
+                    toApply("Bad", GroupSpec.getDefaultInstance(), 0),
+                    toApply("short", ttl(500), 0),
+                    toApply("good", GroupSpec.getDefaultInstance(), 0),
+                    toApply("gone", GroupSpec.getDefaultInstance(), 7)))
             .getGroupsList();
 
     assertThat(results)
@@ -80,7 +80,7 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void whoWasOvertakenIsRefusedAndAnIdenticalChangeIsNot() {
+  void rejectsAStaleRevisionUnlessTheSpecIsIdentical() {
     long revision = admin.createGroup(create("g").build()).getSpecRevision();
     api.apply(
         CommandRequest.of(
@@ -88,16 +88,16 @@ class GroupBatchUpdateTest extends AdminTest {
                 "g", io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withTtlMillis(9_000), 0)));
 
     assertThat(
-            admin.applyGroups(request(wanted("g", ttl(6_000), revision))).getGroups(0).getRefusal())
+            admin.applyGroups(request(toApply("g", ttl(6_000), revision))).getGroups(0).getRefusal())
         .extracting(refusal -> refusal.getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_CONFLICT);
-    assertThat(admin.applyGroups(request(wanted("g", ttl(9_000), revision))).getGroups(0))
+    assertThat(admin.applyGroups(request(toApply("g", ttl(9_000), revision))).getGroups(0))
         .matches(result -> !result.hasRefusal());
   }
 
   @Test
-  void aRetryFindsWhatTheFirstTryHasDone() {
-    ApplyGroupsRequest request = request(wanted("a", ttl(6_000), 0), wanted("b", ttl(7_000), 0));
+  void aRetryReturnsTheRevisionsOfTheFirstAttempt() {
+    ApplyGroupsRequest request = request(toApply("a", ttl(6_000), 0), toApply("b", ttl(7_000), 0));
     List<AppliedGroup> first = admin.applyGroups(request).getGroupsList();
 
     List<AppliedGroup> again = admin.applyGroups(request).getGroupsList();
@@ -109,14 +109,14 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void aTrialChangesNothing() {
+  void aDryRunChangesNothing() {
     admin.createGroup(create("g").build());
     api.submitted.clear();
 
     List<AppliedGroup> results =
         admin
             .applyGroups(
-                request(wanted("g", ttl(6_000), 0), wanted("h", ttl(1), 0)).toBuilder()
+                request(toApply("g", ttl(6_000), 0), toApply("h", ttl(1), 0)).toBuilder()
                     .setValidateOnly(true)
                     .build())
             .getGroupsList();
@@ -128,30 +128,30 @@ class GroupBatchUpdateTest extends AdminTest {
   }
 
   @Test
-  void nobodyIsToldThatNothingWasDoneAfterAPartOfIt() {
-    ApplyGroupsRequest both = request(wanted("a", ttl(6_000), 0), wanted("b", ttl(7_000), 0));
-    api.beforeSubmit = () -> api.refusal = new RequestFailure.Overloaded();
+  void reportsAnUnknownOutcomeAfterAPartialUpdate() {
+    ApplyGroupsRequest both = request(toApply("a", ttl(6_000), 0), toApply("b", ttl(7_000), 0));
+    api.beforeSubmit = () -> api.injectedFailure = new RequestFailure.Overloaded();
 
     assertThat(failure(() -> admin.applyGroups(both)).detail())
         .extracting(detail -> detail.getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN);
 
     api.beforeSubmit = () -> {};
-    api.refusal = null;
+    api.injectedFailure = null;
     assertThat(admin.applyGroups(both).getGroupsList()).noneMatch(AppliedGroup::hasRefusal);
     assertThat(api.state.groups()).containsOnlyKeys("a", "b");
   }
 
   @Test
-  void aCoordinatorThatCannotSaysSoOnce() {
-    api.refusal = new RequestFailure.Overloaded();
+  void rejectsTheWholeRequestIfOverloadedOrTooLarge() {
+    api.injectedFailure = new RequestFailure.Overloaded();
 
-    assertThat(failure(() -> admin.applyGroups(request(wanted("g", ttl(6_000), 0)))).detail())
+    assertThat(failure(() -> admin.applyGroups(request(toApply("g", ttl(6_000), 0)))).detail())
         .extracting(detail -> detail.getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_OVERLOADED);
-    api.refusal = null;
+    api.injectedFailure = null;
     GroupToApply[] many =
-        Collections.nCopies(501, wanted("g", ttl(6_000), 0)).toArray(GroupToApply[]::new);
+        Collections.nCopies(501, toApply("g", ttl(6_000), 0)).toArray(GroupToApply[]::new);
     assertInvalid("groups", () -> admin.applyGroups(request(many)));
   }
 }

@@ -30,15 +30,15 @@ import org.junit.jupiter.api.Test;
 /** Tests group watches over gRPC. */
 final class GroupWatchWireTest extends WireTest {
   @Test
-  void aGroupsPictureIsToldInPartsAndEndsWithItsClient() {
-    Received<WatchGroupResponse> got = new Received<>();
+  void streamsTheGroupViewInPartsUntilTheClientCancels() {
+    Received<WatchGroupResponse> received = new Received<>();
     Context.CancellableContext call = Context.current().withCancellation();
-    call.run(() -> watches.watchGroup(watchGroup("g").build(), got));
+    call.run(() -> watches.watchGroup(watchGroup("g").build(), received));
     await().until(() -> api.groupWatches.size() == 1);
     GroupSpec spec = GroupSpec.of(GroupMode.SHARDED, 7);
     GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL);
     Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null);
-    GroupViewUpdate.Present a = new GroupViewUpdate.Present(member("a", Map.of("zone", "x")), true);
+    GroupViewUpdate.MemberEntry a = new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
     core.execute(
         () -> {
           CoordinatorApi.GroupSink sink = api.groupWatches.get(0);
@@ -48,20 +48,20 @@ final class GroupWatchWireTest extends WireTest {
                   true,
                   true,
                   "c-1",
-                  new GroupViewUpdate.Things(info, List.of(lease), List.of())));
+                  new GroupViewUpdate.Contents(info, List.of(lease), List.of())));
           sink.deliver(
               new GroupViewUpdate.Update(
                   21,
                   false,
                   false,
-                  new GroupViewUpdate.Things(null, List.of(), List.of(a)),
+                  new GroupViewUpdate.Contents(null, List.of(), List.of(a)),
                   List.of(4),
                   List.of("b")));
           sink.deliver(new GroupViewUpdate.Bookmark(22, true));
         });
-    await().until(() -> got.values.size() == 3);
+    await().until(() -> received.values.size() == 3);
 
-    WatchGroupResponse first = got.values.get(0);
+    WatchGroupResponse first = received.values.get(0);
     assertThat(first.getRevision()).isEqualTo(20);
     assertThat(first.getMore()).isTrue();
     assertThat(first.getSnapshot().getBegins()).isTrue();
@@ -69,27 +69,27 @@ final class GroupWatchWireTest extends WireTest {
     assertThat(first.getSnapshot().getGroup().getSlots()).isEqualTo(7);
     assertThat(first.getSnapshot().getActives(0).getEpoch()).isEqualTo(12);
     assertThat(first.getSnapshot().getActives(0).getJoinRevision()).isEqualTo(11);
-    GroupChanges changes = got.values.get(1).getChanges();
-    assertThat(got.values.get(1).getMore()).isFalse();
+    GroupChanges changes = received.values.get(1).getChanges();
+    assertThat(received.values.get(1).getMore()).isFalse();
     assertThat(changes.getFreeSlotsList()).containsExactly(4);
     assertThat(changes.getGoneMembersList()).containsExactly("b");
     assertThat(changes.getMembers(0).getAddress()).isEqualTo("a:80");
     assertThat(changes.getMembers(0).getMetadataMap()).containsEntry("zone", "x");
     assertThat(changes.getMembers(0).getDrained()).isTrue();
-    assertThat(got.values.get(2).getBookmark().getLeaderKnown()).isTrue();
+    assertThat(received.values.get(2).getBookmark().getLeaderKnown()).isTrue();
     call.cancel(null);
     await().until(() -> api.cancelled == 1);
   }
 
   @Test
-  void theLargestPartOfAPictureIsSmallerThanWhatClientsTake() {
+  void theLargestPartOfAViewFitsTheClientMessageLimit() {
     String longest = "\u20ac".repeat(StateLimits.MAX_METADATA_CHARS - 1);
-    List<GroupViewUpdate.Present> members =
+    List<GroupViewUpdate.MemberEntry> members =
         Collections.nCopies(
-            200, new GroupViewUpdate.Present(member("m".repeat(63), Map.of("k", longest)), true));
+            200, new GroupViewUpdate.MemberEntry(member("m".repeat(63), Map.of("k", longest)), true));
     GroupViewUpdate part =
         new GroupViewUpdate.Snapshot(
-            1, true, false, "", new GroupViewUpdate.Things(null, List.of(), members));
+            1, true, false, "", new GroupViewUpdate.Contents(null, List.of(), members));
     assertThat(GroupViewCodec.encode(part).getSerializedSize()).isLessThan(4 << 20);
   }
 
@@ -98,7 +98,7 @@ final class GroupWatchWireTest extends WireTest {
   }
 
   private static Member member(String id, Map<String, String> metadata) {
-    MemberLocation site =
+    MemberLocation location =
         new MemberLocation(
             "h".repeat(StateLimits.MAX_SITE_CHARS),
             "z".repeat(StateLimits.MAX_SITE_CHARS),
@@ -114,7 +114,7 @@ final class GroupWatchWireTest extends WireTest {
         11,
         id + ":80",
         metadata,
-        site,
+        location,
         Readiness.READY,
         detail,
         0,
@@ -124,15 +124,15 @@ final class GroupWatchWireTest extends WireTest {
   }
 
   @Test
-  void aPictureThatIsNotServedSaysWhy() {
-    Received<WatchGroupResponse> got = new Received<>();
-    watches.watchGroup(watchGroup("g").setFromRevision(1).build(), got);
+  void aRejectedWatchReportsTheReason() {
+    Received<WatchGroupResponse> received = new Received<>();
+    watches.watchGroup(watchGroup("g").setFromRevision(1).build(), received);
     await().until(() -> api.groupWatches.size() == 1);
     core.execute(() -> api.groupWatches.get(0).compacted(77));
-    assertThat(got.failure().status()).isEqualTo(Status.Code.OUT_OF_RANGE);
-    assertThat(got.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
+    assertThat(received.failure().status()).isEqualTo(Status.Code.OUT_OF_RANGE);
+    assertThat(received.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
 
-    api.refusal = new RequestFailure.WrongCluster("c-1");
+    api.injectedFailure = new RequestFailure.WrongCluster("c-1");
     Received<WatchGroupResponse> other = new Received<>();
     watches.watchGroup(watchGroup("g").setClusterId("c-2").build(), other);
     assertThat(other.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_WRONG_CLUSTER);

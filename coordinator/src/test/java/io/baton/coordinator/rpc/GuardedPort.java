@@ -59,12 +59,12 @@ public abstract class GuardedPort {
 
   public final Path directory;
   public final Authority authority;
-  public final FakeApi api = new FakeApi().founded();
+  public final FakeApi api = new FakeApi().bootstrapped();
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   final CoreQueue core = new UnboundedCore(thread);
   private final List<String> audit = new CopyOnWriteArrayList<>();
   final List<ManagedChannel> channels = new ArrayList<>();
-  public final FakeMembership membership = new FakeMembership();
+  public final FakeMembership voterChanges = new FakeMembership();
   private final ApiServer server;
 
   public GuardedPort(Path directory) throws Exception {
@@ -83,7 +83,7 @@ public abstract class GuardedPort {
   ApiServer start(ClientLimits limits) throws Exception {
     TrustSettings trust =
         new TrustSettings(
-            issued("coordinator-n1", tomorrow), TlsMode.REQUIRE, List.of("coordinator-*"));
+            issue("coordinator-n1", tomorrow), TlsMode.REQUIRE, List.of("coordinator-*"));
     ApiServer started =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -91,14 +91,14 @@ public abstract class GuardedPort {
             new AuthInterceptor(trust, limits, api.state::access, new Audit(audit::add)),
             api,
             core,
-            membership,
+            voterChanges,
             new OnlineBackupSource("prod", api, core),
             () -> 1,
             state -> "",
             List.of(
                 new PeerGrpc.PeerImplBase() {},
                 new LoggingServiceGrpc.LoggingServiceImplBase() {}));
-    started.serving();
+    started.startServing();
     return started;
   }
 
@@ -109,9 +109,9 @@ public abstract class GuardedPort {
     thread.shutdown();
   }
 
-  public void refused(String status, String why, ThrowingCallable call) {
-    assertThatThrownBy(call).hasMessageStartingWith(status).hasMessageContaining(why);
-    assertThat(audit).anyMatch(line -> line.startsWith("refused") && line.contains(why));
+  public void assertRejected(String status, String reason, ThrowingCallable call) {
+    assertThatThrownBy(call).hasMessageStartingWith(status).hasMessageContaining(reason);
+    assertThat(audit).anyMatch(line -> line.startsWith("refused") && line.contains(reason));
   }
 
   public static CreateGroupRequest create(String name) {
@@ -132,7 +132,7 @@ public abstract class GuardedPort {
         .isInstanceOf(Outcome.Applied.class);
   }
 
-  public Credentials issued(String name, Instant until) throws Exception {
+  public Credentials issue(String name, Instant until) throws Exception {
     authority.issue(name, List.of("127.0.0.1"), until, directory.resolve(name));
     return Credentials.in(directory.resolve(name));
   }
@@ -146,9 +146,9 @@ public abstract class GuardedPort {
     return channel(credentials, server);
   }
 
-  ManagedChannel channel(Credentials credentials, ApiServer to) {
+  ManagedChannel channel(Credentials credentials, ApiServer target) {
     ManagedChannel channel =
-        new Dialer(credentials).open(NettyChannelBuilder.forAddress("127.0.0.1", to.port()));
+        new Dialer(credentials).open(NettyChannelBuilder.forAddress("127.0.0.1", target.port()));
     channels.add(channel);
     return channel;
   }

@@ -101,12 +101,12 @@ final class HandoverWireTest extends AdminTest {
   @Test
   void watchersSeeAReleasingSlotAsRevoked() {
     requestRelease();
-    GroupViewUpdate.Things things =
-        new GroupViewUpdate.Things(
+    GroupViewUpdate.Contents contents =
+        new GroupViewUpdate.Contents(
             null, Objects.requireNonNull(api.state.group("g")).leases().toList(), List.of());
 
     ActiveSlot slot =
-        GroupViewCodec.encode(new GroupViewUpdate.Snapshot(1, false, true, "c", things))
+        GroupViewCodec.encode(new GroupViewUpdate.Snapshot(1, false, true, "c", contents))
             .getSnapshot()
             .getActives(0);
 

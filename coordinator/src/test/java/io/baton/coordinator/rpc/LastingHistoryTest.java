@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
  * recent history.
  */
 class LastingHistoryTest {
-  private final FakeApi api = new FakeApi().founded();
+  private final FakeApi api = new FakeApi().bootstrapped();
 
   @BeforeEach
-  void useUpTheNewestEvents() {
+  void fillTheRecentHistory() {
     api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
     api.apply(CommandRequest.of(new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT)));
     api.apply(CommandRequest.of(new OperatorCommand.Pause("orders", 0)));
@@ -40,25 +40,25 @@ class LastingHistoryTest {
   }
 
   @Test
-  void whatAnOperatorDidToAGroupIsToldFromTheOldestOn() {
-    List<Event> told = read(ListEventsRequest.newBuilder().setGroup("orders"));
+  void listsRetainedEventsOldestFirst() {
+    List<Event> listed = read(ListEventsRequest.newBuilder().setGroup("orders"));
 
-    assertThat(told)
+    assertThat(listed)
         .extracting(Event::getType)
         .containsExactly("GROUP_CREATED", "GROUP_PAUSED", "GROUP_RESUMED");
   }
 
   @Test
-  void andFromTheNewestOn() {
-    List<Event> told = read(ListEventsRequest.newBuilder().setGroup("orders").setNewestFirst(true));
+  void listsRetainedEventsNewestFirst() {
+    List<Event> listed = read(ListEventsRequest.newBuilder().setGroup("orders").setNewestFirst(true));
 
-    assertThat(told)
+    assertThat(listed)
         .extracting(Event::getType)
         .containsExactly("GROUP_RESUMED", "GROUP_PAUSED", "GROUP_CREATED");
   }
 
   @Test
-  void belowTheOldestThereIsNothingInEitherDirection() {
+  void listsNothingBeforeTheOldestRetainedEvent() {
     long oldest = page(ListEventsRequest.newBuilder().setGroup("orders")).getLastingRevision();
     ListEventsResponse page =
         page(
@@ -72,7 +72,7 @@ class LastingHistoryTest {
   }
 
   @Test
-  void eachEventOfAllIsToldOnceInBothDirections() {
+  void listsEveryEventOnceInBothDirections() {
     List<Event> forwards = read(ListEventsRequest.newBuilder());
     List<Event> backwards =
         new ArrayList<>(read(ListEventsRequest.newBuilder().setNewestFirst(true)));
@@ -83,7 +83,7 @@ class LastingHistoryTest {
   }
 
   @Test
-  void theAnswerSaysHowFarWhatLastsReachesBack() {
+  void reportsTheOldestRetainedRevision() {
     ListEventsResponse page = page(ListEventsRequest.newBuilder().setGroup("orders"));
 
     assertThat(page.getLastingRevision()).isEqualTo(page.getEvents(0).getRevision());

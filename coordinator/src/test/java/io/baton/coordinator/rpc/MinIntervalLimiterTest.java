@@ -8,15 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class MinIntervalLimiterTest {
   @Test
-  void onceInAPauseIsAllowed() {
+  void allowsOneCallPerInterval() {
     AtomicLong now = new AtomicLong(-5);
-    MinIntervalLimiter walks = new MinIntervalLimiter(Duration.ofNanos(10), now::get);
+    MinIntervalLimiter limiter = new MinIntervalLimiter(Duration.ofNanos(10), now::get);
 
-    assertThat(walks.allowed()).isTrue();
+    assertThat(limiter.tryAcquire()).isTrue();
     now.addAndGet(9);
-    assertThat(walks.allowed()).isFalse();
+    assertThat(limiter.tryAcquire()).isFalse();
     now.addAndGet(1);
-    assertThat(walks.allowed()).isTrue();
-    assertThat(walks.allowed()).isFalse();
+    assertThat(limiter.tryAcquire()).isTrue();
+    assertThat(limiter.tryAcquire()).isFalse();
   }
 }

@@ -48,19 +48,19 @@ final class PolicyWireTest extends AdminTest {
   // ------------------------------------------------------------------ validate_only
 
   @Test
-  void aCreationThatIsOnlyTriedTellsWhatItWouldStoreAndStoresNothing() {
-    CreateGroupResponse tried =
+  void aDryRunCreateReturnsTheSpecAndStoresNothing() {
+    CreateGroupResponse dryRun =
         admin.createGroup(create("g").setSpec(ttl(3_000)).setValidateOnly(true).build());
 
-    assertThat(tried.getGroup().getName()).isEqualTo("g");
-    assertThat(tried.getGroup().getSpec().getTtlMillis()).isEqualTo(3_000);
-    assertThat(tried.getGroup().getSpec().getPromoteMillis()).isEqualTo(30_000);
+    assertThat(dryRun.getGroup().getName()).isEqualTo("g");
+    assertThat(dryRun.getGroup().getSpec().getTtlMillis()).isEqualTo(3_000);
+    assertThat(dryRun.getGroup().getSpec().getPromoteMillis()).isEqualTo(30_000);
     assertThat(api.submitted).isEmpty();
     assertThat(api.state.group("g")).isNull();
   }
 
   @Test
-  void aCreationThatIsOnlyTriedIsRefusedAsItWouldBe() {
+  void aDryRunCreateIsRejectedLikeARealOne() {
     assertInvalid(
         "spec.ttl_millis",
         () -> admin.createGroup(create("g").setSpec(ttl(10)).setValidateOnly(true).build()));
@@ -70,16 +70,16 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void anUpdateThatIsOnlyTriedStoresNothing() {
+  void aDryRunUpdateStoresNothing() {
     groupWithTwoMembers("g");
 
-    GroupSpec tried =
+    GroupSpec dryRun =
         admin
             .updateGroup(update("g", ttl(3_000)).setReplace(true).setValidateOnly(true).build())
             .getGroup()
             .getSpec();
 
-    assertThat(tried.getTtlMillis()).isEqualTo(3_000);
+    assertThat(dryRun.getTtlMillis()).isEqualTo(3_000);
     assertThat(group("g").getSpec().getTtlMillis()).isEqualTo(5_000);
     assertThat(api.submitted).isEmpty();
     Failure conflict =
@@ -94,7 +94,7 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void anUpdateThatReplacesTakesDefaultsForWhatItDoesNotName() {
+  void aReplacingUpdateResetsOmittedSettings() {
     groupWithTwoMembers("g");
     GroupSpec manual =
         GroupSpec.newBuilder()
@@ -118,7 +118,7 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void checksAreStoredWithTheirDefaultsAndKeptByWhoSaysNothingOfThem() {
+  void storesChecksWithDefaultsAndKeepsThemIfAnUpdateOmitsThem() {
     groupWithTwoMembers("g");
     Check.Builder web =
         Check.newBuilder().setName("web").setHttp(HttpCheck.newBuilder().setUrl("http://h:80/x"));
@@ -164,7 +164,7 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void aCheckThatMakesNoSenseIsRefusedByItsField() {
+  void rejectsAnInvalidCheck() {
     groupWithTwoMembers("g");
     assertInvalid(
         "spec.checks.x.kind",
@@ -179,7 +179,7 @@ final class PolicyWireTest extends AdminTest {
   // ------------------------------------------------------------------ observe
 
   @Test
-  void aGroupTellsHowOftenItWouldHaveFailedOver() {
+  void countsWithheldFailoversInObserveMode() {
     groupWithTwoMembers("g");
     admin.updateGroup(update("g", failover(FailoverKind.FAILOVER_KIND_OBSERVE)).build());
     Group observed = group("g");
@@ -215,7 +215,7 @@ final class PolicyWireTest extends AdminTest {
   // ------------------------------------------------------------------ candidates
 
   @Test
-  void whoIsNoCandidateSaysByWhichRule() {
+  void reportsTheRuleThatExcludesAMember() {
     groupWithTwoMembers("g");
     assertThat(excludedBy("g")).containsExactly("a PRESENT: ", "b PRESENT: ");
     assertThat(group("g").getCandidates()).isEqualTo(1);
@@ -241,13 +241,13 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void whoCouldNotBeStartedIsSaid() {
+  void reportsMembersThatFailedToStart() {
     groupWithTwoMembers("g");
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
     Lease a = group("g").getLeases(0);
     api.apply(CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch())));
     Lease b = group("g").getLeases(0);
-    assertThat(startsThatFailed("g")).isEmpty();
+    assertThat(membersThatFailedToStart("g")).isEmpty();
 
     api.apply(
         CommandRequest.of(
@@ -255,10 +255,10 @@ final class PolicyWireTest extends AdminTest {
                 b.getSession(), "g", 0, b.getEpoch(), Cause.PROMOTION_FAILED, "disk on fire")));
     api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch())));
 
-    assertThat(startsThatFailed("g")).containsExactly("b");
+    assertThat(membersThatFailedToStart("g")).containsExactly("b");
   }
 
-  private List<String> startsThatFailed(String group) {
+  private List<String> membersThatFailedToStart(String group) {
     return admin
         .listMembers(ListMembersRequest.newBuilder().setGroup(group).build())
         .getMembersList()
@@ -285,7 +285,7 @@ final class PolicyWireTest extends AdminTest {
   // ------------------------------------------------------------------ operator commands
 
   @Test
-  void aLeaseTellsWhetherAnOperatorChoseItsHolder() {
+  void aLeaseShowsWhetherAnOperatorChoseItsHolder() {
     groupWithTwoMembers("g");
     Lease before = group("g").getLeases(0);
     assertThat(before.getOrdered()).isFalse();
@@ -300,7 +300,7 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void aRevocationTellsWhoIsToStop() {
+  void aRevocationReturnsTheHolderAndEpoch() {
     groupWithTwoMembers("g");
 
     RevokeResponse revoked =
@@ -309,7 +309,7 @@ final class PolicyWireTest extends AdminTest {
     assertThat(revoked.getFrom()).isEqualTo("a");
     assertThat(revoked.getEpoch()).isEqualTo(group("g").getLeases(0).getEpoch());
     assertThat(group("g").getLeases(0).getRevokedAtRevision()).isEqualTo(revoked.getRevision());
-    assertInvalidAfter(
+    clearAndAssertInvalid(
         "from",
         () ->
             admin.revoke(
@@ -317,7 +317,7 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void aDrainedHostAndAPausedClusterAreSeenInTheStatus() {
+  void statusShowsDrainedHostsAndAClusterPause() {
     admin.drain(DrainRequest.newBuilder().setId(id()).setHost("h1").build());
     admin.pause(
         PauseRequest.newBuilder()
@@ -332,24 +332,24 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void drainsAndPausesAreSeenInTheGroupAndEnd() {
+  void aGroupShowsDrainsAndPausesUntilTheyAreLifted() {
     groupWithTwoMembers("g");
     MemberName b = MemberName.newBuilder().setGroup("g").setMember("b").build();
 
     admin.drain(DrainRequest.newBuilder().setId(id()).setMember(b).build());
     admin.pause(PauseRequest.newBuilder().setId(id()).setGroup("g").build());
-    Group steered = group("g");
+    Group drainedAndPaused = group("g");
     admin.drain(DrainRequest.newBuilder().setId(id()).setMember(b).setUndrain(true).build());
     admin.pause(PauseRequest.newBuilder().setId(id()).setGroup("g").setResume(true).build());
 
-    assertThat(steered.getDrainedList()).containsExactly("b");
-    assertThat(steered.getPaused().getRevision()).isPositive();
+    assertThat(drainedAndPaused.getDrainedList()).containsExactly("b");
+    assertThat(drainedAndPaused.getPaused().getRevision()).isPositive();
     assertThat(group("g").getDrainedList()).isEmpty();
     assertThat(group("g").hasPaused()).isFalse();
   }
 
   @Test
-  void badOrdersNameTheField() {
+  void rejectsInvalidOperatorCommands() {
     assertInvalid("what", () -> admin.drain(DrainRequest.newBuilder().setId(id()).build()));
     assertInvalid("host", () -> admin.drain(DrainRequest.newBuilder().setHost("").build()));
     assertInvalid(
@@ -362,17 +362,17 @@ final class PolicyWireTest extends AdminTest {
   }
 
   @Test
-  void aGroupThatDoesNotWaitIsNotFailedOver() {
+  void rejectsAFailoverOfAHealthyGroup() {
     groupWithTwoMembers("g");
 
-    Failure refused =
+    Failure rejected =
         failure(
             () -> admin.failover(FailoverRequest.newBuilder().setId(id()).setGroup("g").build()));
 
-    assertThat(refused.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_PRECONDITION);
+    assertThat(rejected.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_PRECONDITION);
   }
 
-  private void assertInvalidAfter(String field, Runnable call) {
+  private void clearAndAssertInvalid(String field, Runnable call) {
     api.submitted.clear();
     assertInvalid(field, call::run);
   }

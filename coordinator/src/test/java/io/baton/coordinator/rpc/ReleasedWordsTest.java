@@ -19,25 +19,25 @@ class ReleasedWordsTest {
   private final Set<String> offered = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws IOException {
+  void releasedNamesAndDefaultsAreUnchanged() throws IOException {
     for (HistoryEvent.Type type : HistoryEvent.Type.values()) {
       offered.add("event " + type.name());
     }
     for (FailoverRule rule : FailoverRule.values()) {
       offered.add("rule " + rule.name());
     }
-    defaults("spec.", SpecCodec.encode(GroupSpec.DEFAULT));
+    collectDefaults("spec.", SpecCodec.encode(GroupSpec.DEFAULT));
     Released.assertKept("words.txt", offered);
   }
 
-  private void defaults(String path, Message message) {
+  private void collectDefaults(String path, Message message) {
     message
         .getAllFields()
         .forEach(
             (field, value) -> {
               String name = path + field.getName();
               if (value instanceof Message inner) {
-                defaults(name + ".", inner);
+                collectDefaults(name + ".", inner);
               } else {
                 offered.add("default " + name + " = " + value);
               }

@@ -42,13 +42,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests agent session streams and watches over gRPC. */
 class SessionWireTest extends WireTest {
-  private final Received<CoordinatorMessage> answers = new Received<>();
+  private final Received<CoordinatorMessage> responses = new Received<>();
 
   private static AgentMessage open() {
-    return AgentMessage.newBuilder().setOpen(goodOpen()).build();
+    return AgentMessage.newBuilder().setOpen(validOpen()).build();
   }
 
-  private static Open.Builder goodOpen() {
+  private static Open.Builder validOpen() {
     return Open.newBuilder()
         .setProtocolMin(1)
         .setProtocolMax(1)
@@ -56,7 +56,7 @@ class SessionWireTest extends WireTest {
         .setStreamNumber(1);
   }
 
-  private static Join.Builder goodJoin() {
+  private static Join.Builder validJoin() {
     return Join.newBuilder()
         .setJoinId(5)
         .setGroup("g")
@@ -73,13 +73,13 @@ class SessionWireTest extends WireTest {
     return AgentMessage.newBuilder().setReport(report).build();
   }
 
-  private void assertEndsInvalid(String field, AgentMessage... messages) {
-    Received<CoordinatorMessage> got = new Received<>();
-    StreamObserver<AgentMessage> out = sessions.session(got);
+  private void assertStreamFailsAsInvalid(String field, AgentMessage... messages) {
+    Received<CoordinatorMessage> received = new Received<>();
+    StreamObserver<AgentMessage> out = sessions.session(received);
     for (AgentMessage message : messages) {
       out.onNext(message);
     }
-    Failure failure = got.failure();
+    Failure failure = received.failure();
     assertThat(failure.status()).as(field).isEqualTo(Status.Code.INVALID_ARGUMENT);
     assertThat(failure.detail().getField()).isEqualTo(field);
   }
@@ -87,76 +87,76 @@ class SessionWireTest extends WireTest {
   // ------------------------------------------------------------------ bad input
 
   @Test
-  void aBadOpenNamesTheField() {
-    assertEndsInvalid("open", keepAlive(1));
-    assertEndsInvalid("open", AgentMessage.getDefaultInstance());
-    assertEndsInvalid("open.protocol_min", with(goodOpen().setProtocolMin(2).setProtocolMax(3)));
-    assertEndsInvalid("open.protocol_min", with(goodOpen().setProtocolMin(0).setProtocolMax(0)));
-    assertEndsInvalid("open.agent_id", with(goodOpen().setAgentId("")));
-    assertEndsInvalid("open.agent_id", with(goodOpen().setAgentId("x".repeat(513))));
-    assertEndsInvalid("open.stream_number", with(goodOpen().setStreamNumber(0)));
-    assertEndsInvalid("open.session", with(goodOpen().setSession(-5)));
+  void rejectsAnInvalidOpen() {
+    assertStreamFailsAsInvalid("open", keepAlive(1));
+    assertStreamFailsAsInvalid("open", AgentMessage.getDefaultInstance());
+    assertStreamFailsAsInvalid("open.protocol_min", openMessage(validOpen().setProtocolMin(2).setProtocolMax(3)));
+    assertStreamFailsAsInvalid("open.protocol_min", openMessage(validOpen().setProtocolMin(0).setProtocolMax(0)));
+    assertStreamFailsAsInvalid("open.agent_id", openMessage(validOpen().setAgentId("")));
+    assertStreamFailsAsInvalid("open.agent_id", openMessage(validOpen().setAgentId("x".repeat(513))));
+    assertStreamFailsAsInvalid("open.stream_number", openMessage(validOpen().setStreamNumber(0)));
+    assertStreamFailsAsInvalid("open.session", openMessage(validOpen().setSession(-5)));
     assertThat(api.opened).isEmpty();
   }
 
-  private static AgentMessage with(Open.Builder open) {
+  private static AgentMessage openMessage(Open.Builder open) {
     return AgentMessage.newBuilder().setOpen(open).build();
   }
 
   @Test
-  void aBadLaterMessageNamesTheFieldAndEndsTheStream() {
-    assertEndsInvalid("open", open(), open());
-    assertEndsInvalid("message", open(), AgentMessage.getDefaultInstance());
-    assertEndsInvalid("keep_alive.number", open(), keepAlive(0));
-    assertEndsInvalid("keep_alive.number", open(), keepAlive(-1));
-    assertEndsInvalid(
+  void anInvalidMessageAfterOpenClosesTheStream() {
+    assertStreamFailsAsInvalid("open", open(), open());
+    assertStreamFailsAsInvalid("message", open(), AgentMessage.getDefaultInstance());
+    assertStreamFailsAsInvalid("keep_alive.number", open(), keepAlive(0));
+    assertStreamFailsAsInvalid("keep_alive.number", open(), keepAlive(-1));
+    assertStreamFailsAsInvalid(
         "leave.group",
         open(),
         AgentMessage.newBuilder().setLeave(Leave.getDefaultInstance()).build());
     Report.Builder report =
         Report.newBuilder().setGroup("g").setReadiness(Readiness.READINESS_READY);
-    assertEndsInvalid("report.readiness", open(), report(report.clone().clearReadiness()));
-    assertEndsInvalid(
+    assertStreamFailsAsInvalid("report.readiness", open(), report(report.clone().clearReadiness()));
+    assertStreamFailsAsInvalid(
         "report.lapsed.cause", open(), report(report.clone().addLapsed(Lapse.newBuilder())));
-    assertEndsInvalid(
+    assertStreamFailsAsInvalid(
         "join.readiness",
         open(),
-        AgentMessage.newBuilder().setJoin(goodJoin().setReadinessValue(9)).build());
+        AgentMessage.newBuilder().setJoin(validJoin().setReadinessValue(9)).build());
     await().until(() -> api.closedStreams == api.opened.size());
     assertThat(api.received).isEmpty();
   }
 
   @Test
-  void aWrongJoinIsRefusedAndTheStreamGoesOn() {
-    StreamObserver<AgentMessage> out = sessions.session(answers);
+  void rejectsAnInvalidJoinAndKeepsTheStreamOpen() {
+    StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());
-    assertRefused("join.group", out, goodJoin().setGroup(""));
-    assertRefused("join.member", out, goodJoin().setMember("No"));
-    assertRefused("join.incarnation", out, goodJoin().setIncarnation(""));
-    assertRefused("join.metadata", out, goodJoin().putMetadata("k", "x".repeat(4_096)));
-    assertRefused("join.address", out, goodJoin().setAddress("x".repeat(513)));
+    assertJoinRejected("join.group", out, validJoin().setGroup(""));
+    assertJoinRejected("join.member", out, validJoin().setMember("No"));
+    assertJoinRejected("join.incarnation", out, validJoin().setIncarnation(""));
+    assertJoinRejected("join.metadata", out, validJoin().putMetadata("k", "x".repeat(4_096)));
+    assertJoinRejected("join.address", out, validJoin().setAddress("x".repeat(513)));
     assertThat(api.received).isEmpty();
 
-    out.onNext(AgentMessage.newBuilder().setJoin(goodJoin()).build());
+    out.onNext(AgentMessage.newBuilder().setJoin(validJoin()).build());
     await().until(() -> api.received.size() == 1);
   }
 
-  private void assertRefused(String field, StreamObserver<AgentMessage> out, Join.Builder join) {
-    int before = answers.values.size();
+  private void assertJoinRejected(String field, StreamObserver<AgentMessage> out, Join.Builder join) {
+    int before = responses.values.size();
     out.onNext(AgentMessage.newBuilder().setJoin(join).build());
-    await().until(() -> answers.values.size() > Math.max(before, 1));
-    JoinAnswer answer = answers.values.get(answers.values.size() - 1).getJoinAnswer();
-    assertThat(answer.getJoinId()).isEqualTo(5);
-    assertThat(answer.getSession()).isEqualTo(7);
-    assertThat(answer.getRefused().getCode()).isEqualTo(ErrorCode.ERROR_CODE_INVALID);
-    assertThat(answer.getRefused().getField()).isEqualTo(field);
+    await().until(() -> responses.values.size() > Math.max(before, 1));
+    JoinAnswer joinAnswer = responses.values.get(responses.values.size() - 1).getJoinAnswer();
+    assertThat(joinAnswer.getJoinId()).isEqualTo(5);
+    assertThat(joinAnswer.getSession()).isEqualTo(7);
+    assertThat(joinAnswer.getRefused().getCode()).isEqualTo(ErrorCode.ERROR_CODE_INVALID);
+    assertThat(joinAnswer.getRefused().getField()).isEqualTo(field);
   }
 
   // ------------------------------------------------------------------ streams
 
   @Test
-  void messagesArriveInOrderAndTheEndIsTold() {
-    StreamObserver<AgentMessage> out = sessions.session(answers);
+  void deliversMessagesInOrderAndReportsTheClose() {
+    StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());
     for (int i = 1; i <= 500; i++) {
       out.onNext(keepAlive(i));
@@ -166,13 +166,13 @@ class SessionWireTest extends WireTest {
       assertThat(api.received.get(i)).isEqualTo(new FromAgent.KeepAlive(i + 1, new TreeMap<>()));
     }
     out.onCompleted();
-    await().until(() -> api.closedStreams == 1 && answers.completed);
-    assertThat(answers.values.get(0).getWelcome().getSession()).isEqualTo(7);
+    await().until(() -> api.closedStreams == 1 && responses.completed);
+    assertThat(responses.values.get(0).getWelcome().getSession()).isEqualTo(7);
   }
 
   @Test
-  void aLapsesDetailIsShortened() {
-    StreamObserver<AgentMessage> out = sessions.session(answers);
+  void truncatesTheDetailOfALapse() {
+    StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());
     Lapse.Builder lapse =
         Lapse.newBuilder()
@@ -191,8 +191,8 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
-  void aLapseWithoutDetailSaysWhatItsCauseMeans() {
-    StreamObserver<AgentMessage> out = sessions.session(answers);
+  void usesADefaultDetailForALapseWithoutOne() {
+    StreamObserver<AgentMessage> out = sessions.session(responses);
     out.onNext(open());
     Report.Builder report =
         Report.newBuilder().setGroup("g").setReadiness(Readiness.READINESS_READY);
@@ -211,13 +211,13 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
-  void aRefusedStreamSaysWhy() {
-    api.refusal = new RequestFailure.NotLeader(new LeaderHint(2, "n2", "h2:7000"));
-    sessions.session(answers).onNext(open());
-    assertThat(answers.failure().detail().getLeader().getAddress()).isEqualTo("h2:7000");
-    assertThat(answers.failure().detail().getLeader().getClusterId()).isEqualTo("c-1");
+  void aRejectedStreamReportsTheReason() {
+    api.injectedFailure = new RequestFailure.NotLeader(new LeaderHint(2, "n2", "h2:7000"));
+    sessions.session(responses).onNext(open());
+    assertThat(responses.failure().detail().getLeader().getAddress()).isEqualTo("h2:7000");
+    assertThat(responses.failure().detail().getLeader().getClusterId()).isEqualTo("c-1");
 
-    api.refusal = new RequestFailure.WrongCluster("c-1");
+    api.injectedFailure = new RequestFailure.WrongCluster("c-1");
     Received<CoordinatorMessage> wrong = new Received<>();
     sessions.session(wrong).onNext(open());
     assertThat(wrong.failure().status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
@@ -226,33 +226,33 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
-  void anAgentThatDoesNotReadIsCutOff() {
-    Unread unread = new Unread();
+  void disconnectsAnAgentThatDoesNotRead() {
+    SlowReader unread = new SlowReader();
     StreamObserver<AgentMessage> out = sessions.session(unread);
     out.onNext(open());
     await().until(() -> api.streams.size() == 1);
     ToAgent.JoinAnswer large = new ToAgent.JoinAnswer(7, 1, 1, "g".repeat(10_000), null, null);
-    int most = 10_000;
+    int messageCount = 10_000;
     CompletableFuture<Void> sent =
         CompletableFuture.runAsync(
             () -> {
-              for (int i = 0; i < most; i++) {
+              for (int i = 0; i < messageCount; i++) {
                 api.streams.get(0).send(large);
               }
             },
             core);
     sent.join();
-    unread.call().request(most);
+    unread.call().request(messageCount);
 
     assertThat(unread.failure().status()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-    assertThat(unread.values.size()).isLessThan(most / 2);
+    assertThat(unread.values.size()).isLessThan(messageCount / 2);
     await().until(() -> api.closedStreams == 1);
   }
 
   /** The views of all groups are sent in one burst, before the agent can read any of them. */
   @Test
-  void anAgentOfManyGroupsIsNotCutOff() {
-    Unread slow = new Unread();
+  void doesNotDisconnectAnAgentWithManyGroups() {
+    SlowReader slow = new SlowReader();
     StreamObserver<AgentMessage> out = sessions.session(slow);
     out.onNext(open());
     await().until(() -> api.streams.size() == 1);
@@ -273,8 +273,8 @@ class SessionWireTest extends WireTest {
    * were not coalesced.
    */
   @Test
-  void ofTheViewsThatAnAgentHasNotReadOnlyTheNewestIsKept() {
-    Unread slow = new Unread();
+  void keepsOnlyTheNewestUnreadViewOfAGroup() {
+    SlowReader slow = new SlowReader();
     StreamObserver<AgentMessage> out = sessions.session(slow);
     out.onNext(open());
     await().until(() -> api.streams.size() == 1);
@@ -306,7 +306,7 @@ class SessionWireTest extends WireTest {
   }
 
   @Test
-  void whoLeadsIsToldAtOnceAndAtEveryChangeWithAllCoordinators() {
+  void sendsALeaderHintInitiallyAndOnEveryChange() {
     api.apply(
         CommandRequest.of(
             new ClusterCommand.RegisterCoordinator(
@@ -330,48 +330,48 @@ class SessionWireTest extends WireTest {
   // ------------------------------------------------------------------ watches
 
   @Test
-  void aWatchDeliversInOrderAndHeartbeatsAndEndsWithItsClient() {
+  void aWatchDeliversEventsAndHeartbeatsUntilCancelled() {
     api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
-    Received<WatchResponse> got = new Received<>();
+    Received<WatchResponse> received = new Received<>();
     Context.CancellableContext call = Context.current().withCancellation();
-    call.run(() -> watches.watch(WatchRequest.getDefaultInstance(), got));
+    call.run(() -> watches.watch(WatchRequest.getDefaultInstance(), received));
     await().until(() -> api.watches.size() == 1);
     core.execute(() -> api.watches.get(0).deliver(api.history, 2));
     core.execute(() -> api.watches.get(0).deliver(List.of(), 9));
-    await().until(() -> got.values.size() == 2);
+    await().until(() -> received.values.size() == 2);
 
-    assertThat(got.values.get(0).getEventsList()).hasSize(2);
-    assertThat(got.values.get(0).getEvents(1).getText()).isEqualTo("Agent x opened session 2.");
-    assertThat(got.values.get(1).getEventsList()).isEmpty();
-    assertThat(got.values.get(1).getRevision()).isEqualTo(9);
+    assertThat(received.values.get(0).getEventsList()).hasSize(2);
+    assertThat(received.values.get(0).getEvents(1).getText()).isEqualTo("Agent x opened session 2.");
+    assertThat(received.values.get(1).getEventsList()).isEmpty();
+    assertThat(received.values.get(1).getRevision()).isEqualTo(9);
     call.cancel(null);
     await().until(() -> api.cancelled == 1);
   }
 
   @Test
-  void aWatchOfWhatIsGoneEndsCompacted() {
-    Received<WatchResponse> got = new Received<>();
-    watches.watch(WatchRequest.newBuilder().setFromRevision(1).build(), got);
+  void aWatchFromACompactedRevisionFails() {
+    Received<WatchResponse> received = new Received<>();
+    watches.watch(WatchRequest.newBuilder().setFromRevision(1).build(), received);
     await().until(() -> api.watches.size() == 1);
     core.execute(() -> api.watches.get(0).compacted(77));
 
-    assertThat(got.failure().status()).isEqualTo(Status.Code.OUT_OF_RANGE);
-    assertThat(got.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
-    assertThat(got.failure().detail().getMessage()).contains("77");
+    assertThat(received.failure().status()).isEqualTo(Status.Code.OUT_OF_RANGE);
+    assertThat(received.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
+    assertThat(received.failure().detail().getMessage()).contains("77");
   }
 
   @Test
-  void aBadWatchNamesTheField() {
-    Received<WatchResponse> got = new Received<>();
-    watches.watch(WatchRequest.newBuilder().setGroup("NO").build(), got);
-    assertThat(got.failure().detail().getField()).isEqualTo("group");
+  void rejectsAnInvalidWatch() {
+    Received<WatchResponse> received = new Received<>();
+    watches.watch(WatchRequest.newBuilder().setGroup("NO").build(), received);
+    assertThat(received.failure().detail().getField()).isEqualTo("group");
     Received<WatchResponse> negative = new Received<>();
     watches.watch(WatchRequest.newBuilder().setFromRevision(-1).build(), negative);
     assertThat(negative.failure().detail().getField()).isEqualTo("from_revision");
   }
 
   /** A client that reads only the first message until the test requests more. */
-  private static final class Unread extends Received<CoordinatorMessage>
+  private static final class SlowReader extends Received<CoordinatorMessage>
       implements ClientResponseObserver<AgentMessage, CoordinatorMessage> {
     private volatile @Nullable ClientCallStreamObserver<AgentMessage> call;
 

@@ -32,10 +32,10 @@ import org.junit.jupiter.api.BeforeEach;
  */
 public abstract class WireTest {
   static final CoordinatorIdentity IDENTITY = new CoordinatorIdentity("prod", "n1", "1.2", 3_500);
-  static final long SECONDS = 10;
+  static final long TIMEOUT_SECONDS = 10;
 
-  public final FakeApi api = new FakeApi().founded();
-  final FakeMembership membership = new FakeMembership();
+  public final FakeApi api = new FakeApi().bootstrapped();
+  final FakeMembership voterChanges = new FakeMembership();
   final ExecutorService core = Executors.newSingleThreadExecutor();
   volatile boolean coreFull;
   ApiServer server;
@@ -53,14 +53,14 @@ public abstract class WireTest {
             AuthInterceptor.open(),
             api,
             new TestQueue(),
-            membership,
+            voterChanges,
             new OnlineBackupSource("prod", api, new TestQueue()),
             () -> 42L,
             state -> "abc",
             List.of());
-    server.serving();
+    server.startServing();
     channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
-    admin = AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(SECONDS, TimeUnit.SECONDS);
+    admin = AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     sessions = SessionServiceGrpc.newStub(channel);
     watches = WatchServiceGrpc.newStub(channel);
   }

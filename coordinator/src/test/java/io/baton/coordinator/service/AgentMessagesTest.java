@@ -36,16 +36,16 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void rule11_theAcknowledgementEchoesTheNumberThatWasPackedAndNamesWhatItCovers() {
+  void rule11_anAckCarriesTheProposedKeepaliveNumberAndTheCoveredMemberships() {
     Agent agent = cluster.member("m");
     cluster.quorum = false;
     agent.keepAlive();
     cluster.run(210);
-    long packed = agent.keepalive;
+    long proposedNumber = agent.keepalive;
     agent.keepAlive();
     cluster.commitOne();
     ToAgent.Ack ack = agent.stream.last(ToAgent.Ack.class);
-    assertThat(ack.number()).isEqualTo(packed);
+    assertThat(ack.number()).isEqualTo(proposedNumber);
     assertThat(ack.covered())
         .containsExactly(new ToAgent.Coverage(Cluster.GROUP, agent.joinRevision(), 5_000));
   }
@@ -62,7 +62,7 @@ final class AgentMessagesTest {
   // ------------------------------------------------------------------ joins
 
   @Test
-  void aJoinIsAnsweredWithItsIdAndWhatItCovers() {
+  void aJoinResponseCarriesTheJoinIdAndTheMembership() {
     Agent agent = cluster.agent("m");
     long id = agent.join(Cluster.GROUP, "m");
     cluster.commit();
@@ -88,7 +88,7 @@ final class AgentMessagesTest {
   @Test
   void aJoinWhoseMembershipEndedInTheSameRoundIsRefused() {
     Agent agent = cluster.agent("m");
-    for (int i = 0; i < InFlightLimit.USUAL.most(); i++) {
+    for (int i = 0; i < InFlightLimit.DEFAULT.maxRounds(); i++) {
       cluster.quorum = false;
       first.read();
     }
@@ -104,7 +104,7 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void aJoinThatIsRepeatedGetsTheStandingMembership() {
+  void aRepeatedJoinReturnsTheExistingMembership() {
     Agent agent = cluster.member("m");
     ToAgent.Coverage before = agent.joinAnswer().joined();
     int messages = agent.stream.sent.size();
@@ -117,10 +117,10 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void anOverloadedLeaderEndsTheStreamSoThatTheAgentComesAgain() {
+  void anOverloadedLeaderClosesTheStreamSoThatTheAgentReconnects() {
     Agent agent = cluster.agent("m");
     cluster.quorum = false;
-    for (int i = 0; i < RoundBatcher.MAX_WAITING + InFlightLimit.USUAL.most(); i++) {
+    for (int i = 0; i < RoundBatcher.MAX_WAITING + InFlightLimit.DEFAULT.maxRounds(); i++) {
       first.submit(new AgentCommand.OpenSession("x"));
     }
     agent.join(Cluster.GROUP, "m");
@@ -130,12 +130,12 @@ final class AgentMessagesTest {
   // ------------------------------------------------------------------ reports (rule 14)
 
   @Test
-  void rule14_aReportOfALapseIsTakenOnceAndItsRepetitionsChangeNothing() {
+  void rule14_aRepeatedLapseReportIsAppliedOnlyOnce() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     agent.lapsed(epoch);
     cluster.commit();
-    assertThat(cluster.leaseThatStands().revoked()).isTrue();
+    assertThat(cluster.requireLease().isRevoked()).isTrue();
     long revision = first.state().revision();
     agent.lapsed(epoch);
     agent.lapsed(epoch);
@@ -144,22 +144,22 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void aRepeatedReportOfALeaseThatHasStartedCostsNoCommandAboutIt() {
+  void aRepeatedStartReportIsProposedOnlyOnce() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     for (int i = 0; i < 3; i++) {
       agent.started(epoch);
       cluster.commit();
     }
-    assertThat(cluster.leaseThatStands().started()).isTrue();
+    assertThat(cluster.requireLease().started()).isTrue();
     assertThat(cluster.proposed(AgentCommand.Started.class)).isEqualTo(1);
   }
 
   @Test
-  void rule14_aReportThatWasLostWithItsLeaderIsTakenWhenItIsRepeated() {
+  void rule14_aReportLostInALeaderChangeIsAppliedWhenItIsResent() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     cluster.quorum = false;
     agent.lapsed(epoch);
     agent.stopped(epoch);
@@ -177,9 +177,9 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void rule14_aMemberThatCantGoOnIsNoCandidateForWhatItGivesUp() {
+  void rule14_anUnhealthyMemberIsNotGrantedTheLeaseItJustGaveUp() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     agent.connection.received(
         new FromAgent.Report(
             Cluster.GROUP,
@@ -198,9 +198,9 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void rule14_stoppedCountsAlsoWhereTheMembershipHasEnded() {
+  void rule14_aStopReportIsAppliedEvenAfterTheMembershipEnded() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     cluster.accept(new GroupCommand.DeleteGroup(Cluster.GROUP, 0));
     agent.stopped(epoch);
     cluster.commit();
@@ -217,7 +217,7 @@ final class AgentMessagesTest {
   }
 
   @Test
-  void anAgentThatClosesIsToldSoThoughItsKeepaliveIsInTheSameRound() {
+  void aClosingAgentReceivesSessionGoneEvenIfItsKeepaliveIsInTheSameRound() {
     Agent agent = cluster.agent("m");
     agent.keepAlive();
     agent.connection.received(new FromAgent.Close());

@@ -58,7 +58,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_theCompleteSetNamesEveryMembershipWithItsOrders() {
+  void rule13_theCompleteSetListsEveryMembershipWithItsLeases() {
     Agent agent = cluster.member("m");
     agent.connect(first);
     cluster.commit();
@@ -70,14 +70,14 @@ final class AgentStreamRegistryTest {
     assertThat(only.group()).isEqualTo(Cluster.GROUP);
     assertThat(only.endedCause()).isNull();
     assertThat(only.leases())
-        .containsExactly(new ToAgent.Order(0, cluster.leaseThatStands().epoch(), 0, null));
+        .containsExactly(new ToAgent.Order(0, cluster.requireLease().epoch(), 0, null));
     assertThat(agent.stream.kinds(0)).containsExactly("Welcome", "CompleteSet", "GroupView");
   }
 
   @Test
-  void rule13_theCompleteSetStillNamesWhatHasToStopOfAMembershipThatEnded() {
+  void rule13_theCompleteSetListsTheRevokedLeasesOfAnEndedMembership() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     cluster.accept(new GroupCommand.DeleteGroup(Cluster.GROUP, 0));
     agent.connect(first);
     cluster.commit();
@@ -88,45 +88,45 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void aFloodOfOneAgentWaitsUntilItsCommandsAreAnswered() {
+  void anAgentWithTooManyPendingCommandsIsThrottled() {
     Agent agent = cluster.member("m");
-    int[] wanted = new int[1];
+    int[] readyCalls = new int[1];
     cluster.quorum = false;
     for (int i = 0; i < AgentConnection.MAX_UNANSWERED; i++) {
-      agent.connection.whenReady(() -> wanted[0]++);
+      agent.connection.whenReady(() -> readyCalls[0]++);
       agent.join("unknown", "m");
     }
-    assertThat(wanted[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
+    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
 
-    agent.connection.whenReady(() -> wanted[0]++);
-    assertThat(wanted[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
+    agent.connection.whenReady(() -> readyCalls[0]++);
+    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED);
 
     cluster.quorum = true;
     cluster.commit();
-    assertThat(wanted[0]).isEqualTo(AgentConnection.MAX_UNANSWERED + 1);
+    assertThat(readyCalls[0]).isEqualTo(AgentConnection.MAX_UNANSWERED + 1);
   }
 
   @Test
-  void aLongReportGoesIntoTheQueueBySlicesAndTheNextMessageWaits() {
+  void aLargeReportIsQueuedInChunksAndTheNextMessageWaits() {
     Agent agent = cluster.member("m");
-    long epoch = cluster.leaseThatStands().epoch();
-    int[] wanted = new int[1];
+    long epoch = cluster.requireLease().epoch();
+    int[] readyCalls = new int[1];
     cluster.quorum = false;
 
     agent.report(Collections.nCopies(5_000, lapse(epoch)), List.of());
-    agent.connection.whenReady(() -> wanted[0]++);
+    agent.connection.whenReady(() -> readyCalls[0]++);
 
     long queued = first.log.waiting.stream().mapToLong(r -> r.requests().size()).sum();
     assertThat(queued).isLessThanOrEqualTo(AgentConnection.MAX_QUEUED);
-    assertThat(wanted[0]).isZero();
+    assertThat(readyCalls[0]).isZero();
     cluster.quorum = true;
     cluster.commit();
     assertThat(cluster.proposed(AgentCommand.Lapsed.class)).isEqualTo(5_000);
-    assertThat(wanted[0]).isEqualTo(1);
+    assertThat(readyCalls[0]).isEqualTo(1);
   }
 
   @Test
-  void aChangeOfTheSpecBringsItsMembersTheChecks() {
+  void aSpecUpdateSendsTheNewChecksToTheMembers() {
     Agent agent = cluster.member("m");
     assertThat(agent.stream.last(ToAgent.Assignment.class).checks()).isEmpty();
     GroupCheck check =
@@ -144,10 +144,10 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void whatIsSaidOfLeasesThatAreNotTheSessionsMakesNoCommand() {
+  void reportsAboutLeasesThatTheSessionDoesNotHoldAreIgnored() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
 
     other.report(List.of(lapse(epoch)), List.of(new FromAgent.SlotEpoch(0, epoch)));
     agent.report(List.of(lapse(epoch - 1)), List.of(new FromAgent.SlotEpoch(0, epoch - 1)));
@@ -159,27 +159,27 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void progressInGroupsThatASessionIsNoMemberOfGoesNowhere() {
+  void progressForGroupsThatTheSessionHasNotJoinedIsDropped() {
     Agent agent = cluster.member("m");
-    ReplicationProgress far = new ReplicationProgress(9, -1);
+    ReplicationProgress position = new ReplicationProgress(9, -1);
 
     agent.connection.received(
-        new FromAgent.KeepAlive(1, Map.of(Cluster.GROUP, far, "unknown", far)));
+        new FromAgent.KeepAlive(1, Map.of(Cluster.GROUP, position, "unknown", position)));
     cluster.run(250);
 
     assertThat(
             first.log.proposed.stream()
                 .flatMap(r -> r.renewals().stream())
                 .map(Renewal::progress)
-                .filter(said -> !said.isEmpty()))
-        .containsExactly(new TreeMap<>(Map.of(Cluster.GROUP, far)));
+                .filter(reported -> !reported.isEmpty()))
+        .containsExactly(new TreeMap<>(Map.of(Cluster.GROUP, position)));
   }
 
   // ------------------------------------------------------------------ only the newest stream is
   // used
 
   @Test
-  void rule13_anOpenThatIsNotNewerThanTheHighestIsIgnored() {
+  void rule13_aStreamWithoutAHigherNumberIsRejected() {
     Agent agent = cluster.agent("m");
     agent.connect(first, 5, agent.session());
     cluster.commit();
@@ -193,7 +193,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_anIgnoredOpenLeavesTheHighestAsItWas() {
+  void rule13_aRejectedStreamDoesNotResetTheHighestStreamNumber() {
     Agent agent = cluster.agent("m");
     long session = agent.session();
     agent.connect(first, 5, session);
@@ -208,7 +208,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_theLateEndOfAnEarlierStreamLeavesTheHighestAsItWas() {
+  void rule13_closingAnOlderStreamDoesNotResetTheHighestStreamNumber() {
     Agent agent = new Agent("m");
     cluster.quorum = false;
     agent.connect(first, 1, 0);
@@ -223,7 +223,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_ordersAndAcknowledgementsGoToTheNewestStreamOnly() {
+  void rule13_assignmentsAndAcksGoToTheNewestStreamOnly() {
     Agent agent = cluster.member("m");
     RecordingStream old = agent.stream;
     CoordinatorApi.AgentConnection oldConnection = agent.connection;
@@ -240,7 +240,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_theEndOfAReplacedStreamDoesntTouchTheNewest() {
+  void rule13_closingAReplacedStreamDoesNotAffectTheNewest() {
     Agent agent = cluster.member("m");
     CoordinatorApi.AgentConnection old = agent.connection;
     agent.connect(first);
@@ -252,7 +252,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void anotherAgentCantTakeASessionThatIsNotItsOwn() {
+  void anAgentCannotUseAnotherAgentsSession() {
     Agent agent = cluster.member("m");
     Agent stranger = new Agent("stranger");
     stranger.connect(first, 1, agent.session());
@@ -265,7 +265,7 @@ final class AgentStreamRegistryTest {
   // ------------------------------------------------------------------ ended sessions
 
   @Test
-  void rule13_thatASessionIsGoneIsConfirmedByARound() {
+  void rule13_sessionGoneIsSentOnlyAfterARoundConfirmsIt() {
     Agent agent = cluster.agent("m");
     cluster.run(5_200);
     cluster.quorum = false;
@@ -279,14 +279,14 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_aDeposedLeaderNeverSaysThatASessionIsGone() {
+  void rule13_aDeposedLeaderNeverSendsSessionGone() {
     Agent agent = cluster.agent("m");
     first.cutOff = true;
     agent.connect(first, 2, agent.session() + 100);
     cluster.depose(second);
     cluster.run(1_000);
     assertThat(agent.stream.sent).isEmpty();
-    cluster.tell(first);
+    cluster.notifyOfLeader(first);
     assertThat(agent.stream.sent).isEmpty();
     assertThat(agent.stream.closed()).isInstanceOf(RequestFailure.NotLeader.class);
   }
@@ -303,7 +303,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void anExpiryEndsTheStreamWithItsCause() {
+  void anExpiryReportsItsCauseAndClosesTheStream() {
     Agent agent = cluster.agent("m");
     cluster.run(5_200);
     assertThat(agent.stream.last(ToAgent.SessionGone.class).cause())
@@ -312,7 +312,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void whatWasKnownOfAStreamEndsWithItsSession() {
+  void theDisconnectTimeIsDiscardedWhenTheSessionEnds() {
     Agent agent = cluster.agent("m");
     cluster.run(5_200);
     agent.connection.closed();
@@ -328,12 +328,12 @@ final class AgentStreamRegistryTest {
   private Set<Long> sessionsWithoutStream() {
     RecordedReply<Set<Long>> reply = new RecordedReply<>();
     first.node.read(
-        false, view -> Set.copyOf(((CoreStateView) view).notes().disconnected().keySet()), reply);
+        false, view -> Set.copyOf(((CoreStateView) view).renewalTimes().disconnected().keySet()), reply);
     return Objects.requireNonNull(reply.answer());
   }
 
   @Test
-  void aLeaderThatIsDeposedEndsEveryStream() {
+  void aDeposedLeaderClosesEveryStream() {
     Agent welcomed = cluster.member("m");
     cluster.quorum = false;
     Agent waiting = new Agent("w");
@@ -351,7 +351,7 @@ final class AgentStreamRegistryTest {
   // ------------------------------------------------------------------ message order
 
   @Test
-  void rule13_anOrderGoesBeforeTheAcknowledgementOfItsRound() {
+  void rule13_anAssignmentIsSentBeforeTheAckOfItsRound() {
     Agent agent = cluster.member("m");
     cluster.member("n");
     cluster.run(100);
@@ -366,7 +366,7 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_anOrderGoesBeforeTheJoinAnswerOfItsRound() {
+  void rule13_anAssignmentIsSentBeforeTheJoinResponseOfItsRound() {
     Agent agent = cluster.agent("m");
     int before = agent.stream.sent.size();
     agent.join(Cluster.GROUP, "m");
@@ -378,11 +378,11 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void rule13_revisionsNeverGoBackOnAStream() {
+  void rule13_revisionsNeverDecreaseOnAStream() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
     switchTo("n");
-    agent.stopped(cluster.leaseThatStands().epoch());
+    agent.stopped(cluster.requireLease().epoch());
     cluster.run(1_000, agent, other);
     List<Long> revisions =
         agent.stream.all(ToAgent.Assignment.class).stream()
@@ -396,7 +396,7 @@ final class AgentStreamRegistryTest {
   void everyMemberOfAGroupSeesWhoIsActive() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     assertThat(other.stream.last(ToAgent.GroupView.class).active())
         .extracting(ToAgent.Active::member, ToAgent.Active::started)
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m", false));
@@ -422,19 +422,19 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void whatChangesWithinATickIsToldInOneViewAndTheFirstAtOnce() {
+  void theFirstViewChangeIsSentImmediatelyAndLaterOnesOncePerTick() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
     cluster.run(100);
     int before = other.stream.all(ToAgent.GroupView.class).size();
 
-    agent.started(cluster.leaseThatStands().epoch());
+    agent.started(cluster.requireLease().epoch());
     cluster.commit();
     assertThat(other.stream.all(ToAgent.GroupView.class)).hasSize(before + 1);
     switchTo("n");
-    agent.stopped(cluster.leaseThatStands().epoch());
+    agent.stopped(cluster.requireLease().epoch());
     cluster.commit();
-    other.started(cluster.leaseThatStands().epoch());
+    other.started(cluster.requireLease().epoch());
     cluster.commit();
     assertThat(other.stream.all(ToAgent.GroupView.class)).hasSize(before + 1);
 
@@ -446,11 +446,11 @@ final class AgentStreamRegistryTest {
   }
 
   @Test
-  void allMembersAreSentOneAndTheSameList() {
+  void theViewsOfAllMembersShareOneListInstance() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
     cluster.run(100);
-    agent.started(cluster.leaseThatStands().epoch());
+    agent.started(cluster.requireLease().epoch());
     cluster.commit();
     ToAgent.GroupView one = agent.stream.last(ToAgent.GroupView.class);
     ToAgent.GroupView another = other.stream.last(ToAgent.GroupView.class);

@@ -82,13 +82,13 @@ final class Cluster {
     deliver();
     for (MemoryCoordinator server : servers) {
       if (!server.paused && !server.cutOff) {
-        tell(server);
+        notifyOfLeader(server);
       }
     }
   }
 
   /** Notifies one coordinator of the current leader. */
-  void tell(MemoryCoordinator server) {
+  void notifyOfLeader(MemoryCoordinator server) {
     if (server != leader) {
       server.node.notLeader();
     }
@@ -147,11 +147,11 @@ final class Cluster {
   // ------------------------------------------------------------------ time
 
   /** Advances time in small steps, while the given agents send keepalives. */
-  void run(long millis, Agent... living) {
+  void run(long millis, Agent... renewing) {
     for (long passed = 0; passed < millis; passed += STEP_MILLIS) {
       time.advanceMillis(STEP_MILLIS);
       if (steps++ % (KEEPALIVE_MILLIS / STEP_MILLIS) == 0) {
-        for (Agent agent : living) {
+        for (Agent agent : renewing) {
           agent.keepAlive();
         }
       }
@@ -184,7 +184,7 @@ final class Cluster {
     if (reply.answer() instanceof Outcome.Applied applied) {
       return applied;
     }
-    throw new AssertionError(command + ": " + reply.answer() + reply.refusal());
+    throw new AssertionError(command + ": " + reply.answer() + reply.failure());
   }
 
   void setTtl(long millis) {
@@ -207,7 +207,7 @@ final class Cluster {
     return group == null ? null : group.lease(slot);
   }
 
-  Lease leaseThatStands() {
+  Lease requireLease() {
     Lease lease = lease();
     if (lease == null) {
       throw new AssertionError("the slot is free");

@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.PictureReader.Picture;
+import io.baton.coordinator.service.PictureReader.View;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -25,7 +25,7 @@ import net.jqwik.api.constraints.Size;
 @Tag("long")
 final class GroupFeedPropertyTest {
   /** The steps that a run is generated from. */
-  enum Happening {
+  enum Action {
     ROUND,
     ROUNDS,
     SINK_STALLS,
@@ -38,14 +38,14 @@ final class GroupFeedPropertyTest {
   }
 
   @Property(tries = 1_000, seed = "-2934667381170980177")
-  void everyWholePictureIsTheGroupAtItsRevision(
-      @ForAll @Size(min = 1, max = 120) List<Happening> steps, @ForAll long seed) {
+  void everyCompleteViewEqualsTheGroupAtItsRevision(
+      @ForAll @Size(min = 1, max = 120) List<Action> steps, @ForAll long seed) {
     Run run = new Run(seed);
-    steps.forEach(run::take);
-    run.take(Happening.SINK_TAKES_ALL);
-    run.take(Happening.TIME_PASSES);
-    run.take(Happening.TIME_PASSES);
-    assertThat(run.reader.latest()).isEqualTo(Picture.of(run.walk.state(), "orders"));
+    steps.forEach(run::perform);
+    run.perform(Action.SINK_TAKES_ALL);
+    run.perform(Action.TIME_PASSES);
+    run.perform(Action.TIME_PASSES);
+    assertThat(run.reader.latest()).isEqualTo(View.of(run.walk.state(), "orders"));
   }
 
   /** The state of one run: a client, its watch, and the coordinator that serves it. */
@@ -63,8 +63,8 @@ final class GroupFeedPropertyTest {
     Run(long seed) {
       this.seed = seed;
       RoundId id = new RoundId(new UUID(0, 1), 1);
-      Command found = new ClusterCommand.Found("c", 60_000, 5_000, List.of());
-      write(state().apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(found)))));
+      Command bootstrap = new ClusterCommand.Found("c", 60_000, 5_000, List.of());
+      write(state().apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(bootstrap)))));
       subscription = open(0);
       check();
     }
@@ -77,17 +77,17 @@ final class GroupFeedPropertyTest {
       return watches.openGroup("orders", from, reader, () -> true, this::state, now);
     }
 
-    void take(Happening step) {
+    void perform(Action step) {
       switch (step) {
         case ROUND -> round();
         case ROUNDS -> rounds(60);
-        case SINK_STALLS -> reader.room = 0;
-        case SINK_TAKES_ONE -> takes(1);
-        case SINK_TAKES_ALL -> takes(Integer.MAX_VALUE);
+        case SINK_STALLS -> reader.capacity = 0;
+        case SINK_TAKES_ONE -> acceptMessages(1);
+        case SINK_TAKES_ALL -> acceptMessages(Integer.MAX_VALUE);
         case TIME_PASSES -> now += 600_000_000;
         case CLIENT_RESUMES -> resume();
-        case CLIENT_BEGINS_ANEW -> beginAnew();
-        case SNAPSHOT_INSTALLED -> installed();
+        case CLIENT_BEGINS_ANEW -> restartWatch();
+        case SNAPSHOT_INSTALLED -> installSnapshot();
       }
       pump();
     }
@@ -99,9 +99,9 @@ final class GroupFeedPropertyTest {
 
     /** Asserts that a newly completed view equals the group's current state. */
     private void check() {
-      if (reader.pictures.size() > checked) {
-        checked = reader.pictures.size();
-        assertThat(reader.latest()).isEqualTo(Picture.of(state(), "orders"));
+      if (reader.views.size() > checked) {
+        checked = reader.views.size();
+        assertThat(reader.latest()).isEqualTo(View.of(state(), "orders"));
       }
     }
 
@@ -129,8 +129,8 @@ final class GroupFeedPropertyTest {
       return result;
     }
 
-    private void takes(int messages) {
-      reader.room = messages;
+    private void acceptMessages(int messages) {
+      reader.capacity = messages;
       subscription.resume();
       check();
     }
@@ -139,13 +139,13 @@ final class GroupFeedPropertyTest {
     private void resume() {
       subscription.cancel();
       PictureReader before = reader;
-      reader = PictureReader.goingOn(before);
-      checked = reader.pictures.size();
-      subscription = open(before.pictures.isEmpty() ? 0 : before.latest().revision() + 1);
+      reader = PictureReader.resumingFrom(before);
+      checked = reader.views.size();
+      subscription = open(before.views.isEmpty() ? 0 : before.latest().revision() + 1);
       check();
     }
 
-    private void beginAnew() {
+    private void restartWatch() {
       subscription.cancel();
       reader = new PictureReader();
       checked = 0;
@@ -154,11 +154,11 @@ final class GroupFeedPropertyTest {
     }
 
     /** Simulates a coordinator that missed some rounds and caught up by installing a snapshot. */
-    private void installed() {
+    private void installSnapshot() {
       for (int i = 0; i < 5; i++) {
         write(walk.apply(++seed));
       }
-      watches.forgetRecent();
+      watches.clearRecentEvents();
     }
   }
 }

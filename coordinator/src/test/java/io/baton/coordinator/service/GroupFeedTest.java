@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.PictureReader.Picture;
+import io.baton.coordinator.service.PictureReader.View;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -37,12 +37,12 @@ final class GroupFeedTest {
     return leader.state().revision();
   }
 
-  private Picture now() {
-    return Picture.of(leader.state(), Cluster.GROUP);
+  private View currentView() {
+    return View.of(leader.state(), Cluster.GROUP);
   }
 
   /** Opens sessions. Each one produces a single event that belongs to no group. */
-  private void open(int sessions) {
+  private void openSessions(int sessions) {
     for (int i = 0; i < sessions; i++) {
       cluster.accept(new AgentCommand.OpenSession("agent"));
     }
@@ -73,157 +73,157 @@ final class GroupFeedTest {
   }
 
   @Test
-  void aWatchBeginsWithTheWholePictureAndGoesOnWithWhatChanges() {
+  void aWatchDeliversTheFullViewAndThenChanges() {
     join(Cluster.GROUP, "a", "");
     watch(0);
-    assertThat(reader.news).hasSize(1);
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.updates).hasSize(1);
+    assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().active(0).member()).isEqualTo("a");
 
     join(Cluster.GROUP, "b", "");
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", "b", 0));
 
-    assertThat(reader.latest()).isEqualTo(now());
-    assertThat(reader.news.subList(1, reader.news.size()))
+    assertThat(reader.latest()).isEqualTo(currentView());
+    assertThat(reader.updates.subList(1, reader.updates.size()))
         .allMatch(GroupViewUpdate.Update.class::isInstance);
-    assertThat(reader.latest().active(0).revoked()).isTrue();
+    assertThat(reader.latest().active(0).isRevoked()).isTrue();
   }
 
   @Test
-  void whatOneRoundChangesComesAsOne() {
+  void theChangesOfOneRoundArriveInOneUpdate() {
     long session = join(Cluster.GROUP, "a", "");
     join(Cluster.GROUP, "b", "");
     watch(0);
-    Lease lease = cluster.leaseThatStands();
+    Lease lease = cluster.requireLease();
 
     cluster.accept(
         new AgentCommand.Lapsed(session, Cluster.GROUP, 0, lease.epoch(), Cause.RESIGNED, ""));
     cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch()));
 
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().active(0).member()).isEqualTo("b");
-    assertThat(reader.pictures).noneMatch(picture -> picture.actives().isEmpty());
+    assertThat(reader.views).noneMatch(picture -> picture.actives().isEmpty());
   }
 
   @Test
-  void aWatchGoesOnAfterAnyRevisionWithWhatChangedSince() {
+  void aResumedWatchDeliversOnlyTheChangesSinceItsRevision() {
     join(Cluster.GROUP, "a", "");
     watch(0).cancel();
     long seen = reader.latest().revision();
     join(Cluster.GROUP, "b", "");
-    open(3);
+    openSessions(3);
 
-    PictureReader later = PictureReader.goingOn(reader);
+    PictureReader later = PictureReader.resumingFrom(reader);
     leader.node.watchGroup(Cluster.GROUP, seen + 1, Cluster.ID, later);
 
-    assertThat(later.news).hasSize(1);
-    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) later.news.get(0);
-    assertThat(changes.present().members()).extracting(m -> m.member().id()).containsExactly("b");
-    assertThat(changes.present().actives()).isEmpty();
-    assertThat(later.latest()).isEqualTo(now());
+    assertThat(later.updates).hasSize(1);
+    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) later.updates.get(0);
+    assertThat(changes.contents().members()).extracting(m -> m.member().id()).containsExactly("b");
+    assertThat(changes.contents().actives()).isEmpty();
+    assertThat(later.latest()).isEqualTo(currentView());
   }
 
   @Test
-  void whatASlowReaderMissedComesOnceAndAsItIsNow() {
+  void changesThatASlowReaderMissedAreCoalesced() {
     long session = join(Cluster.GROUP, "a", "");
     CoordinatorApi.Subscription subscription = watch(0);
     long joined = reader.latest().member("a").member().joinRevision();
-    reader.room = 0;
+    reader.capacity = 0;
     for (int i = 0; i < 600; i++) {
       Readiness next = i % 2 == 0 ? Readiness.UNHEALTHY : Readiness.READY;
       cluster.accept(
           new AgentCommand.SetReadiness(session, Cluster.GROUP, joined, next, "number " + i));
     }
-    assertThat(reader.news).as("nothing is delivered while the reader is not ready").hasSize(1);
+    assertThat(reader.updates).as("nothing is delivered while the reader is not ready").hasSize(1);
 
-    reader.room = Integer.MAX_VALUE;
+    reader.capacity = Integer.MAX_VALUE;
     subscription.resume();
 
-    assertThat(reader.latest()).isEqualTo(now());
-    assertThat(reader.news.size()).as("600 changes, read in batches of 200").isBetween(2, 6);
+    assertThat(reader.latest()).isEqualTo(currentView());
+    assertThat(reader.updates.size()).as("600 changes, read in batches of 200").isBetween(2, 6);
   }
 
   @Test
-  void aReaderThatHistoryNoLongerReachesIsToldCompactedAndNothingMore() {
+  void aReaderBehindTheHistoryReceivesCompactedAndNothingElse() {
     CoordinatorApi.Subscription slow = watch(0);
-    reader.room = 0;
+    reader.capacity = 0;
     long from = revision();
-    open(10_050);
+    openSessions(10_050);
     long floor = leader.state().cluster().compactedRevision();
 
     PictureReader late = new PictureReader();
     leader.node.watchGroup(Cluster.GROUP, from, "", late);
-    reader.room = Integer.MAX_VALUE;
+    reader.capacity = Integer.MAX_VALUE;
     slow.resume();
     slow.resume();
-    open(1);
+    openSessions(1);
 
     assertThat(late.compacted).containsExactly(floor);
-    assertThat(late.news).isEmpty();
+    assertThat(late.updates).isEmpty();
     assertThat(reader.compacted).containsExactly(floor);
   }
 
   @Test
-  void aPictureOfManySlotsComesInPartsAndIsWholeWhereItEnds() {
+  void aLargeViewArrivesInChunksAndIsConsistentAfterTheLast() {
     cluster.accept(new GroupCommand.CreateGroup("s", GroupSpec.of(GroupMode.SHARDED, 16_384)));
     long session = join("s", "a", "");
     join("s", "b", "");
     Lease ofSlotOne = Objects.requireNonNull(cluster.lease("s", 1));
 
     CoordinatorApi.Subscription subscription = leader.node.watchGroup("s", 0, "", reader);
-    assertThat(reader.news)
+    assertThat(reader.updates)
         .as("the feed yields the core thread between chunks")
         .hasSizeLessThan(20);
-    reader.room = 3;
+    reader.capacity = 3;
     subscription.resume();
     cluster.accept(new AgentCommand.Started(session, "s", 1, ofSlotOne.epoch()));
-    reader.room = Integer.MAX_VALUE;
+    reader.capacity = Integer.MAX_VALUE;
     cluster.run(1_000);
 
-    assertThat(reader.latest()).isEqualTo(Picture.of(leader.state(), "s"));
+    assertThat(reader.latest()).isEqualTo(View.of(leader.state(), "s"));
     assertThat(reader.latest().actives()).hasSize(16_384);
     assertThat(reader.latest().active(1).started())
         .as("a slot that changed after it was sent")
         .isTrue();
-    assertThat(reader.news).hasSizeGreaterThan(16_384 / 200);
-    assertThat(reader.pictures)
+    assertThat(reader.updates).hasSizeGreaterThan(16_384 / 200);
+    assertThat(reader.views)
         .as("intermediate states are not marked as complete")
         .hasSizeLessThan(5);
   }
 
   @Test
-  void aPartIsBelowFourMegabytesWhateverItsMembersSayOfThemselves() {
+  void aChunkStaysBelowFourMegabytesRegardlessOfMemberMetadata() {
     Map<String, String> tiny = new TreeMap<>();
     for (char c = 0; c < 4_096 - 16; c++) {
       tiny.put(String.valueOf((char) (0x4e00 + c)), "");
     }
     cluster.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
-    PictureReader follows = new PictureReader();
-    CoordinatorApi.Subscription later = leader.node.watchGroup("all", 0, "", follows);
-    follows.room = 0;
+    PictureReader incremental = new PictureReader();
+    CoordinatorApi.Subscription later = leader.node.watchGroup("all", 0, "", incremental);
+    incremental.capacity = 0;
     for (int i = 0; i < 210; i++) {
       join("all", "m-" + i, "", tiny);
     }
     leader.node.watchGroup("all", 0, "", reader);
-    follows.room = Integer.MAX_VALUE;
+    incremental.capacity = Integer.MAX_VALUE;
     later.resume();
     cluster.run(1_000);
 
-    for (PictureReader each : List.of(reader, follows)) {
-      assertThat(each.latest()).isEqualTo(Picture.of(leader.state(), "all"));
-      assertThat(each.news).allSatisfy(news -> assertThat(bytes(news)).isLessThan(4 << 20));
-      assertThat(each.news).as("the chunks are not needlessly small").hasSizeLessThan(20);
+    for (PictureReader each : List.of(reader, incremental)) {
+      assertThat(each.latest()).isEqualTo(View.of(leader.state(), "all"));
+      assertThat(each.updates).allSatisfy(update -> assertThat(bytes(update)).isLessThan(4 << 20));
+      assertThat(each.updates).as("the chunks are not needlessly small").hasSizeLessThan(20);
     }
   }
 
   /** Returns the serialized size of the members' metadata, which makes up most of the update. */
-  private static int bytes(GroupViewUpdate news) {
-    GroupViewUpdate.Things present =
-        news instanceof GroupViewUpdate.Snapshot snapshot
-            ? snapshot.present()
-            : news instanceof GroupViewUpdate.Update changes
-                ? changes.present()
-                : new GroupViewUpdate.Things(null, List.of(), List.of());
+  private static int bytes(GroupViewUpdate update) {
+    GroupViewUpdate.Contents present =
+        update instanceof GroupViewUpdate.Snapshot snapshot
+            ? snapshot.contents()
+            : update instanceof GroupViewUpdate.Update changes
+                ? changes.contents()
+                : new GroupViewUpdate.Contents(null, List.of(), List.of());
     return present.members().stream()
         .map(each -> PresentMember.newBuilder().putAllMetadata(each.member().metadata()).build())
         .mapToInt(PresentMember::getSerializedSize)
@@ -231,9 +231,9 @@ final class GroupFeedTest {
   }
 
   @Test
-  void aQuietGroupHasABookmarkASecondThoughOthersChange() {
+  void anIdleGroupGetsOneBookmarkPerSecondDespiteUnrelatedEvents() {
     watch(0);
-    open(2);
+    openSessions(2);
     cluster.run(3_050);
     assertThat(reader.bookmarks)
         .hasSize(3)
@@ -243,7 +243,7 @@ final class GroupFeedTest {
   }
 
   @Test
-  void aBookmarkSaysThatNoLeaderIsKnown() {
+  void aBookmarkReportsThatNoLeaderIsKnown() {
     follower.node.watchGroup(Cluster.GROUP, 0, "", reader);
     follower.node.leaderChanged(cluster.term() + 1, "");
     cluster.run(1_100);
@@ -251,7 +251,7 @@ final class GroupFeedTest {
   }
 
   @Test
-  void aCoordinatorThatLagsSaysSoUntilItHasCaughtUp() {
+  void aLaggingCoordinatorSendsOnlyBookmarksUntilItCatchesUp() {
     follower.cutOff = true;
     join(Cluster.GROUP, "a", "");
     long ahead = revision();
@@ -263,45 +263,45 @@ final class GroupFeedTest {
     assertThat(reader.bookmarks).hasSize(1);
     join(Cluster.GROUP, "b", "");
 
-    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) reader.news.get(1);
-    assertThat(changes.present().members()).extracting(m -> m.member().id()).containsExactly("b");
+    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) reader.updates.get(1);
+    assertThat(changes.contents().members()).extracting(m -> m.member().id()).containsExactly("b");
   }
 
   @Test
-  void aGroupThatIsDeletedAndMadeAgainIsSaidInTheStream() {
+  void aWatchReportsTheDeletionAndRecreationOfItsGroup() {
     long session = join(Cluster.GROUP, "a", "");
     watch(0);
-    Lease lease = cluster.leaseThatStands();
+    Lease lease = cluster.requireLease();
     cluster.accept(new GroupCommand.DeleteGroup(Cluster.GROUP, 0));
     assertThat(reader.latest().members()).isEmpty();
-    assertThat(reader.latest().active(0).revoked()).isTrue();
+    assertThat(reader.latest().active(0).isRevoked()).isTrue();
 
     cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch()));
 
-    assertThat(reader.news.get(reader.news.size() - 1))
+    assertThat(reader.updates.get(reader.updates.size() - 1))
         .isInstanceOfSatisfying(
             GroupViewUpdate.Update.class, changes -> assertThat(changes.deleted()).isTrue());
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.latest()).isEqualTo(currentView());
     cluster.accept(new GroupCommand.CreateGroup(Cluster.GROUP, GroupSpec.DEFAULT));
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().outline()).isNotNull();
   }
 
   @Test
-  void aGroupThatIsNotThereYetHasAnEmptyPictureUntilItIs() {
+  void theViewIsEmptyUntilTheGroupIsCreated() {
     leader.node.watchGroup("later", 0, "", reader);
     assertThat(reader.latest().outline()).isNull();
     cluster.accept(new GroupCommand.CreateGroup("later", GroupSpec.DEFAULT));
-    assertThat(reader.latest()).isEqualTo(Picture.of(leader.state(), "later"));
+    assertThat(reader.latest()).isEqualTo(View.of(leader.state(), "later"));
   }
 
   @Test
-  void aHostDrainShowsOnEachOfItsMembersAndOnNoOther() {
+  void aHostDrainMarksOnlyTheMembersOnThatHost() {
     join(Cluster.GROUP, "a", "h1");
     join(Cluster.GROUP, "b", "h2");
     watch(0);
     cluster.accept(new OperatorCommand.DrainHost("h1", true));
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.latest()).isEqualTo(currentView());
     assertThat(reader.latest().member("a").drained()).isTrue();
     assertThat(reader.latest().member("b").drained()).isFalse();
     cluster.accept(new OperatorCommand.DrainHost("h1", false));
@@ -309,23 +309,23 @@ final class GroupFeedTest {
   }
 
   @Test
-  void aPictureOfAnotherClusterIsRefused() {
+  void aWatchWithAnotherClusterIdIsRefused() {
     leader.node.watchGroup(Cluster.GROUP, 7, "other", reader);
     assertThat(reader.refused).containsExactly(new RequestFailure.WrongCluster(Cluster.ID));
-    open(1);
-    assertThat(reader.news).isEmpty();
+    openSessions(1);
+    assertThat(reader.updates).isEmpty();
   }
 
   @Test
-  void aCoordinatorWithoutAClusterShowsNothing() {
+  void aCoordinatorThatIsNotBootstrappedSendsNoView() {
     MemoryCoordinator alone = new MemoryCoordinator("c");
     alone.node.watchGroup(Cluster.GROUP, 0, Cluster.ID, reader);
     alone.node.tick();
-    assertThat(reader.news).allMatch(GroupViewUpdate.Bookmark.class::isInstance);
+    assertThat(reader.updates).allMatch(GroupViewUpdate.Bookmark.class::isInstance);
     cluster.install(leader, alone);
-    assertThat(reader.news.get(reader.news.size() - 1))
+    assertThat(reader.updates.get(reader.updates.size() - 1))
         .isInstanceOf(GroupViewUpdate.Snapshot.class);
-    assertThat(reader.latest()).isEqualTo(now());
+    assertThat(reader.latest()).isEqualTo(currentView());
   }
 
   @Test
@@ -335,6 +335,6 @@ final class GroupFeedTest {
     join(Cluster.GROUP, "a", "");
     cluster.run(1_500);
     subscription.resume();
-    assertThat(reader.news).hasSize(1);
+    assertThat(reader.updates).hasSize(1);
   }
 }

@@ -14,30 +14,30 @@ import org.junit.jupiter.api.Test;
 
 /** Tests when the leader discards expired pages of the retained history. */
 final class HistoryRetentionScannerTest {
-  private static final long KEPT = GroupSetting.HISTORY.otherwise();
+  private static final long RETENTION_MILLIS = GroupSetting.HISTORY.defaultValue();
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
-  private final HistoryRetention gone = chronicle("gone", 0);
+  private final HistoryRetention gone = retention("gone", 0);
   private final ClusterState state =
-      ClusterState.restore(Stream.<Entity>of(gone, chronicle("new", 1_000)));
+      ClusterState.restore(Stream.<Entity>of(gone, retention("new", 1_000)));
 
-  private static HistoryRetention chronicle(String group, long lastMillis) {
+  private static HistoryRetention retention(String group, long lastMillis) {
     return new HistoryRetention(group, List.of(new HistoryRetention.Page(7, 3, lastMillis)));
   }
 
   @Test
   void aPageIsDueOnceItsLastEventIsTooOld() {
-    assertThat(new HistoryRetentionScanner(() -> KEPT).due(state, 0)).isEmpty();
-    assertThat(new HistoryRetentionScanner(() -> KEPT + 1).due(state, 0))
+    assertThat(new HistoryRetentionScanner(() -> RETENTION_MILLIS).due(state, 0)).isEmpty();
+    assertThat(new HistoryRetentionScanner(() -> RETENTION_MILLIS + 1).due(state, 0))
         .containsExactly(new LeaderCommand.Forget("gone", 7));
   }
 
   @Test
-  void itLooksOnceAMinute() {
-    HistoryRetentionScanner old = new HistoryRetentionScanner(() -> KEPT + 1);
+  void scansOncePerMinute() {
+    HistoryRetentionScanner scanner = new HistoryRetentionScanner(() -> RETENTION_MILLIS + 1);
 
-    assertThat(old.due(state, 5)).hasSize(1);
-    assertThat(old.due(state, MINUTE)).isEmpty();
-    assertThat(old.due(state, 5 + MINUTE)).hasSize(1);
+    assertThat(scanner.due(state, 5)).hasSize(1);
+    assertThat(scanner.due(state, MINUTE)).isEmpty();
+    assertThat(scanner.due(state, 5 + MINUTE)).hasSize(1);
   }
 }

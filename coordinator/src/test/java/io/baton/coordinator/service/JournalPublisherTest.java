@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 /** Tests that new events are logged one by one, while replayed events get a single summary. */
 class JournalPublisherTest {
   private final List<String> lines = new ArrayList<>();
-  private final HeardLog log = new HeardLog();
-  private final JournalPublisher news = new JournalPublisher(log, new Lines());
+  private final FollowerLog log = new FollowerLog();
+  private final JournalPublisher publisher = new JournalPublisher(log, new RecordingJournal());
 
   @Test
-  void whatWasCommittedBeforeALeaderWasHeardIsCountedAndNotTold() {
-    news.applied(3, 10, events(20, 21));
-    log.hears(3, 12);
-    news.applied(3, 11, events());
-    news.applied(3, 12, events(22));
-    news.applied(3, 13, events(23));
+  void replayedEventsAreSummarizedInsteadOfLogged() {
+    publisher.applied(3, 10, events(20, 21));
+    log.receiveCommitIndex(3, 12);
+    publisher.applied(3, 11, events());
+    publisher.applied(3, 12, events(22));
+    publisher.applied(3, 13, events(23));
 
     assertThat(lines)
         .containsExactly(
@@ -31,12 +31,12 @@ class JournalPublisherTest {
   }
 
   @Test
-  void whatEarlierLeadersLeftIsOfThePastThoughItIsCommittedLater() {
-    log.hears(4, 10);
-    news.listen();
-    news.applied(3, 11, events(30));
-    news.applied(4, 12, events());
-    news.applied(4, 13, events(31));
+  void entriesOfEarlierTermsCountAsReplayedEvenIfCommittedLater() {
+    log.receiveCommitIndex(4, 10);
+    publisher.detectReplayEnd();
+    publisher.applied(3, 11, events(30));
+    publisher.applied(4, 12, events());
+    publisher.applied(4, 13, events(31));
 
     assertThat(lines)
         .containsExactly(
@@ -44,21 +44,21 @@ class JournalPublisherTest {
   }
 
   @Test
-  void aNewClusterHasNoPast() {
-    log.hears(1, 0);
-    news.applied(1, 0, events());
-    news.applied(1, 1, events(1));
+  void aNewClusterLogsNoReplaySummary() {
+    log.receiveCommitIndex(1, 0);
+    publisher.applied(1, 0, events());
+    publisher.applied(1, 1, events(1));
 
     assertThat(lines).containsExactly("revision 1");
   }
 
   @Test
-  void whoHasCaughtUpIsNeverBehindAgain() {
-    log.hears(3, 10);
-    news.applied(3, 10, events());
-    log.hears(5, 40);
-    news.listen();
-    news.applied(3, 11, events(7));
+  void replayDoesNotRestartOnceCaughtUp() {
+    log.receiveCommitIndex(3, 10);
+    publisher.applied(3, 10, events());
+    log.receiveCommitIndex(5, 40);
+    publisher.detectReplayEnd();
+    publisher.applied(3, 11, events(7));
 
     assertThat(lines).containsExactly("revision 7");
   }
@@ -85,24 +85,24 @@ class JournalPublisherTest {
     return events;
   }
 
-  private final class Lines implements EventJournal {
+  private final class RecordingJournal implements EventJournal {
     @Override
-    public void changed(HistoryEvent event) {
+    public void logChange(HistoryEvent event) {
       lines.add("revision " + event.revision());
     }
 
     @Override
-    public void said(String line) {
+    public void logMessage(String line) {
       lines.add(line);
     }
   }
 
   /** A follower's log. The test controls when it learns the leader's commit index. */
-  private static final class HeardLog implements ReplicatedLog {
+  private static final class FollowerLog implements ReplicatedLog {
     private long term;
     private OptionalLong committed = OptionalLong.empty();
 
-    void hears(long leadersTerm, long committedIndex) {
+    void receiveCommitIndex(long leadersTerm, long committedIndex) {
       term = leadersTerm;
       committed = OptionalLong.of(committedIndex);
     }

@@ -23,7 +23,7 @@ final class LeaderDoubtsTest {
   private final MemoryCoordinator first = cluster.servers.get(0);
   private final MemoryCoordinator second = cluster.servers.get(1);
 
-  private boolean present(String member) {
+  private boolean isMember(String member) {
     Group group = cluster.leader().state().group(Cluster.GROUP);
     return group != null && group.member(member) != null;
   }
@@ -32,9 +32,9 @@ final class LeaderDoubtsTest {
   // 10)
 
   @Test
-  void rule10_aLeaderThatCantCommitAndHearsNoMajorityStepsDown() {
+  void rule10_aLeaderThatCannotCommitOrReachAMajorityStepsDown() {
     cluster.agent("x");
-    first.log.leads(9, peer("b", 9, 5_000), peer("c", 9, 5_000));
+    first.log.setLeaderStatus(9, peer("b", 9, 5_000), peer("c", 9, 5_000));
     cluster.run(1_000);
     assertThat(first.log.stepDowns).as("step-downs while rounds still commit").isEmpty();
     cluster.quorum = false;
@@ -45,18 +45,18 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule10_aLeaderWhoseDiskStallsAloneStepsDown() {
+  void rule10_aLeaderStepsDownIfOnlyItsOwnDiskStalls() {
     cluster.agent("x");
-    first.log.leads(9, peer("b", 12, 0), peer("c", 12, 0));
+    first.log.setLeaderStatus(9, peer("b", 12, 0), peer("c", 12, 0));
     cluster.quorum = false;
     cluster.run(720);
     assertThat(first.log.stepDowns).hasSize(1);
   }
 
   @Test
-  void rule10_aStallOnAllThreeIsNoReason() {
+  void rule10_aLeaderStaysIfAllDisksStall() {
     cluster.agent("x");
-    first.log.leads(9, peer("b", 9, 0), peer("c", 9, 0));
+    first.log.setLeaderStatus(9, peer("b", 9, 0), peer("c", 9, 0));
     cluster.quorum = false;
     cluster.run(5_000);
     assertThat(first.log.stepDowns).isEmpty();
@@ -79,7 +79,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule10_aLeaderThatLosesMostSessionsHandsLeadershipOnBeforeItExpiresThem() {
+  void rule10_aLeaderThatLosesMostSessionsTransfersLeadershipBeforeExpiringThem() {
     List<Agent> agents = agents(12);
     runWith(agents, 1_500);
     cluster.run(5_000);
@@ -92,7 +92,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule10_itDoubtsItselfBeforeTheFirstOfThemThoughTheirDeadlinesAreSpread() {
+  void rule10_theTransferPrecedesTheFirstExpiryEvenIfDeadlinesAreStaggered() {
     List<Agent> agents = agents(20);
     runWith(agents, 1_000);
     for (int i = 0; i < 20; i++) {
@@ -118,7 +118,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule10_fewSessionsOrTheLesserHalfAreExpiredAtOnce() {
+  void rule10_upToHalfOfTheSessionsExpireWithoutATransfer() {
     List<Agent> agents = agents(30);
     runWith(agents, 1_000);
     runWith(agents.subList(0, 15), 5_600);
@@ -127,7 +127,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule10_sessionsThatCameBackEndTheIncident() {
+  void rule10_theIncidentEndsWhenTheSessionsRenewAgain() {
     List<Agent> agents = agents(12);
     runWith(agents, 1_500);
     cluster.run(5_000);
@@ -142,17 +142,17 @@ final class LeaderDoubtsTest {
 
   /** Sets the group's {@code disconnect-grace} and joins the given number of members. */
   private List<Agent> membersWithGrace(int count, long graceMillis) {
-    FailoverPolicy usual = FailoverPolicy.DEFAULT;
+    FailoverPolicy defaults = FailoverPolicy.DEFAULT;
     FailoverPolicy policy =
         new FailoverPolicy(
-            usual.kind(),
+            defaults.kind(),
             graceMillis,
-            usual.lockDelayMillis(),
-            usual.coolDownMillis(),
-            usual.flapBudget(),
-            usual.flapWindowMillis(),
-            usual.failback(),
-            usual.onCoordinatorLoss());
+            defaults.lockDelayMillis(),
+            defaults.coolDownMillis(),
+            defaults.flapBudget(),
+            defaults.flapWindowMillis(),
+            defaults.failback(),
+            defaults.onCoordinatorLoss());
     cluster.accept(
         new GroupCommand.UpdateGroup(Cluster.GROUP, GroupSpec.DEFAULT.withFailover(policy), 0));
     List<Agent> members = new ArrayList<>();
@@ -163,7 +163,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rule19_aBrokenConnectionEndsTheMembershipAfterTheGraceOfItsGroup() {
+  void rule19_aBrokenConnectionEndsTheMembershipAfterDisconnectGrace() {
     List<Agent> members = membersWithGrace(2, 1_000);
     runWith(members, 1_000);
     members.get(0).connection.closed();
@@ -171,11 +171,11 @@ final class LeaderDoubtsTest {
     assertThat(cluster.holder()).isEqualTo("m0");
     cluster.run(120, members.get(1));
     assertThat(cluster.holder()).isEqualTo("m1");
-    assertThat(present("m0")).isFalse();
+    assertThat(isMember("m0")).isFalse();
   }
 
   @Test
-  void rule19_whoHasConnectedAgainWithinTheGraceKeepsItsMembership() {
+  void rule19_aMemberThatReconnectsWithinDisconnectGraceKeepsItsMembership() {
     List<Agent> members = membersWithGrace(2, 1_000);
     runWith(members, 1_000);
     members.get(0).connection.closed();
@@ -186,7 +186,7 @@ final class LeaderDoubtsTest {
   }
 
   @Test
-  void rules10and19_aLeaderWhoseConnectionsAllBreakDoubtsItselfBeforeItEndsMemberships() {
+  void rules10and19_aLeaderThatLosesAllConnectionsTransfersLeadershipFirst() {
     List<Agent> members = membersWithGrace(12, 200);
     runWith(members, 1_500);
     members.forEach(m -> m.connection.closed());

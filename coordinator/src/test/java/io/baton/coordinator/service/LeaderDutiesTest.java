@@ -23,7 +23,7 @@ final class LeaderDutiesTest {
   private final MemoryCoordinator first = cluster.servers.get(0);
   private final MemoryCoordinator second = cluster.servers.get(1);
 
-  private boolean present(String member) {
+  private boolean isMember(String member) {
     Group group = cluster.leader().state().group(Cluster.GROUP);
     return group != null && group.member(member) != null;
   }
@@ -44,7 +44,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule3_aLoweredTtlThatHasNotSettledIsADeadlineToo() {
+  void rule3_aPendingTtlReductionAlsoCausesIdleRounds() {
     cluster.setTtl(2_000);
     int before = first.log.proposed.size();
     cluster.run(1_000);
@@ -76,17 +76,17 @@ final class LeaderDutiesTest {
     assertThat(cluster.holder()).isEqualTo("m1");
     cluster.run(60, other);
     assertThat(cluster.holder()).isEqualTo("m2");
-    assertThat(present("m1")).isFalse();
+    assertThat(isMember("m1")).isFalse();
   }
 
   @Test
-  void rule7_theVerdictAndTheRecordSayHowLongTheSessionWasSilent() {
+  void rule7_theHandoverRecordShowsHowLongTheSessionWasSilent() {
     Agent silent = cluster.member("m1");
-    silent.started(cluster.leaseThatStands().epoch());
+    silent.started(cluster.requireLease().epoch());
     cluster.commit();
     Agent other = cluster.member("m2");
     cluster.run(5_100, other);
-    other.started(cluster.leaseThatStands().epoch());
+    other.started(cluster.requireLease().epoch());
     cluster.commit();
 
     HandoverRecord record =
@@ -97,7 +97,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule7_aSessionWithoutMembershipsLivesByTheDefaultTtl() {
+  void rule7_aSessionWithoutMembershipsUsesTheDefaultTtl() {
     Agent agent = cluster.agent("x");
     cluster.run(5_040);
     assertThat(first.state().sessions()).hasSize(1);
@@ -107,7 +107,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule7_anExpiryIsProposedOnceAtATimeAndARenewalBeforeItInTheLogMakesItVoid() {
+  void rule7_anExpiryIsProposedOnceAndVoidedByARenewalAheadOfItInTheLog() {
     Agent agent = cluster.member("m");
     cluster.run(5_000);
     cluster.quorum = false;
@@ -133,7 +133,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule6_aPausedLeaderExpiresNobodyWhenItWakes() {
+  void rule6_aPausedLeaderExpiresNoSessionWhenItResumes() {
     Agent agent = cluster.member("m");
     cluster.run(1_000, agent);
     cluster.jump(60_000);
@@ -144,7 +144,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule6_aLeaderWithoutAQuorumExpiresNobodyAndTheLostTimeIsNotMadeUp() {
+  void rule6_timeWithoutAQuorumDoesNotCountTowardsExpiry() {
     Agent agent = cluster.member("m");
     cluster.run(1_000, agent);
     cluster.quorum = false;
@@ -158,7 +158,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule6_aFollowersClockDoesntStandStillInTheGapOfALeaderChange() {
+  void rule6_aFollowersLeaseClockKeepsRunningDuringAnElection() {
     cluster.member("m");
     cluster.run(1_000);
     cluster.quorum = false;
@@ -174,7 +174,7 @@ final class LeaderDutiesTest {
   // ------------------------------------------------------------------ TTL reductions (rule 8)
 
   @Test
-  void rule8_afterALoweringNothingExpiresBeforeTheOldTtlHasPassed() {
+  void rule8_afterATtlReductionNothingExpiresBeforeTheOldTtlHasPassed() {
     cluster.member("m");
     cluster.setTtl(1_000);
     cluster.run(5_000);
@@ -184,7 +184,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule8_theOldTtlCountsFromTheLoweringNotFromTheRenewal() {
+  void rule8_theOldTtlCountsFromTheReductionNotFromTheRenewal() {
     Agent agent = cluster.member("m");
     cluster.run(3_000, agent);
     cluster.setTtl(1_000);
@@ -194,7 +194,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule8_severalLoweringsHoldAtOnceEachForItself() {
+  void rule8_overlappingTtlReductionsSettleIndependently() {
     Agent agent = cluster.member("m");
     cluster.setTtl(2_000);
     cluster.run(4_000, agent);
@@ -208,7 +208,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule8_theLongestOfSeveralHoldsCounts() {
+  void rule8_theLongestOfSeveralOldTtlsApplies() {
     cluster.member("m");
     cluster.setTtl(2_000);
     cluster.setTtl(1_000);
@@ -233,11 +233,11 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule8_nothingIsForcedEitherBeforeTheOldTtlHasPassed() {
+  void rule8_noReleaseIsForcedBeforeTheOldTtlHasPassed() {
     Agent agent = cluster.member("m");
     Agent other = cluster.member("n");
     cluster.setTtl(1_000);
-    agent.lapsed(cluster.leaseThatStands().epoch());
+    agent.lapsed(cluster.requireLease().epoch());
     cluster.commit();
     cluster.run(5_000, agent, other);
     assertThat(cluster.holder()).isEqualTo("m");
@@ -262,7 +262,7 @@ final class LeaderDutiesTest {
   // ------------------------------------------------------------------ new leaders (rule 9)
 
   @Test
-  void rule9_aNewLeaderGivesTheLivingTimeToReconnect() {
+  void rule9_aNewLeaderGivesAgentsTimeToReconnect() {
     Agent agent = cluster.member("m");
     cluster.run(1_000, agent);
     cluster.quorum = false;
@@ -288,7 +288,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule9_aLongerDeadlineOfTheLastRenewalStands() {
+  void rule9_theRenewalDeadlineAppliesIfItIsLaterThanTheGrace() {
     Agent agent = cluster.member("m");
     cluster.run(1_000, agent);
     cluster.elect(second);
@@ -299,7 +299,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule9_aLeaderThatHasItselfRestartedGivesAWholeTtl() {
+  void rule9_aRestartedLeaderWaitsAFullTtl() {
     cluster.member("m");
     cluster.run(4_000);
     second.restart();
@@ -318,7 +318,7 @@ final class LeaderDutiesTest {
     Agent next = cluster.member("n");
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", "n", 0));
     assertThat(cluster.holder()).isEqualTo("m");
-    old.stopped(cluster.leaseThatStands().epoch());
+    old.stopped(cluster.requireLease().epoch());
     cluster.commit();
     assertThat(cluster.holder()).isEqualTo("n");
     assertThat(next.stream.last(ToAgent.Assignment.class).leases())
@@ -327,7 +327,7 @@ final class LeaderDutiesTest {
   }
 
   @Test
-  void rule16_aHolderThatDoesntStopIsForcedAfterTtlPlusDriftSinceTheRevocationAndNotSooner() {
+  void rule16_aRevokedLeaseIsForcedFreeOnlyAfterTtlPlusDrift() {
     Agent old = cluster.member("m");
     Agent next = cluster.member("n");
     cluster.run(2_000, old, next);
@@ -336,15 +336,15 @@ final class LeaderDutiesTest {
     assertThat(cluster.holder()).as("the holder renews, but does not stop").isEqualTo("m");
     cluster.run(60, old, next);
     assertThat(cluster.holder()).isEqualTo("n");
-    assertThat(present("m")).isTrue();
+    assertThat(isMember("m")).isTrue();
   }
 
   @Test
-  void rule16_aForcedMoveNamesEpochAndRevocation() {
+  void rule16_forceFreeCarriesTheEpochAndTheRevocationRevision() {
     Agent old = cluster.member("m");
     Agent next = cluster.member("n");
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", "n", 0));
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     long revoked = cluster.history(HistoryEvent.Type.LEASE_REVOKED).get(0).revision();
     cluster.run(5_100, old, next);
     assertThat(
@@ -382,7 +382,7 @@ final class LeaderDutiesTest {
   void rule17_aPromotionThatFailedFreesTheSlotForTheNextCandidate() {
     Agent old = cluster.member("m");
     Agent next = cluster.member("n");
-    long epoch = cluster.leaseThatStands().epoch();
+    long epoch = cluster.requireLease().epoch();
     old.lapsed(epoch);
     old.stopped(epoch);
     cluster.run(50, old, next);

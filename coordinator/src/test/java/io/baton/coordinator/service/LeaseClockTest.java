@@ -20,21 +20,21 @@ final class LeaseClockTest {
   }
 
   @Test
-  void rule6_itGoesWithMonotonicTimeWhileTicksComeInTime() {
+  void rule6_followsMonotonicTimeWhileTicksAreOnTime() {
     assertThat(at(100, false)).isEqualTo(100);
     assertThat(at(150, false)).isEqualTo(150);
     assertThat(at(350, false)).isEqualTo(350);
   }
 
   @Test
-  void rule6_aPauseCountsAsTwoTicksAndIsNeverMadeUp() {
+  void rule6_aPauseCountsAsOnlyTwoTicks() {
     at(100, false);
     assertThat(at(10_100, false)).isEqualTo(300);
     assertThat(at(10_200, false)).isEqualTo(400);
   }
 
   @Test
-  void rule6_itStandsStillInAStallAndTheStallIsNeverMadeUp() {
+  void rule6_stopsDuringAStallAndDoesNotCatchUp() {
     at(100, false);
     assertThat(at(200, true)).isEqualTo(100);
     assertThat(at(300, true)).isEqualTo(100);
@@ -42,7 +42,7 @@ final class LeaseClockTest {
   }
 
   @Test
-  void rule6_aTickerThatGoesBackDoesntLetTimeCountTwice() {
+  void rule6_doesNotCountTimeTwiceIfTheTickerGoesBackwards() {
     at(100, false);
     assertThat(at(50, false)).isEqualTo(100);
     assertThat(at(150, false)).isEqualTo(150);

@@ -10,40 +10,40 @@ import org.junit.jupiter.api.Test;
 final class LeaseTimingTest {
   @Test
   void rule7_expiryIsTheTtlPlusTheDriftBound() {
-    assertThat(new LeaseTiming(10).expiry(5_000)).isEqualTo(MILLISECONDS.toNanos(5_050));
-    assertThat(new LeaseTiming(0).expiry(1_000)).isEqualTo(MILLISECONDS.toNanos(1_000));
+    assertThat(new LeaseTiming(10).expiryNanos(5_000)).isEqualTo(MILLISECONDS.toNanos(5_050));
+    assertThat(new LeaseTiming(0).expiryNanos(1_000)).isEqualTo(MILLISECONDS.toNanos(1_000));
   }
 
   @Test
-  void keepalivesComeFiveTimesATtlAndAtLeastEveryTwoSeconds() {
-    assertThat(LeaseTiming.keepalive(ttl(1_000))).isEqualTo(MILLISECONDS.toNanos(200));
-    assertThat(LeaseTiming.keepalive(ttl(60_000))).isEqualTo(MILLISECONDS.toNanos(2_000));
+  void theKeepaliveIntervalIsAFifthOfTheTtlAndAtMostTwoSeconds() {
+    assertThat(LeaseTiming.keepaliveNanos(ttl(1_000))).isEqualTo(MILLISECONDS.toNanos(200));
+    assertThat(LeaseTiming.keepaliveNanos(ttl(60_000))).isEqualTo(MILLISECONDS.toNanos(2_000));
   }
 
   @Test
-  void whoHoldsNoLeaseRenewsThreeTimesATtlAndAtLeastEveryTwoSeconds() {
-    assertThat(LeaseTiming.slowestKeepalive(ttl(3_000), false))
+  void withoutALeaseTheIntervalIsAThirdOfTheTtlAndAtMostTwoSeconds() {
+    assertThat(LeaseTiming.maxKeepaliveNanos(ttl(3_000), false))
         .isEqualTo(MILLISECONDS.toNanos(1_000));
-    assertThat(LeaseTiming.slowestKeepalive(ttl(60_000), false))
+    assertThat(LeaseTiming.maxKeepaliveNanos(ttl(60_000), false))
         .isEqualTo(MILLISECONDS.toNanos(2_000));
   }
 
   @Test
   void rule9_graceIsTwoKeepalivesAndHalfASecondAndNeverMoreThanTheTtl() {
-    assertThat(LeaseTiming.grace(ttl(5_000), true)).isEqualTo(MILLISECONDS.toNanos(2_500));
-    assertThat(LeaseTiming.grace(ttl(60_000), true)).isEqualTo(MILLISECONDS.toNanos(4_500));
-    assertThat(LeaseTiming.grace(ttl(1_000), true)).isEqualTo(MILLISECONDS.toNanos(900));
-    assertThat(LeaseTiming.grace(ttl(500), true)).isEqualTo(MILLISECONDS.toNanos(500));
-    assertThat(LeaseTiming.grace(ttl(3_000), false)).isEqualTo(MILLISECONDS.toNanos(2_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(5_000), true)).isEqualTo(MILLISECONDS.toNanos(2_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(60_000), true)).isEqualTo(MILLISECONDS.toNanos(4_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(1_000), true)).isEqualTo(MILLISECONDS.toNanos(900));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(500), true)).isEqualTo(MILLISECONDS.toNanos(500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(3_000), false)).isEqualTo(MILLISECONDS.toNanos(2_500));
   }
 
   @Test
-  void aSpecMaySayHowOftenItsMembersRenew() {
-    GroupSpec seldom = GroupSpec.DEFAULT.withTtlMillis(30_000).withKeepaliveMillis(6_000);
+  void aSpecCanOverrideTheKeepaliveInterval() {
+    GroupSpec spec = GroupSpec.DEFAULT.withTtlMillis(30_000).withKeepaliveMillis(6_000);
 
-    assertThat(LeaseTiming.keepalive(seldom)).isEqualTo(MILLISECONDS.toNanos(6_000));
-    assertThat(LeaseTiming.slowestKeepalive(seldom, true)).isEqualTo(MILLISECONDS.toNanos(6_000));
-    assertThat(LeaseTiming.grace(seldom, true)).isEqualTo(MILLISECONDS.toNanos(12_500));
+    assertThat(LeaseTiming.keepaliveNanos(spec)).isEqualTo(MILLISECONDS.toNanos(6_000));
+    assertThat(LeaseTiming.maxKeepaliveNanos(spec, true)).isEqualTo(MILLISECONDS.toNanos(6_000));
+    assertThat(LeaseTiming.reconnectGraceNanos(spec, true)).isEqualTo(MILLISECONDS.toNanos(12_500));
   }
 
   private static GroupSpec ttl(long millis) {
@@ -51,9 +51,9 @@ final class LeaseTimingTest {
   }
 
   @Test
-  void rule1_renewalsGatherForAPartOfTheTtlAndNotForLong() {
-    assertThat(LeaseTiming.gather(1_000)).isEqualTo(MILLISECONDS.toNanos(40));
-    assertThat(LeaseTiming.gather(60_000)).isEqualTo(MILLISECONDS.toNanos(100));
+  void rule1_theBatchDelayIsACappedFractionOfTheTtl() {
+    assertThat(LeaseTiming.batchDelayNanos(1_000)).isEqualTo(MILLISECONDS.toNanos(40));
+    assertThat(LeaseTiming.batchDelayNanos(60_000)).isEqualTo(MILLISECONDS.toNanos(100));
   }
 
   @Test

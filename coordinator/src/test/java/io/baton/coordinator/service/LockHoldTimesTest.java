@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the remaining minimum hold time of a lock after clock skew and restarts. */
 final class LockHoldTimesTest {
-  private static final long BEGIN = 1_800_000_000_000L;
-  private static final long REST = Duration.ofHours(23).toMillis();
+  private static final long START_MILLIS = 1_800_000_000_000L;
+  private static final long MIN_HOLD_MILLIS = Duration.ofHours(23).toMillis();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -23,15 +23,15 @@ final class LockHoldTimesTest {
     "the coordinator restarts, PT20H, PT3H1M",
     "the hold time ended long ago, PT48H, PT0S"
   })
-  void aRestLastsAsLongAsWasAsked(String when, Duration heardAfter, Duration left) {
-    LockHoldTimes rests = new LockHoldTimes(() -> BEGIN + heardAfter.toMillis());
+  void aLockIsHeldForTheRequestedMinimumTime(String description, Duration appliedAfter, Duration remaining) {
+    LockHoldTimes holdTimes = new LockHoldTimes(() -> START_MILLIS + appliedAfter.toMillis());
     LockClaimState claim =
         new LockClaimState(
-            "g", "daily", 7, 0, 0, 1, REST, BEGIN + REST, LockClaimState.Phase.RESTING);
+            "g", "daily", 7, 0, 0, 1, MIN_HOLD_MILLIS, START_MILLIS + MIN_HOLD_MILLIS, LockClaimState.Phase.RESTING);
 
-    rests.observe(Map.of(claim.key(), Optional.of(claim)), 0);
+    holdTimes.observe(Map.of(claim.key(), Optional.of(claim)), 0);
 
-    assertThat(rests.due(left.toNanos(), 10)).as(when).isEmpty();
-    assertThat(rests.due(left.toNanos() + 1, 10)).containsExactly(new LockCommand.Rested(7));
+    assertThat(holdTimes.due(remaining.toNanos(), 10)).as(description).isEmpty();
+    assertThat(holdTimes.due(remaining.toNanos() + 1, 10)).containsExactly(new LockCommand.Rested(7));
   }
 }

@@ -57,13 +57,13 @@ final class MemoryCoordinator {
             () -> 1_000,
             log,
             store,
-            MemoryCoordinator::founding,
+            MemoryCoordinator::bootstrapCommands,
             () -> readOnly,
-            new Lines()),
+            new RecordingJournal()),
         loaded);
   }
 
-  private static List<Command> founding() {
+  private static List<Command> bootstrapCommands() {
     return List.of(
         new ClusterCommand.Found(
             Cluster.ID,
@@ -82,7 +82,7 @@ final class MemoryCoordinator {
     node.read(false, StateView::state, reply);
     ClusterState state = reply.answer();
     if (state == null) {
-      throw new AssertionError("a local read was refused: " + reply.refusal());
+      throw new AssertionError("a local read was refused: " + reply.failure());
     }
     return state;
   }
@@ -104,12 +104,12 @@ final class MemoryCoordinator {
     return reply;
   }
 
-  private final class Lines implements EventJournal {
+  private final class RecordingJournal implements EventJournal {
     @Override
-    public void changed(HistoryEvent event) {}
+    public void logChange(HistoryEvent event) {}
 
     @Override
-    public void said(String line) {
+    public void logMessage(String line) {
       lines.add(line);
     }
   }

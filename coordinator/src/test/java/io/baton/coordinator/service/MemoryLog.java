@@ -17,12 +17,12 @@ final class MemoryLog implements ReplicatedLog {
   private LogStatus status =
       new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, 0, List.of(peer("b", 0, 0)));
 
-  static LogStatus.LogCopy peer(String id, long matchIndex, long silentMillis) {
-    return new LogStatus.LogCopy(id, id + ":7002", true, matchIndex, silentMillis);
+  static LogStatus.PeerStatus peer(String id, long matchIndex, long silentMillis) {
+    return new LogStatus.PeerStatus(id, id + ":7002", true, matchIndex, silentMillis);
   }
 
   /** Sets the status to that of a leader with the given flushed index and peers. */
-  void leads(long flushedIndex, LogStatus.LogCopy... peers) {
+  void setLeaderStatus(long flushedIndex, LogStatus.PeerStatus... peers) {
     status = new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, flushedIndex, List.of(peers));
   }
 

@@ -21,13 +21,13 @@ final class MemoryStore implements EventStore {
       List<HistoryEvent> written,
       List<HistoryEvent> lasting,
       long compactedRevision) {
-    mark(term, index);
+    markApplied(term, index);
     written.forEach(e -> events.put(e.revision(), e));
     events.headMap(compactedRevision, true).clear();
   }
 
   @Override
-  public void mark(long term, long index) {
+  public void markApplied(long term, long index) {
     appliedIndex = index;
   }
 
@@ -44,12 +44,12 @@ final class MemoryStore implements EventStore {
   }
 
   @Override
-  public List<HistoryEvent> lastingFrom(String group, long from, int limit) {
+  public List<HistoryEvent> retainedFrom(String group, long from, int limit) {
     return List.of();
   }
 
   @Override
-  public List<HistoryEvent> lastingBackFrom(String group, long from, int limit) {
+  public List<HistoryEvent> retainedBackFrom(String group, long from, int limit) {
     return List.of();
   }
 

@@ -38,12 +38,12 @@ final class PendingTakeoversTest {
     return agent;
   }
 
-  private static List<ToAgent.JoinAnswer> answers(Agent agent) {
+  private static List<ToAgent.JoinAnswer> joinResponses(Agent agent) {
     return agent.stream.all(ToAgent.JoinAnswer.class);
   }
 
   private void assertJoined(Agent agent) {
-    assertThat(answers(agent)).hasSize(1);
+    assertThat(joinResponses(agent)).hasSize(1);
     assertThat(agent.joinAnswer().refused()).isNull();
     assertThat(agent.joinAnswer().joined()).isNotNull();
   }
@@ -52,7 +52,7 @@ final class PendingTakeoversTest {
   void rule18_theJoinIsHeldAndRefusedOnceTheOldSessionRenews() {
     Agent successor = successor("");
     cluster.run(500, successor);
-    assertThat(answers(successor)).isEmpty();
+    assertThat(joinResponses(successor)).isEmpty();
     old.keepAlive();
     cluster.run(200, successor);
     assertThat(successor.joinAnswer().refused())
@@ -60,15 +60,15 @@ final class PendingTakeoversTest {
         .extracting(Outcome.Rejected::code)
         .isEqualTo(Outcome.Code.ALREADY_EXISTS);
     assertThat(old.stream.closed()).isNull();
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(old.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(old.session());
   }
 
   @Test
-  void rule18_afterTwoSilentKeepaliveIntervalsTheSuccessorTakesThePlace() {
+  void rule18_theSuccessorTakesOverAfterTwoSilentKeepaliveIntervals() {
     cluster.run(1_000);
     Agent successor = successor("");
     cluster.run(900, successor);
-    assertThat(answers(successor)).as("1.9 s of silence").isEmpty();
+    assertThat(joinResponses(successor)).as("1.9 s of silence").isEmpty();
     cluster.run(200, successor);
     assertJoined(successor);
     assertThat(old.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
@@ -79,7 +79,7 @@ final class PendingTakeoversTest {
    * renewals.
    */
   @Test
-  void rule18_whoHoldsNoLeaseMayBeSilentForLonger() {
+  void rule18_aMemberWithoutALeaseMayBeSilentForLonger() {
     Agent passive = cluster.member("passive");
     Agent successor = cluster.agent("another");
     successor.join(Cluster.GROUP, "passive");
@@ -88,7 +88,7 @@ final class PendingTakeoversTest {
       old.keepAlive();
       cluster.run(1_000, successor);
     }
-    assertThat(answers(successor)).as("3 s of silence").isEmpty();
+    assertThat(joinResponses(successor)).as("3 s of silence").isEmpty();
     old.keepAlive();
     cluster.run(500, successor);
     assertJoined(successor);
@@ -97,25 +97,25 @@ final class PendingTakeoversTest {
 
   /** An agent that predates the keepalive setting in the spec still renews only once per second. */
   @Test
-  void rule18_anAgentThatDoesNotKnowAShorterIntervalIsNotTakenForSilent() {
+  void rule18_anOldAgentThatIgnoresAShorterIntervalIsNotConsideredSilent() {
     cluster.accept(
         new GroupCommand.UpdateGroup(Cluster.GROUP, GroupSpec.DEFAULT.withKeepaliveMillis(100), 0));
     old.keepAlive();
     cluster.run(100);
     Agent successor = successor("");
     cluster.run(1_800, successor);
-    assertThat(answers(successor)).as("1.9 s of silence").isEmpty();
+    assertThat(joinResponses(successor)).as("1.9 s of silence").isEmpty();
     cluster.run(200, successor);
     assertJoined(successor);
   }
 
   @Test
-  void rule18_theSilenceCountsSinceReadyToo() {
+  void rule18_aNewLeaderCountsSilenceFromWhenItBecameReady() {
     cluster.run(3_000);
     cluster.elect(second);
     Agent successor = successor("");
     cluster.run(1_900, successor);
-    assertThat(answers(successor)).isEmpty();
+    assertThat(joinResponses(successor)).isEmpty();
     cluster.run(200, successor);
     assertJoined(successor);
   }
@@ -127,16 +127,16 @@ final class PendingTakeoversTest {
     cluster.run(100, successor);
     assertJoined(successor);
     cluster.run(2_800, successor);
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(old.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(old.session());
     cluster.run(200, successor);
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(successor.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(successor.session());
   }
 
   @Test
-  void rule18_withProofOfDeathTheSuccessorIsInAtOnceAndSoIsItsLease() {
+  void rule18_withProofOfDeathTheSuccessorJoinsAndGetsTheLeaseImmediately() {
     Agent successor = successor("dir", "other", old.incarnation);
     assertJoined(successor);
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(successor.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(successor.session());
     assertThat(cluster.history(HistoryEvent.Type.SESSION_ENDED))
         .extracting(HistoryEvent::cause)
         .containsExactly(Cause.PROVEN_DEAD);
@@ -144,13 +144,13 @@ final class PendingTakeoversTest {
 
   @Test
   void rule18_aProofFromAnotherDirectoryOrOfAnotherIncarnationProvesNothing() {
-    assertThat(answers(successor("elsewhere", old.incarnation))).isEmpty();
-    assertThat(answers(successor("dir", "another"))).isEmpty();
-    assertThat(answers(successor("", old.incarnation))).isEmpty();
+    assertThat(joinResponses(successor("elsewhere", old.incarnation))).isEmpty();
+    assertThat(joinResponses(successor("dir", "another"))).isEmpty();
+    assertThat(joinResponses(successor("", old.incarnation))).isEmpty();
   }
 
   @Test
-  void rule18_aRenewalThatStandsInTheLogBeforeTheTakeoverMakesItVoid() {
+  void rule18_aRenewalAheadOfTheTakeoverInTheLogVoidsIt() {
     Agent successor = successor("");
     cluster.run(1_990, successor);
     cluster.quorum = false;
@@ -167,7 +167,7 @@ final class PendingTakeoversTest {
   }
 
   @Test
-  void rule18_theTakeoverNamesSessionAndRenewal() {
+  void rule18_theTakeoverCarriesTheSessionAndItsRenewalNumber() {
     cluster.run(2_100);
     successor("");
     cluster.run(50);
@@ -180,7 +180,7 @@ final class PendingTakeoversTest {
   }
 
   @Test
-  void rule18_aSupersededSessionsRenewalsGetGone() {
+  void rule18_aSupersededSessionReceivesSessionGone() {
     cluster.run(2_100);
     Agent successor = successor("");
     cluster.run(100, successor);
@@ -191,16 +191,16 @@ final class PendingTakeoversTest {
   }
 
   @Test
-  void rule18_aHeldJoinIsForgottenWithItsStream() {
+  void rule18_aHeldJoinIsDroppedWhenItsStreamCloses() {
     Agent successor = successor("");
     successor.connection.closed();
     cluster.run(3_000);
     assertThat(cluster.proposed(LeaderCommand.Takeover.class)).isZero();
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(old.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(old.session());
   }
 
   @Test
-  void rule18_aHeldJoinIsForgottenWithLeadershipAndAskedAnew() {
+  void rule18_aHeldJoinIsDroppedOnALeaderChangeAndCanBeResent() {
     Agent successor = successor("");
     cluster.elect(second);
     cluster.elect(first);
@@ -213,7 +213,7 @@ final class PendingTakeoversTest {
   }
 
   @Test
-  void rule18_aHeldJoinGoesOnWhereTheOldMemberLeaves() {
+  void rule18_aHeldJoinProceedsWhenTheOldMemberLeaves() {
     Agent successor = successor("");
     old.connection.received(
         new FromAgent.Report(
@@ -223,7 +223,7 @@ final class PendingTakeoversTest {
             "",
             List.of(),
             List.of(),
-            List.of(new FromAgent.SlotEpoch(0, cluster.leaseThatStands().epoch())),
+            List.of(new FromAgent.SlotEpoch(0, cluster.requireLease().epoch())),
             0,
             0,
             false));
@@ -231,19 +231,19 @@ final class PendingTakeoversTest {
     old.connection.received(new FromAgent.Close());
     cluster.commit();
     assertJoined(successor);
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(successor.session());
+    assertThat(cluster.requireLease().session()).isEqualTo(successor.session());
   }
 
   @Test
-  void rule18_twoProcessesThatBothLiveNeverTakeTurns() {
+  void rule18_twoLiveProcessesNeverDisplaceEachOther() {
     Agent successor = successor("");
     for (int i = 0; i < 20; i++) {
       cluster.run(500, old, successor);
       successor.join(Cluster.GROUP, "m");
       cluster.commit();
     }
-    assertThat(cluster.leaseThatStands().session()).isEqualTo(old.session());
-    assertThat(answers(successor)).allMatch(a -> a.refused() != null);
-    assertThat(answers(successor)).isNotEmpty();
+    assertThat(cluster.requireLease().session()).isEqualTo(old.session());
+    assertThat(joinResponses(successor)).allMatch(a -> a.refused() != null);
+    assertThat(joinResponses(successor)).isNotEmpty();
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group watch client that assembles the updates it receives into complete views. Tests limit how
- * many updates it accepts by setting {@link #room}.
+ * many updates it accepts by setting {@link #capacity}.
  */
 final class PictureReader implements CoordinatorApi.GroupSink {
   /** The attributes of the group itself. A view has no outline if the group does not exist. */
@@ -29,23 +29,23 @@ final class PictureReader implements CoordinatorApi.GroupSink {
   }
 
   /** A complete view of a group at one revision. */
-  record Picture(
+  record View(
       long revision,
       @Nullable Outline outline,
       Map<Integer, Lease> actives,
-      Map<String, GroupViewUpdate.Present> members) {
+      Map<String, GroupViewUpdate.MemberEntry> members) {
     Lease active(int slot) {
       return Objects.requireNonNull(actives.get(slot));
     }
 
-    GroupViewUpdate.Present member(String id) {
+    GroupViewUpdate.MemberEntry member(String id) {
       return Objects.requireNonNull(members.get(id));
     }
 
-    static Picture of(ClusterState state, String name) {
+    static View of(ClusterState state, String name) {
       Group group = state.group(name);
       Map<Integer, Lease> actives = new TreeMap<>();
-      Map<String, GroupViewUpdate.Present> members = new TreeMap<>();
+      Map<String, GroupViewUpdate.MemberEntry> members = new TreeMap<>();
       if (group != null) {
         for (Slot slot : group.slots().values()) {
           Lease lease = slot.lease();
@@ -56,12 +56,12 @@ final class PictureReader implements CoordinatorApi.GroupSink {
         for (Member member : group.members().values()) {
           members.put(
               member.id(),
-              new GroupViewUpdate.Present(
-                  visible(member), PlacementExplanation.drained(state, group, member)));
+              new GroupViewUpdate.MemberEntry(
+                  visible(member), PlacementExplanation.isDrained(state, group, member)));
         }
       }
       Outline outline = Outline.of(group == null ? null : group.info());
-      return new Picture(state.revision(), outline, actives, members);
+      return new View(state.revision(), outline, actives, members);
     }
   }
 
@@ -88,33 +88,33 @@ final class PictureReader implements CoordinatorApi.GroupSink {
         member.gone());
   }
 
-  final List<GroupViewUpdate> news = new ArrayList<>();
-  final List<Picture> pictures = new ArrayList<>();
+  final List<GroupViewUpdate> updates = new ArrayList<>();
+  final List<View> views = new ArrayList<>();
   final List<GroupViewUpdate.Bookmark> bookmarks = new ArrayList<>();
   final List<Long> compacted = new ArrayList<>();
   final List<RequestFailure> refused = new ArrayList<>();
-  int room = Integer.MAX_VALUE;
+  int capacity = Integer.MAX_VALUE;
   private final Map<Integer, Lease> actives = new TreeMap<>();
-  private final Map<String, GroupViewUpdate.Present> members = new TreeMap<>();
+  private final Map<String, GroupViewUpdate.MemberEntry> members = new TreeMap<>();
   private @Nullable Outline outline;
 
   /** Returns a reader that resumes from the last complete view of another reader. */
-  static PictureReader goingOn(PictureReader before) {
+  static PictureReader resumingFrom(PictureReader before) {
     PictureReader reader = new PictureReader();
-    before.pictures.stream().reduce((a, b) -> b).ifPresent(reader::adopt);
+    before.views.stream().reduce((a, b) -> b).ifPresent(reader::adopt);
     return reader;
   }
 
-  private void adopt(Picture last) {
+  private void adopt(View last) {
     actives.putAll(last.actives());
     members.putAll(last.members());
     outline = last.outline();
-    pictures.add(last);
+    views.add(last);
   }
 
   @Override
-  public boolean ready() {
-    return room > 0;
+  public boolean isReady() {
+    return capacity > 0;
   }
 
   @Override
@@ -122,52 +122,52 @@ final class PictureReader implements CoordinatorApi.GroupSink {
     if (!compacted.isEmpty()) {
       throw new AssertionError("delivered after COMPACTED");
     }
-    room--;
-    news.add(next);
+    capacity--;
+    updates.add(next);
     boolean more = false;
     if (next instanceof GroupViewUpdate.Snapshot snapshot) {
       more = snapshot.more();
-      begin(snapshot.begins());
-      take(snapshot.present());
+      resetIf(snapshot.begins());
+      merge(snapshot.contents());
     } else if (next instanceof GroupViewUpdate.Update changes) {
       more = changes.more();
-      begin(changes.deleted());
-      take(changes.present());
+      resetIf(changes.deleted());
+      merge(changes.contents());
       changes.freeSlots().forEach(actives::remove);
       changes.goneMembers().forEach(members::remove);
     } else if (next instanceof GroupViewUpdate.Bookmark bookmark) {
       bookmarks.add(bookmark);
     }
     if (!more) {
-      pictures.add(
-          new Picture(next.revision(), outline, new TreeMap<>(actives), new TreeMap<>(members)));
+      views.add(
+          new View(next.revision(), outline, new TreeMap<>(actives), new TreeMap<>(members)));
     }
   }
 
-  private void begin(boolean anew) {
-    if (anew) {
+  private void resetIf(boolean reset) {
+    if (reset) {
       actives.clear();
       members.clear();
       outline = null;
     }
   }
 
-  private void take(GroupViewUpdate.Things things) {
-    if (things.group() != null) {
-      outline = Outline.of(things.group());
+  private void merge(GroupViewUpdate.Contents contents) {
+    if (contents.group() != null) {
+      outline = Outline.of(contents.group());
     }
-    things.actives().forEach(lease -> actives.put(lease.slot(), withoutPin(lease)));
-    things
+    contents.actives().forEach(lease -> actives.put(lease.slot(), withoutPin(lease)));
+    contents
         .members()
         .forEach(
             m ->
                 members.put(
                     m.member().id(),
-                    new GroupViewUpdate.Present(visible(m.member()), m.drained())));
+                    new GroupViewUpdate.MemberEntry(visible(m.member()), m.drained())));
   }
 
-  Picture latest() {
-    return pictures.get(pictures.size() - 1);
+  View latest() {
+    return views.get(views.size() - 1);
   }
 
   @Override

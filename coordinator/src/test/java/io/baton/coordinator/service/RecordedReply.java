@@ -5,36 +5,36 @@ import org.jspecify.annotations.Nullable;
 /** Records one response or failure, and fails the test if a second one arrives. */
 final class RecordedReply<T> implements ResponseHandler<T> {
   private @Nullable T answer;
-  private @Nullable RequestFailure refusal;
+  private @Nullable RequestFailure failure;
 
   @Override
-  public void answer(T value) {
-    checkFirst(value);
+  public void onResponse(T value) {
+    requirePending(value);
     answer = value;
   }
 
   @Override
-  public void refuse(RequestFailure why) {
-    checkFirst(why);
-    refusal = why;
+  public void onFailure(RequestFailure why) {
+    requirePending(why);
+    failure = why;
   }
 
-  private void checkFirst(Object second) {
-    if (!open()) {
-      throw new AssertionError("completed twice: " + answer + refusal + ", then " + second);
+  private void requirePending(Object second) {
+    if (!isPending()) {
+      throw new AssertionError("completed twice: " + answer + failure + ", then " + second);
     }
   }
 
   /** Returns whether neither a response nor a failure has arrived yet. */
-  boolean open() {
-    return answer == null && refusal == null;
+  boolean isPending() {
+    return answer == null && failure == null;
   }
 
   @Nullable T answer() {
     return answer;
   }
 
-  @Nullable RequestFailure refusal() {
-    return refusal;
+  @Nullable RequestFailure failure() {
+    return failure;
   }
 }

@@ -6,18 +6,18 @@ import java.util.List;
 
 /**
  * A watch sink that records what it receives. Tests limit how many batches it accepts by setting
- * {@link #room}.
+ * {@link #capacity}.
  */
 final class RecordingSink implements CoordinatorApi.WatchSink {
   final List<HistoryEvent> events = new ArrayList<>();
   final List<Long> heartbeats = new ArrayList<>();
   final List<Long> compacted = new ArrayList<>();
-  int room = Integer.MAX_VALUE;
-  long reached;
+  int capacity = Integer.MAX_VALUE;
+  long lastRevision;
 
   @Override
-  public boolean ready() {
-    return room > 0;
+  public boolean isReady() {
+    return capacity > 0;
   }
 
   @Override
@@ -25,14 +25,14 @@ final class RecordingSink implements CoordinatorApi.WatchSink {
     if (!compacted.isEmpty()) {
       throw new AssertionError("delivered after COMPACTED");
     }
-    if (revision < reached) {
-      throw new AssertionError("the revision decreased from " + reached + " to " + revision);
+    if (revision < lastRevision) {
+      throw new AssertionError("the revision decreased from " + lastRevision + " to " + revision);
     }
-    reached = revision;
+    lastRevision = revision;
     if (batch.isEmpty()) {
       heartbeats.add(revision);
     } else {
-      room--;
+      capacity--;
       events.addAll(batch);
     }
   }

@@ -23,7 +23,7 @@ final class ReleaseTimingTest {
   private final Cluster cluster = new Cluster(3);
   private final Agent holder = member("m");
   private final Agent next = member("n");
-  private final long epoch = cluster.leaseThatStands().epoch();
+  private final long epoch = cluster.requireLease().epoch();
 
   private Agent member(String id) {
     Agent agent = cluster.agent(id);
@@ -57,7 +57,7 @@ final class ReleaseTimingTest {
   }
 
   @Test
-  void nothingOfLevel3IsLoggedBeforeTheLevelIsRaised() {
+  void noLevel3CommandIsProposedBeforeTheLevelIsRaised() {
     holder.connection.received(
         report(
             new FromAgent.Releases(
@@ -106,7 +106,7 @@ final class ReleaseTimingTest {
   }
 
   @Test
-  void raisingTheLevelTellsEveryMember() {
+  void raisingTheLevelNotifiesEveryMember() {
     assertThat(next.stream.last(ToAgent.Assignment.class).acceptsReleasing()).isFalse();
     raiseLevel();
     assertThat(next.stream.last(ToAgent.Assignment.class).acceptsReleasing()).isTrue();
@@ -172,9 +172,9 @@ final class ReleaseTimingTest {
                 .get(0)
                 .releaseRevision())
         .isPositive();
-    assertThat(cluster.leaseThatStands().revoked()).isFalse();
+    assertThat(cluster.requireLease().isRevoked()).isFalse();
     cluster.run(300, holder, next);
-    assertThat(cluster.leaseThatStands().revoked()).isTrue();
+    assertThat(cluster.requireLease().isRevoked()).isTrue();
   }
 
   @Test
@@ -190,14 +190,14 @@ final class ReleaseTimingTest {
         .node
         .read(
             false,
-            view -> view.remainingMillis(Objects.requireNonNull(view.state().waitOf(key))),
+            view -> view.remainingMillis(Objects.requireNonNull(view.state().pendingDelay(key))),
             remaining);
 
     assertThat(remaining.answer()).isBetween(5_900L, 6_100L);
   }
 
   @Test
-  void anAbortTakesTheRequestOutOfTheOrder() {
+  void anAbortRemovesTheRequestFromTheAssignment() {
     requestRelease(10_000);
     cluster.accept(
         new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot(Cluster.GROUP, 0)));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * a TTL reduction (protocol rule 5).
  */
 final class RenewalTimesTest {
-  private final RenewalTimes notes = new RenewalTimes();
+  private final RenewalTimes renewalTimes = new RenewalTimes();
   private final ClusterState state = ClusterState.empty();
   private long sequence;
 
@@ -45,7 +45,7 @@ final class RenewalTimesTest {
       long leaseNanos, List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(new UUID(0, 1), ++sequence);
     RoundResult result = state.apply(new Round(id, 0, renewals, requests));
-    notes.observe(result, state, leaseNanos);
+    renewalTimes.observe(result, state, leaseNanos);
     return result;
   }
 
@@ -86,13 +86,13 @@ final class RenewalTimesTest {
     return Objects.requireNonNull(state.group("g")).info().specRevision();
   }
 
-  private long notedAt(long session) {
-    return Objects.requireNonNull(notes.renewed(session), "no renewal is recorded").atNanos;
+  private long renewedAt(long session) {
+    return Objects.requireNonNull(renewalTimes.renewed(session), "no renewal is recorded").atNanos;
   }
 
-  private List<Long> bySilence() {
+  private List<Long> sessionsByLastRenewal() {
     List<Long> sessions = new ArrayList<>();
-    notes.bySilence().forEachRemaining(n -> sessions.add(n.session));
+    renewalTimes.oldestRenewalsFirst().forEachRemaining(n -> sessions.add(n.session));
     return sessions;
   }
 
@@ -107,12 +107,12 @@ final class RenewalTimesTest {
   }
 
   @Test
-  void rule5_aRenewalIsNotedWithItsNumberWhenItIsApplied() {
+  void rule5_aRenewalIsRecordedWithItsNumberWhenItIsApplied() {
     long session = open(10);
-    assertThat(notedAt(session)).isEqualTo(10);
+    assertThat(renewedAt(session)).isEqualTo(10);
     renew(20, session);
-    assertThat(notedAt(session)).isEqualTo(20);
-    assertThat(Objects.requireNonNull(notes.renewed(session)).renewalNumber).isEqualTo(1);
+    assertThat(renewedAt(session)).isEqualTo(20);
+    assertThat(Objects.requireNonNull(renewalTimes.renewed(session)).renewalNumber).isEqualTo(1);
   }
 
   @Test
@@ -120,36 +120,36 @@ final class RenewalTimesTest {
     createGroup();
     long session = open(10);
     join(30, session, "m");
-    assertThat(notedAt(session)).isEqualTo(30);
-    assertThat(Objects.requireNonNull(notes.renewed(session)).renewalNumber).isEqualTo(1);
+    assertThat(renewedAt(session)).isEqualTo(30);
+    assertThat(Objects.requireNonNull(renewalTimes.renewed(session)).renewalNumber).isEqualTo(1);
   }
 
   @Test
   void rule5_aJoinThatIsRefusedDoesNotCount() {
     long session = open(10);
     join(30, session, "m");
-    assertThat(notedAt(session)).isEqualTo(10);
+    assertThat(renewedAt(session)).isEqualTo(10);
   }
 
   @Test
-  void rule5_theLongestSilentComesFirst() {
+  void rule5_theOldestRenewalComesFirst() {
     long first = open(1);
     long second = open(2);
     renew(3, first);
-    assertThat(bySilence()).containsExactly(second, first);
+    assertThat(sessionsByLastRenewal()).containsExactly(second, first);
   }
 
   @Test
   void rule5_aSessionThatEndedIsForgotten() {
     long session = open(1);
     apply(2, new AgentCommand.CloseSession(session));
-    assertThat(notes.renewed(session)).isNull();
+    assertThat(renewalTimes.renewed(session)).isNull();
     renew(3, session);
-    assertThat(notes.renewed(session)).as("a renewal of an ended session is ignored").isNull();
+    assertThat(renewalTimes.renewed(session)).as("a renewal of an ended session is ignored").isNull();
   }
 
   @Test
-  void rule5_afterARestartTheNoteIsOfTheLoadingOfTheState() {
+  void rule5_afterARestartTheRenewalTimeIsWhenTheStateWasLoaded() {
     long session = open(1);
     renew(2, session);
     RenewalTimes restarted = new RenewalTimes();
@@ -159,7 +159,7 @@ final class RenewalTimesTest {
   }
 
   @Test
-  void rule5_aNoteSurvivesAnInstalledSnapshotIfItsNumberIsUnchanged() {
+  void rule5_aRenewalTimeSurvivesAnInstalledSnapshotIfItsNumberIsUnchanged() {
     long silent = open(1);
     long renewedSince = open(2);
     long ended = open(3);
@@ -169,77 +169,77 @@ final class RenewalTimesTest {
             0,
             List.of(new Renewal(renewedSince, 1)),
             List.of(CommandRequest.of(new AgentCommand.CloseSession(ended)))));
-    notes.adopt(state, 900);
-    assertThat(notedAt(silent)).isEqualTo(1);
-    assertThat(notedAt(renewedSince)).isEqualTo(900);
-    assertThat(notes.renewed(ended)).isNull();
-    assertThat(bySilence()).containsExactly(silent, renewedSince);
+    renewalTimes.adopt(state, 900);
+    assertThat(renewedAt(silent)).isEqualTo(1);
+    assertThat(renewedAt(renewedSince)).isEqualTo(900);
+    assertThat(renewalTimes.renewed(ended)).isNull();
+    assertThat(sessionsByLastRenewal()).containsExactly(silent, renewedSince);
   }
 
   @Test
-  void rule5_aRevocationIsNotedAndForgottenWithItsLease() {
+  void rule5_aRevocationIsTrackedUntilItsLeaseEnds() {
     createGroup();
     long session = open(1);
     join(2, session, "m");
     long epoch = revoke(7, session);
-    assertThat(notes.revocations()).containsExactly(new RenewalTimes.Revoked("g", 0, epoch, 7));
+    assertThat(renewalTimes.revocations()).containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
     apply(9, new AgentCommand.Stopped(session, "g", 0, epoch));
-    assertThat(notes.revocations()).isEmpty();
+    assertThat(renewalTimes.revocations()).isEmpty();
   }
 
   @Test
-  void rule5_aRevocationsNoteSurvivesAnInstalledSnapshotAndIsNewAfterARestart() {
+  void rule5_aRevocationTimeSurvivesAnInstalledSnapshotButNotARestart() {
     createGroup();
     long session = open(1);
     join(2, session, "m");
     long epoch = revoke(7, session);
-    notes.adopt(state, 900);
-    assertThat(notes.revocations()).containsExactly(new RenewalTimes.Revoked("g", 0, epoch, 7));
+    renewalTimes.adopt(state, 900);
+    assertThat(renewalTimes.revocations()).containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
     RenewalTimes restarted = new RenewalTimes();
     restarted.adopt(state, 900);
     assertThat(restarted.revocations())
-        .containsExactly(new RenewalTimes.Revoked("g", 0, epoch, 900));
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 900));
   }
 
   @Test
-  void rule5_eachLoweringOfATtlIsNotedOnItsOwnUntilItSettles() {
+  void rule5_eachTtlReductionIsTrackedSeparatelyUntilItSettles() {
     createGroup();
     setTtl(5, 4_000);
     long first = specRevision();
     setTtl(8, 3_000);
     long second = specRevision();
-    assertThat(notes.hold("g", first, -1)).isEqualTo(5);
-    assertThat(notes.hold("g", second, -1)).isEqualTo(8);
+    assertThat(renewalTimes.hold("g", first, -1)).isEqualTo(5);
+    assertThat(renewalTimes.hold("g", second, -1)).isEqualTo(8);
     apply(9, new LeaderCommand.Settle("g", first));
-    assertThat(notes.hold("g", first, -1)).isEqualTo(-1);
-    assertThat(notes.anyHold()).isTrue();
+    assertThat(renewalTimes.hold("g", first, -1)).isEqualTo(-1);
+    assertThat(renewalTimes.hasPendingTtlReduction()).isTrue();
     apply(9, new LeaderCommand.Settle("g", second));
-    assertThat(notes.anyHold()).isFalse();
+    assertThat(renewalTimes.hasPendingTtlReduction()).isFalse();
   }
 
   @Test
-  void rule5_aRaiseOfATtlNeedsNoNote() {
+  void rule5_aTtlIncreaseIsNotTracked() {
     createGroup();
     setTtl(5, 9_000);
-    assertThat(notes.anyHold()).isFalse();
+    assertThat(renewalTimes.hasPendingTtlReduction()).isFalse();
   }
 
   @Test
-  void rule5_aLoweringsNoteSurvivesAnInstalledSnapshotAndIsNewAfterARestart() {
+  void rule5_aTtlReductionTimeSurvivesAnInstalledSnapshotButNotARestart() {
     createGroup();
     setTtl(5, 4_000);
-    notes.adopt(state, 900);
-    assertThat(notes.hold("g", specRevision(), -1)).isEqualTo(5);
+    renewalTimes.adopt(state, 900);
+    assertThat(renewalTimes.hold("g", specRevision(), -1)).isEqualTo(5);
     RenewalTimes restarted = new RenewalTimes();
     restarted.adopt(state, 900);
     assertThat(restarted.hold("g", specRevision(), -1)).isEqualTo(900);
   }
 
   @Test
-  void rule5_aDeletedGroupsNotesAreForgotten() {
+  void rule5_deletingAGroupDiscardsItsTtlReductions() {
     createGroup();
     setTtl(5, 4_000);
     apply(6, new GroupCommand.DeleteGroup("g", 0));
-    assertThat(notes.anyHold()).isFalse();
+    assertThat(renewalTimes.hasPendingTtlReduction()).isFalse();
   }
 }

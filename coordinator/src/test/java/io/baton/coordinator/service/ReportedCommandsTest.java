@@ -35,7 +35,7 @@ final class ReportedCommandsTest {
    * the slot.
    */
   @Test
-  void onlyTheLastHolderIsAskedWhetherItHasStopped() {
+  void onlyThePreviousHoldersLateStopReportProducesACommand() {
     apply(new GroupCommand.CreateGroup(GROUP, holdIfPeersAgree()));
     long first = join("m1");
     long second = join("m2");

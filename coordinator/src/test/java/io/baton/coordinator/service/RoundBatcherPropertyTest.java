@@ -25,10 +25,10 @@ import net.jqwik.api.constraints.Size;
  * interleaving of requests, commits, failures and leader changes.
  */
 final class RoundBatcherPropertyTest {
-  private static final long GATHER_NANOS = 5;
+  private static final long BATCH_DELAY_NANOS = 5;
 
   /** The steps that a run is generated from. */
-  enum Happening {
+  enum Action {
     COMMAND,
     READ,
     RENEWAL,
@@ -43,14 +43,14 @@ final class RoundBatcherPropertyTest {
 
   @Property(tries = 500)
   void everyRequestIsAnsweredExactlyOnceAndNoneTooEarly(
-      @ForAll @Size(min = 1, max = 200) List<Happening> steps,
-      @ForAll @IntRange(min = 1, max = 8) int most,
-      @ForAll @IntRange(max = 5) int apart) {
-    Run history = new Run(new InFlightLimit(most, apart));
-    steps.forEach(history::take);
-    history.end();
-    assertThat(history.commands).noneMatch(RecordedReply::open);
-    assertThat(history.reads).noneMatch(RecordedReply::open);
+      @ForAll @Size(min = 1, max = 200) List<Action> steps,
+      @ForAll @IntRange(min = 1, max = 8) int maxRounds,
+      @ForAll @IntRange(max = 5) int minIntervalNanos) {
+    Run run = new Run(new InFlightLimit(maxRounds, minIntervalNanos));
+    steps.forEach(run::perform);
+    run.finish();
+    assertThat(run.commands).noneMatch(RecordedReply::isPending);
+    assertThat(run.reads).noneMatch(RecordedReply::isPending);
   }
 
   /** The state of one run. {@link RecordedReply} detects duplicate responses. */
@@ -58,36 +58,36 @@ final class RoundBatcherPropertyTest {
     final List<RecordedReply<Outcome>> commands = new ArrayList<>();
     final List<RecordedReply<Long>> reads = new ArrayList<>();
     private final MemoryLog log = new MemoryLog();
-    private final InFlightLimit allowed;
+    private final InFlightLimit limit;
     private final RoundBatcher rounds;
     private final ClusterState state = ClusterState.empty();
-    private final ArrayDeque<Round> givenUp = new ArrayDeque<>();
+    private final ArrayDeque<Round> abandoned = new ArrayDeque<>();
     private final Map<Long, Integer> proposedBeforeRead = new HashMap<>();
     private long now;
     private long foreign;
     private long applying = -1;
 
-    Run(InFlightLimit allowed) {
-      this.allowed = allowed;
-      this.rounds = new RoundBatcher(new UUID(0, 1), log, () -> 0, allowed, () -> 1);
+    Run(InFlightLimit limit) {
+      this.limit = limit;
+      this.rounds = new RoundBatcher(new UUID(0, 1), log, () -> 0, limit, () -> 1);
     }
 
-    void take(Happening step) {
+    void perform(Action step) {
       now++;
       switch (step) {
         case COMMAND -> command();
         case READ -> read();
         case RENEWAL -> rounds.renew(new Renewal(now % 3, now), now);
-        case PROPOSE -> rounds.propose(now, GATHER_NANOS);
+        case PROPOSE -> rounds.propose(now, BATCH_DELAY_NANOS);
         case IDLE -> rounds.proposeIfIdle(now, 3);
         case COMMIT -> commit();
         case FAIL -> fail();
         case LOSE_LEADERSHIP -> loseLeadership();
-        case COMMIT_WHAT_WAS_GIVEN_UP -> commitGivenUp();
+        case COMMIT_WHAT_WAS_GIVEN_UP -> commitAbandoned();
         case FOREIGN_ROUND ->
             apply(new Round(new RoundId(new UUID(0, 2), ++foreign), 0, List.of(), List.of()));
       }
-      assertThat(log.waiting).hasSizeLessThanOrEqualTo(allowed.most());
+      assertThat(log.waiting).hasSizeLessThanOrEqualTo(limit.maxRounds());
       assertThat(log.waiting.isEmpty() || rounds.oldestUnappliedNanos(now + 1) > 0).isTrue();
     }
 
@@ -108,9 +108,9 @@ final class RoundBatcherPropertyTest {
             assertThat(applying)
                 .as("sequence number of the round that completes the read")
                 .isGreaterThan(proposedBeforeRead.getOrDefault(number, 0));
-            reply.answer(state.revision());
+            reply.onResponse(state.revision());
           },
-          reply::refuse);
+          reply::onFailure);
     }
 
     private void commit() {
@@ -122,39 +122,39 @@ final class RoundBatcherPropertyTest {
     private void fail() {
       if (!log.waiting.isEmpty()) {
         Round lost = log.waiting.removeLast();
-        givenUp.add(lost);
+        abandoned.add(lost);
         rounds.failed(lost.id(), LeaderHint.NONE);
       }
     }
 
     private void loseLeadership() {
-      givenUp.addAll(log.waiting);
+      abandoned.addAll(log.waiting);
       log.waiting.clear();
       rounds.abandon(LeaderHint.NONE);
     }
 
-    private void commitGivenUp() {
-      if (!givenUp.isEmpty()) {
-        apply(givenUp.remove());
+    private void commitAbandoned() {
+      if (!abandoned.isEmpty()) {
+        apply(abandoned.remove());
       }
     }
 
     private void apply(Round round) {
       long before = state.revision();
       applying = round.id().proposer().equals(new UUID(0, 1)) ? round.id().sequence() : -1;
-      RoundBatcher.AppliedRound answers = rounds.applied(state.apply(round));
+      RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round));
       assertThat(state.revision()).isEqualTo(before + round.requests().size());
-      if (answers != null) {
-        answers.answerReads();
-        answers.answerRequests();
+      if (appliedRound != null) {
+        appliedRound.respondToReads();
+        appliedRound.respondToCommands();
       }
     }
 
-    void end() {
-      take(Happening.PROPOSE);
+    void finish() {
+      perform(Action.PROPOSE);
       while (!log.waiting.isEmpty()) {
-        take(Happening.COMMIT);
-        take(Happening.PROPOSE);
+        perform(Action.COMMIT);
+        perform(Action.PROPOSE);
       }
     }
   }

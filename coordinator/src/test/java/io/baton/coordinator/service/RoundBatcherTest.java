@@ -26,15 +26,15 @@ import org.junit.jupiter.api.Test;
  * 2), and when an empty round is proposed (rule 3).
  */
 final class RoundBatcherTest {
-  private static final long GATHER = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long BATCH_DELAY = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long NEVER = Long.MAX_VALUE;
   private static final UUID PROPOSER = new UUID(0, 1);
-  private static final int MOST = 8;
+  private static final int MAX_IN_FLIGHT = 8;
   private static final LeaderHint HINT = new LeaderHint(7, "b", "b:7000");
 
   private final MemoryLog log = new MemoryLog();
   private RoundBatcher rounds =
-      new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(MOST, 0), () -> 1);
+      new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(MAX_IN_FLIGHT, 0), () -> 1);
   private final ClusterState state = ClusterState.empty();
 
   private RecordedReply<Outcome> submit() {
@@ -49,12 +49,12 @@ final class RoundBatcherTest {
 
   private RecordedReply<Boolean> read() {
     RecordedReply<Boolean> reply = new RecordedReply<>();
-    rounds.read(() -> reply.answer(true), reply::refuse);
+    rounds.read(() -> reply.onResponse(true), reply::onFailure);
     return reply;
   }
 
   private void propose(long nowNanos) {
-    rounds.propose(nowNanos, GATHER);
+    rounds.propose(nowNanos, BATCH_DELAY);
   }
 
   /** Commits and applies the oldest uncommitted round, and completes its requests. */
@@ -63,10 +63,10 @@ final class RoundBatcherTest {
   }
 
   private void apply(Round round) {
-    RoundBatcher.AppliedRound answers = rounds.applied(state.apply(round));
-    if (answers != null) {
-      answers.answerReads();
-      answers.answerRequests();
+    RoundBatcher.AppliedRound appliedRound = rounds.applied(state.apply(round));
+    if (appliedRound != null) {
+      appliedRound.respondToReads();
+      appliedRound.respondToCommands();
     }
   }
 
@@ -85,18 +85,18 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_renewalsAloneWaitForCompanyAndNoLonger() {
+  void rule1_renewalsAloneWaitForExactlyTheBatchDelay() {
     rounds.renew(new Renewal(1, 1), 0);
-    rounds.renew(new Renewal(2, 1), GATHER / 2);
-    propose(GATHER - 1);
+    rounds.renew(new Renewal(2, 1), BATCH_DELAY / 2);
+    propose(BATCH_DELAY - 1);
     assertThat(log.proposed).isEmpty();
-    assertThat(rounds.nextProposeNanos(0, GATHER)).isEqualTo(GATHER);
-    propose(GATHER);
+    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY)).isEqualTo(BATCH_DELAY);
+    propose(BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 1), new Renewal(2, 1));
   }
 
   @Test
-  void rule1_renewalsGoWithTheFirstCommand() {
+  void rule1_pendingRenewalsAreProposedWithTheNextCommand() {
     rounds.renew(new Renewal(1, 9), 0);
     submit();
     propose(1);
@@ -105,15 +105,15 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_aLaterKeepaliveOfASessionTakesThePlaceOfTheEarlier() {
+  void rule1_aSessionsNewerKeepaliveReplacesItsPendingOne() {
     rounds.renew(new Renewal(1, 1), 0);
     rounds.renew(new Renewal(1, 2), 1);
-    propose(GATHER);
+    propose(BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 2));
   }
 
   @Test
-  void rule1_onlySoManyRoundsAreInFlightAndTheNextOneFills() {
+  void rule1_requestsAccumulateWhileTheInFlightLimitIsReached() {
     for (int i = 0; i < 20; i++) {
       submit();
       propose(i);
@@ -126,28 +126,28 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_anotherRoundFollowsOnlyWhereTheNewestIsNotBackSoon() {
+  void rule1_concurrentRoundsKeepTheMinimumInterval() {
     rounds = new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1);
     submit();
     propose(100);
     submit();
     propose(124);
     assertThat(log.proposed).as("the last round was proposed too recently").hasSize(1);
-    assertThat(rounds.nextProposeNanos(124, GATHER)).isEqualTo(125);
+    assertThat(rounds.nextProposeNanos(124, BATCH_DELAY)).isEqualTo(125);
 
     propose(125);
     submit();
     propose(1_000);
 
     assertThat(log.proposed).as("at most two rounds are in flight").hasSize(2);
-    assertThat(rounds.nextProposeNanos(1_000, GATHER)).isEqualTo(NEVER);
+    assertThat(rounds.nextProposeNanos(1_000, BATCH_DELAY)).isEqualTo(NEVER);
     applyOne();
     propose(1_001);
     assertThat(log.proposed).hasSize(3);
   }
 
   @Test
-  void rule1_whereNothingIsInFlightARoundGoesAtOnce() {
+  void rule1_theMinimumIntervalDoesNotApplyIfNothingIsInFlight() {
     rounds = new RoundBatcher(PROPOSER, log, () -> 1_000, new InFlightLimit(2, 25), () -> 1);
     submit();
     propose(100);
@@ -182,62 +182,62 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_whatRenewalsSayCountsAmongThe256Kilobytes() {
+  void rule1_reportedProgressCountsTowardsThe256Kilobytes() {
     for (int session = 0; session < 100; session++) {
       rounds.renew(new Renewal(session, 1, progressOf(200)), 0);
     }
     submit();
-    propose(GATHER);
+    propose(BATCH_DELAY);
     assertThat(log.proposed.get(0).requests()).hasSize(1);
     assertThat(log.proposed)
-        .allSatisfy(r -> assertThat(groupsNamed(r)).isLessThan(256 * 1024 / 40));
+        .allSatisfy(r -> assertThat(countProgressEntries(r)).isLessThan(256 * 1024 / 40));
     assertThat(log.proposed.stream().mapToInt(r -> r.renewals().size()).sum()).isEqualTo(100);
   }
 
   private static Map<String, ReplicationProgress> progressOf(int groups) {
-    Map<String, ReplicationProgress> said = new TreeMap<>();
+    Map<String, ReplicationProgress> progress = new TreeMap<>();
     for (int i = 0; i < groups; i++) {
-      said.put("group-" + i, new ReplicationProgress(i, -1));
+      progress.put("group-" + i, new ReplicationProgress(i, -1));
     }
-    return said;
+    return progress;
   }
 
-  private static int groupsNamed(Round round) {
+  private static int countProgressEntries(Round round) {
     return round.renewals().stream().mapToInt(r -> r.progress().size()).sum();
   }
 
   @Test
-  void whatARoundThatFailedSaidOfPositionsGoesWithTheNextRenewal() {
+  void progressFromAFailedRoundIsProposedWithTheNextRenewal() {
     rounds.renew(new Renewal(1, 1, Map.of("g", at(100), "h", at(7))), 0);
-    propose(GATHER);
+    propose(BATCH_DELAY);
     rounds.failed(log.waiting.remove().id(), HINT);
-    assertThat(rounds.nextProposeNanos(0, GATHER))
+    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY))
         .as("a failed renewal is not proposed again")
         .isEqualTo(NEVER);
 
-    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), GATHER);
-    propose(2 * GATHER);
+    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
+    propose(2 * BATCH_DELAY);
 
     assertThat(log.lastProposed().renewals())
         .containsExactly(new Renewal(1, 2, Map.of("g", at(200), "h", at(7))));
     applyOne();
-    rounds.renew(new Renewal(1, 3), 2 * GATHER);
-    propose(3 * GATHER);
+    rounds.renew(new Renewal(1, 3), 2 * BATCH_DELAY);
+    propose(3 * BATCH_DELAY);
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 3));
   }
 
   @Test
-  void aPositionOfARoundThatFailedIsNotSaidAfterANewerOne() {
+  void progressFromAFailedRoundIsDroppedIfNewerProgressWasApplied() {
     rounds.renew(new Renewal(1, 1, Map.of("g", at(100))), 0);
-    propose(GATHER);
-    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), GATHER);
-    propose(2 * GATHER);
+    propose(BATCH_DELAY);
+    rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), BATCH_DELAY);
+    propose(2 * BATCH_DELAY);
     Round older = log.waiting.remove();
     applyOne();
     rounds.failed(older.id(), HINT);
 
-    rounds.renew(new Renewal(1, 3), 2 * GATHER);
-    propose(3 * GATHER);
+    rounds.renew(new Renewal(1, 3), 2 * BATCH_DELAY);
+    propose(3 * BATCH_DELAY);
 
     assertThat(log.lastProposed().renewals()).containsExactly(new Renewal(1, 3));
   }
@@ -247,20 +247,20 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_aFullQueueRefusesCommandsAndReadsAsNotTried() {
+  void rule1_aFullQueueRefusesCommandsAndReadsAsOverloaded() {
     List<RecordedReply<Outcome>> replies = new ArrayList<>();
     for (int i = 0; i < RoundBatcher.MAX_WAITING; i++) {
       replies.add(submit());
     }
-    assertThat(replies).allMatch(RecordedReply::open);
-    assertThat(submit().refusal()).isEqualTo(new RequestFailure.Overloaded());
-    assertThat(read().refusal()).isEqualTo(new RequestFailure.Overloaded());
+    assertThat(replies).allMatch(RecordedReply::isPending);
+    assertThat(submit().failure()).isEqualTo(new RequestFailure.Overloaded());
+    assertThat(read().failure()).isEqualTo(new RequestFailure.Overloaded());
   }
 
   @Test
   void rule1_renewalsAreNotStarvedByCommands() {
     rounds.renew(new Renewal(1, 1), 0);
-    for (int i = 0; i < 2 * MOST * RoundBatcher.MAX_OPERATIONS; i++) {
+    for (int i = 0; i < 2 * MAX_IN_FLIGHT * RoundBatcher.MAX_OPERATIONS; i++) {
       submit();
     }
     propose(0);
@@ -284,22 +284,22 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule1_renewalsThatFoundNoRoomDontWaitForCompanyAgain() {
+  void rule1_renewalsThatDidNotFitSkipTheBatchDelay() {
     for (int i = 0; i < RoundBatcher.MAX_OPERATIONS + 1; i++) {
       rounds.renew(new Renewal(i, 1), 0);
     }
-    propose(GATHER);
+    propose(BATCH_DELAY);
     assertThat(log.proposed).extracting(r -> r.renewals().size()).containsExactly(500, 1);
   }
 
   @Test
-  void rule1_nothingAsksForAnEarlyTickWhileNoRoundMayBeProposed() {
-    for (int i = 0; i < MOST; i++) {
+  void rule1_noEarlyTickIsScheduledAtTheInFlightLimit() {
+    for (int i = 0; i < MAX_IN_FLIGHT; i++) {
       submit();
       propose(0);
     }
     rounds.renew(new Renewal(1, 1), 0);
-    assertThat(rounds.nextProposeNanos(0, GATHER)).isEqualTo(Long.MAX_VALUE);
+    assertThat(rounds.nextProposeNanos(0, BATCH_DELAY)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
@@ -307,8 +307,8 @@ final class RoundBatcherTest {
     RecordedReply<Outcome> command = submit();
     RecordedReply<Boolean> read = read();
     propose(0);
-    assertThat(command.open()).isTrue();
-    assertThat(read.open()).isTrue();
+    assertThat(command.isPending()).isTrue();
+    assertThat(read.isPending()).isTrue();
     applyOne();
     assertThat(command.answer()).isInstanceOf(Outcome.Applied.class);
     assertThat(read.answer()).isTrue();
@@ -320,7 +320,7 @@ final class RoundBatcherTest {
     propose(0);
     RecordedReply<Boolean> read = read();
     applyOne();
-    assertThat(read.open()).isTrue();
+    assertThat(read.isPending()).isTrue();
     propose(1);
     applyOne();
     assertThat(read.answer()).isTrue();
@@ -337,22 +337,22 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule2_aRoundIsKnownByItsIdentityAndAForeignOneAnswersNothing() {
+  void rule2_anotherProposersRoundCompletesNoRequest() {
     RecordedReply<Outcome> reply = submit();
     propose(0);
     Round ours = log.waiting.remove();
     RoundId sameSequence = new RoundId(new UUID(0, 2), ours.id().sequence());
     apply(new Round(sameSequence, 0, List.of(), ours.requests()));
-    assertThat(reply.open()).isTrue();
+    assertThat(reply.isPending()).isTrue();
     apply(ours);
     assertThat(reply.answer()).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
-  void rule2_afterLeadershipIsLostWhatIsInFlightIsUnknownAndWhatWaitsWasNotTried() {
+  void rule2_onLeadershipLossOnlyInFlightCommandsHaveAnUnknownOutcome() {
     RecordedReply<Outcome> inFlight = submit();
     RecordedReply<Boolean> readInFlight = read();
-    for (int i = 0; i < MOST; i++) {
+    for (int i = 0; i < MAX_IN_FLIGHT; i++) {
       propose(i);
       submit();
     }
@@ -360,20 +360,20 @@ final class RoundBatcherTest {
     RecordedReply<Outcome> waiting = submit();
     RecordedReply<Boolean> readWaiting = read();
     rounds.abandon(HINT);
-    assertThat(inFlight.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
-    assertThat(readInFlight.refusal()).isEqualTo(new RequestFailure.NotLeader(HINT));
-    assertThat(waiting.refusal()).isEqualTo(new RequestFailure.NotLeader(HINT));
-    assertThat(readWaiting.refusal()).isEqualTo(new RequestFailure.NotLeader(HINT));
+    assertThat(inFlight.failure()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(readInFlight.failure()).isEqualTo(new RequestFailure.NotLeader(HINT));
+    assertThat(waiting.failure()).isEqualTo(new RequestFailure.NotLeader(HINT));
+    assertThat(readWaiting.failure()).isEqualTo(new RequestFailure.NotLeader(HINT));
   }
 
   @Test
-  void rule2_aRoundThatIsCommittedAfterItWasGivenUpAnswersNothingMore() {
-    RecordedReply<Outcome> given = submit();
+  void rule2_anAbandonedRoundThatCommitsLaterSendsNoSecondResponse() {
+    RecordedReply<Outcome> abandoned = submit();
     propose(0);
     rounds.abandon(HINT);
     applyOne();
-    assertThat(given.answer()).isNull();
-    assertThat(given.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(abandoned.answer()).isNull();
+    assertThat(abandoned.failure()).isEqualTo(new RequestFailure.OutcomeUnknown());
   }
 
   @Test
@@ -385,8 +385,8 @@ final class RoundBatcherTest {
     Round lost = log.waiting.remove();
     rounds.failed(lost.id(), HINT);
     rounds.failed(lost.id(), HINT);
-    assertThat(failed.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
-    assertThat(other.open()).isTrue();
+    assertThat(failed.failure()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(other.isPending()).isTrue();
     applyOne();
     assertThat(other.answer()).isInstanceOf(Outcome.Applied.class);
   }
@@ -406,7 +406,7 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void rule6_theAgeOfTheOldestRoundInFlightIsKnown() {
+  void rule6_reportsTheAgeOfTheOldestRoundInFlight() {
     submit();
     propose(10);
     submit();
@@ -419,7 +419,7 @@ final class RoundBatcherTest {
   }
 
   @Test
-  void roundsThatFailAtOnceAreNoSignThatTheLogGoesOn() {
+  void roundsThatFailImmediatelyStillCountAsAStall() {
     submit();
     propose(100);
     rounds.failed(log.waiting.remove().id(), HINT);

@@ -27,7 +27,7 @@ final class ServingTest {
   private final MemoryCoordinator first = cluster.servers.get(0);
   private final MemoryCoordinator second = cluster.servers.get(1);
 
-  private static Command open() {
+  private static Command openSession() {
     return new AgentCommand.OpenSession("agent");
   }
 
@@ -38,39 +38,39 @@ final class ServingTest {
   @Test
   void rule2_aLinearizableReadSeesWhatWasAcknowledgedBeforeIt() {
     cluster.quorum = false;
-    RecordedReply<Outcome> write = first.submit(open());
+    RecordedReply<Outcome> write = first.submit(openSession());
     RecordedReply<Long> read = first.read();
-    assertThat(read.open()).isTrue();
+    assertThat(read.isPending()).isTrue();
     cluster.commitOne();
     assertThat(write.answer()).isInstanceOf(Outcome.Applied.class);
-    assertThat(read.open()).isTrue();
+    assertThat(read.isPending()).isTrue();
     cluster.commitOne();
     assertThat(read.answer()).isEqualTo(first.state().revision());
   }
 
   @Test
-  void rule2_aLeaderThatDoesntKnowThatItIsDeposedConfirmsNothing() {
+  void rule2_aDeposedLeaderThatIsPartitionedConfirmsNothing() {
     first.cutOff = true;
     cluster.depose(second);
     second.node.ready(cluster.term());
-    RecordedReply<Outcome> write = first.submit(open());
+    RecordedReply<Outcome> write = first.submit(openSession());
     RecordedReply<Long> read = first.read();
     cluster.run(2_000);
-    assertThat(write.open()).isTrue();
-    assertThat(read.open()).isTrue();
-    cluster.tell(first);
-    assertThat(write.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
-    assertThat(read.refusal()).isInstanceOf(RequestFailure.NotLeader.class);
+    assertThat(write.isPending()).isTrue();
+    assertThat(read.isPending()).isTrue();
+    cluster.notifyOfLeader(first);
+    assertThat(write.failure()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(read.failure()).isInstanceOf(RequestFailure.NotLeader.class);
   }
 
   @Test
   void rule2_aRoundThatTheNextLeaderCommitsIsNotAnsweredASecondTime() {
     cluster.quorum = false;
-    RecordedReply<Outcome> write = first.submit(open());
+    RecordedReply<Outcome> write = first.submit(openSession());
     Round left = first.log.lastProposed();
     long before = first.state().revision();
     cluster.elect(second);
-    assertThat(write.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(write.failure()).isEqualTo(new RequestFailure.OutcomeUnknown());
     cluster.commit(left);
     assertThat(write.answer()).isNull();
     assertThat(first.state().revision()).isEqualTo(before + 1);
@@ -80,20 +80,20 @@ final class ServingTest {
   @Test
   void rule2_aLeaderAnswersNothingBeforeItIsReady() {
     cluster.depose(second);
-    assertThat(second.submit(open()).refusal())
+    assertThat(second.submit(openSession()).failure())
         .isEqualTo(new RequestFailure.NotLeader(hint(second)));
-    assertThat(second.read().refusal()).isEqualTo(new RequestFailure.NotLeader(hint(second)));
+    assertThat(second.read().failure()).isEqualTo(new RequestFailure.NotLeader(hint(second)));
     second.node.ready(cluster.term());
-    RecordedReply<Outcome> write = second.submit(open());
+    RecordedReply<Outcome> write = second.submit(openSession());
     cluster.commit();
     assertThat(write.answer()).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
-  void aFollowerNamesTheLeaderAndAnswersLocalReads() {
-    assertThat(second.submit(open()).refusal())
+  void aFollowerReturnsALeaderHintAndServesLocalReads() {
+    assertThat(second.submit(openSession()).failure())
         .isEqualTo(new RequestFailure.NotLeader(hint(first)));
-    assertThat(second.read().refusal()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
+    assertThat(second.read().failure()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     RecordingStream stream = new RecordingStream();
     second.node.open(new OpenRequest("x", 1, 0, ""), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
@@ -101,58 +101,58 @@ final class ServingTest {
   }
 
   @Test
-  void leadershipIsToldAtOnceAndAtEveryChange() {
-    List<LeaderHint> heard = new ArrayList<>();
+  void aLeaderWatchIsNotifiedImmediatelyAndOnEveryChange() {
+    List<LeaderHint> hints = new ArrayList<>();
     LeaderHint before = hint(first);
-    CoordinatorApi.Subscription subscription = cluster.servers.get(2).node.leaders(heard::add);
-    assertThat(heard).containsExactly(before);
+    CoordinatorApi.Subscription subscription = cluster.servers.get(2).node.watchLeader(hints::add);
+    assertThat(hints).containsExactly(before);
     cluster.elect(second);
-    assertThat(heard).containsExactly(before, hint(second));
+    assertThat(hints).containsExactly(before, hint(second));
     subscription.cancel();
     cluster.elect(first);
-    assertThat(heard).hasSize(2);
+    assertThat(hints).hasSize(2);
   }
 
   @Test
   void rule13_aHintOfAnEarlierTermIsIgnored() {
-    List<LeaderHint> heard = new ArrayList<>();
+    List<LeaderHint> hints = new ArrayList<>();
     cluster.elect(second);
     CoordinatorCore node = cluster.servers.get(2).node;
-    node.leaders(heard::add);
+    node.watchLeader(hints::add);
     node.leaderChanged(cluster.term() - 1, "a");
-    assertThat(heard).containsExactly(hint(second));
+    assertThat(hints).containsExactly(hint(second));
   }
 
   @Test
-  void aLeaderThatBecomesUnknownIsToldAsUnknown() {
-    List<LeaderHint> heard = new ArrayList<>();
-    second.node.leaders(heard::add);
+  void aLeaderWatchIsNotifiedWhenNoLeaderIsKnown() {
+    List<LeaderHint> hints = new ArrayList<>();
+    second.node.watchLeader(hints::add);
     second.node.leaderChanged(cluster.term() + 1, "");
-    assertThat(heard).endsWith(new LeaderHint(cluster.term() + 1, "", ""));
+    assertThat(hints).endsWith(new LeaderHint(cluster.term() + 1, "", ""));
   }
 
   @Test
-  void aCoordinatorThatLeadsNoMoreDoesntNameItself() {
+  void aFormerLeaderDoesNotNameItselfInHints() {
     Agent agent = cluster.agent("x");
     first.node.notLeader();
     assertThat(agent.stream.closed())
         .isEqualTo(new RequestFailure.NotLeader(new LeaderHint(cluster.term(), "", "")));
-    assertThat(first.read().refusal())
+    assertThat(first.read().failure())
         .isEqualTo(new RequestFailure.NotLeader(new LeaderHint(cluster.term(), "", "")));
     first.node.ready(cluster.term());
-    List<LeaderHint> heard = new ArrayList<>();
-    first.node.leaders(heard::add);
-    assertThat(heard).containsExactly(hint(first));
+    List<LeaderHint> hints = new ArrayList<>();
+    first.node.watchLeader(hints::add);
+    assertThat(hints).containsExactly(hint(first));
   }
 
   @Test
-  void aDrainingCoordinatorRefusesNewWorkAndFinishesWhatItHas() {
+  void aDrainingCoordinatorRefusesNewWorkAndFinishesPendingWork() {
     Agent agent = cluster.member("m");
     cluster.quorum = false;
-    RecordedReply<Outcome> earlier = first.submit(open());
+    RecordedReply<Outcome> earlier = first.submit(openSession());
     first.node.drain();
-    assertThat(first.submit(open()).refusal()).isInstanceOf(RequestFailure.NotLeader.class);
-    assertThat(first.read().refusal()).isInstanceOf(RequestFailure.NotLeader.class);
+    assertThat(first.submit(openSession()).failure()).isInstanceOf(RequestFailure.NotLeader.class);
+    assertThat(first.read().failure()).isInstanceOf(RequestFailure.NotLeader.class);
     RecordingStream stream = new RecordingStream();
     first.node.open(new OpenRequest("x", 1, 0, ""), stream);
     assertThat(stream.closed()).isInstanceOf(RequestFailure.NotLeader.class);
@@ -165,10 +165,10 @@ final class ServingTest {
   }
 
   @Test
-  void aReadOnlyCoordinatorTakesNoCommandAndNoNewSession() {
+  void aReadOnlyCoordinatorRefusesCommandsAndNewSessions() {
     Agent agent = cluster.member("m");
     first.readOnly = true;
-    assertThat(first.submit(open()).refusal()).isEqualTo(new RequestFailure.ReadOnly());
+    assertThat(first.submit(openSession()).failure()).isEqualTo(new RequestFailure.ReadOnly());
     RecordingStream stream = new RecordingStream();
     first.node.open(new OpenRequest("x", 1, 0, ""), stream);
     assertThat(stream.closed()).isEqualTo(new RequestFailure.ReadOnly());
@@ -193,13 +193,13 @@ final class ServingTest {
   }
 
   @Test
-  void aClusterIsFoundedEvenIfTheFirstProposalFails() {
+  void bootstrapIsRetriedIfTheFirstProposalFails() {
     MemoryCoordinator server = new MemoryCoordinator("a");
     server.node.leaderChanged(1, "a");
     server.node.ready(1);
-    assertThat(server.submit(open()).refusal()).isInstanceOf(RequestFailure.NotLeader.class);
-    Round founding = server.log.waiting.remove();
-    server.node.proposalFailed(founding.id());
+    assertThat(server.submit(openSession()).failure()).isInstanceOf(RequestFailure.NotLeader.class);
+    Round bootstrap = server.log.waiting.remove();
+    server.node.proposalFailed(bootstrap.id());
     server.ticker.advanceMillis(50);
     server.node.tick();
     assertThat(server.log.waiting).hasSize(1);
@@ -211,14 +211,14 @@ final class ServingTest {
   }
 
   @Test
-  void aClusterIsFoundedOnlyWhenEveryLogHasBegun() {
+  void bootstrapWaitsUntilEveryVoterHasALogEntry() {
     MemoryCoordinator server = new MemoryCoordinator("a");
-    server.log.leads(0, MemoryLog.peer("b", 0, 0), MemoryLog.peer("c", -1, 0));
+    server.log.setLeaderStatus(0, MemoryLog.peer("b", 0, 0), MemoryLog.peer("c", -1, 0));
     server.node.leaderChanged(1, "a");
     server.node.ready(1);
     assertThat(server.log.waiting).isEmpty();
 
-    server.log.leads(0, MemoryLog.peer("b", 0, 0), MemoryLog.peer("c", 0, 0));
+    server.log.setLeaderStatus(0, MemoryLog.peer("b", 0, 0), MemoryLog.peer("c", 0, 0));
     server.ticker.advanceMillis(50);
     server.node.tick();
 
@@ -229,29 +229,29 @@ final class ServingTest {
    * Otherwise an agent would lose the cluster once all its configured coordinators were replaced.
    */
   @Test
-  void whoWantsToKnowTheLeaderIsToldOfNewCoordinatorsToo() {
-    int[] told = new int[1];
-    first.node.leaders(hint -> told[0]++);
-    assertThat(told[0]).isEqualTo(1);
+  void aLeaderWatchIsAlsoNotifiedOfNewCoordinators() {
+    int[] notifications = new int[1];
+    first.node.watchLeader(hint -> notifications[0]++);
+    assertThat(notifications[0]).isEqualTo(1);
 
     cluster.accept(
         new ClusterCommand.RegisterCoordinator(
             new CoordinatorInfo("d", "dir-d", "d:7000", "d:7002", "d:7001", false)));
-    assertThat(told[0]).isEqualTo(2);
+    assertThat(notifications[0]).isEqualTo(2);
 
     cluster.accept(new AgentCommand.OpenSession("agent"));
-    assertThat(told[0]).isEqualTo(2);
+    assertThat(notifications[0]).isEqualTo(2);
   }
 
   @Test
-  void theApplierTellsTheStoreTheIndexOfEveryEntry() {
-    first.node.appliedOwn(cluster.term(), 77);
+  void theStoreRecordsTheIndexOfInternalEntries() {
+    first.node.appliedInternalEntry(cluster.term(), 77);
     assertThat(first.store.appliedIndex).isEqualTo(77);
   }
 
   /** A coordinator of an older version would exit when it applied such an entry. */
   @Test
-  void whatTheFeatureLevelDoesNotKnowIsRefusedByNameAndNeverLogged() {
+  void aSettingAboveTheFeatureLevelIsRejectedBeforeItIsProposed() {
     GroupSpec spec = GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.HISTORY, 3_600_000L));
     Command create = new GroupCommand.CreateGroup("another", spec);
 

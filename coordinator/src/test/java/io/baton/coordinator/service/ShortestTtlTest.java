@@ -16,25 +16,25 @@ import org.junit.jupiter.api.Test;
 class ShortestTtlTest {
   private final ClusterState state = ClusterState.empty();
   private final ShortestTtl shortest = new ShortestTtl(state);
-  private final long byDefault = shortest.millis();
+  private final long defaultTtl = shortest.millis();
   private long rounds;
 
   @Test
-  void itFollowsGroupsAsTheyComeChangeAndGo() {
-    apply(new GroupCommand.CreateGroup("a", ttl(byDefault - 1_000)));
-    apply(new GroupCommand.CreateGroup("b", ttl(byDefault - 2_000)));
-    apply(new GroupCommand.CreateGroup("c", ttl(byDefault - 2_000)));
-    assertThat(shortest.millis()).isEqualTo(byDefault - 2_000);
+  void tracksGroupsAsTheyAreCreatedUpdatedAndDeleted() {
+    apply(new GroupCommand.CreateGroup("a", ttl(defaultTtl - 1_000)));
+    apply(new GroupCommand.CreateGroup("b", ttl(defaultTtl - 2_000)));
+    apply(new GroupCommand.CreateGroup("c", ttl(defaultTtl - 2_000)));
+    assertThat(shortest.millis()).isEqualTo(defaultTtl - 2_000);
 
     apply(new GroupCommand.DeleteGroup("b", 0));
-    assertThat(shortest.millis()).isEqualTo(byDefault - 2_000);
+    assertThat(shortest.millis()).isEqualTo(defaultTtl - 2_000);
 
-    apply(new GroupCommand.UpdateGroup("c", ttl(byDefault + 3_000), 0));
-    assertThat(shortest.millis()).isEqualTo(byDefault - 1_000);
+    apply(new GroupCommand.UpdateGroup("c", ttl(defaultTtl + 3_000), 0));
+    assertThat(shortest.millis()).isEqualTo(defaultTtl - 1_000);
 
     apply(new GroupCommand.DeleteGroup("a", 0));
-    assertThat(shortest.millis()).isEqualTo(byDefault);
-    assertThat(new ShortestTtl(state).millis()).isEqualTo(byDefault);
+    assertThat(shortest.millis()).isEqualTo(defaultTtl);
+    assertThat(new ShortestTtl(state).millis()).isEqualTo(defaultTtl);
   }
 
   private static GroupSpec ttl(long millis) {

@@ -14,18 +14,18 @@ import org.junit.jupiter.api.Test;
 final class StepDownPolicyTest {
   private final StepDownPolicy stepDown = new StepDownPolicy(600);
 
-  private static LogStatus leader(long flushed, LogStatus.LogCopy... peers) {
+  private static LogStatus leader(long flushed, LogStatus.PeerStatus... peers) {
     return new LogStatus(LogStatus.RaftRole.LEADER, 3, "a", 0, 0, flushed, List.of(peers));
   }
 
   @Test
-  void rule10_itAsksOnceNoRoundCommittedForAMaximumElectionTimeout() {
-    assertThat(stepDown.suspicious(TimeUnit.MILLISECONDS.toNanos(600))).isFalse();
-    assertThat(stepDown.suspicious(TimeUnit.MILLISECONDS.toNanos(600) + 1)).isTrue();
+  void rule10_detectsAStallAfterTheMaximumElectionTimeoutWithoutACommit() {
+    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(600))).isFalse();
+    assertThat(stepDown.isStalled(TimeUnit.MILLISECONDS.toNanos(600) + 1)).isTrue();
   }
 
   @Test
-  void rule10_itStepsDownWhereNoMajorityAnswers() {
+  void rule10_stepsDownIfNoMajorityIsReachable() {
     assertThat(stepDown.reason(leader(9, peer("b", 9, 601), peer("c", 9, 2_000))))
         .hasValueSatisfying(
             why -> assertThat(why).contains("no contact with a majority: only 1 of 3"));
@@ -38,24 +38,24 @@ final class StepDownPolicyTest {
   }
 
   @Test
-  void rule10_itStepsDownWhereTheDisksOfAMajorityHavePassedItsOwn() {
+  void rule10_stepsDownIfAMajorityIsAheadOfItsOwnDisk() {
     assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 10, 0))))
         .hasValueSatisfying(why -> assertThat(why).contains("disk has stalled at log index 9"));
   }
 
   @Test
-  void rule10_oneDiskAheadIsNoMajority() {
+  void rule10_staysIfOnlyOnePeerIsAhead() {
     assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 9, 0)))).isEmpty();
   }
 
   @Test
-  void rule10_aDiskThatStallsOnAllThreeIsNoReason() {
+  void rule10_staysIfAllDisksStall() {
     assertThat(stepDown.reason(leader(9, peer("b", 9, 0), peer("c", 9, 0)))).isEmpty();
   }
 
   @Test
-  void rule10_thoseWithoutAVoteDontCount() {
-    LogStatus.LogCopy listener = new LogStatus.LogCopy("d", "d:1", false, 10, 0);
+  void rule10_ignoresNonVoters() {
+    LogStatus.PeerStatus listener = new LogStatus.PeerStatus("d", "d:1", false, 10, 0);
     assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 9, 0), listener))).isEmpty();
     assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 10, 0), listener)))
         .isPresent();
@@ -69,7 +69,7 @@ final class StepDownPolicyTest {
   }
 
   @Test
-  void aFollowerHasNothingToStepDownFrom() {
+  void aFollowerNeverStepsDown() {
     LogStatus follower = new LogStatus(LogStatus.RaftRole.FOLLOWER, 3, "b", 0, 0, 9, List.of());
     assertThat(stepDown.reason(follower)).isEmpty();
   }

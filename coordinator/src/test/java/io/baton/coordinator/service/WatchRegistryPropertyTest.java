@@ -26,7 +26,7 @@ import net.jqwik.api.constraints.Size;
  */
 final class WatchRegistryPropertyTest {
   /** The steps that a run is generated from. */
-  enum Happening {
+  enum Action {
     EVENT,
     EVENT_OF_THE_GROUP,
     MANY_EVENTS,
@@ -39,18 +39,18 @@ final class WatchRegistryPropertyTest {
   }
 
   @Property(tries = 300)
-  void everyEventIsDeliveredOnceAndInOrderOrTheClientIsToldCompacted(
-      @ForAll @Size(min = 1, max = 120) List<Happening> steps,
+  void everyEventIsDeliveredOnceAndInOrderUnlessTheHistoryIsCompacted(
+      @ForAll @Size(min = 1, max = 120) List<Action> steps,
       @ForAll @IntRange(min = 1, max = 40) int from,
       @ForAll boolean filtered) {
-    Run history = new Run(from, filtered ? "h" : "");
-    steps.forEach(history::take);
-    history.take(Happening.SINK_TAKES_ALL);
-    List<HistoryEvent> expected = history.expected();
-    if (history.compacted()) {
-      assertThat(expected).startsWith(history.received.toArray(new HistoryEvent[0]));
+    Run run = new Run(from, filtered ? "h" : "");
+    steps.forEach(run::perform);
+    run.perform(Action.SINK_TAKES_ALL);
+    List<HistoryEvent> expected = run.expected();
+    if (run.compacted()) {
+      assertThat(expected).startsWith(run.received.toArray(new HistoryEvent[0]));
     } else {
-      assertThat(history.received).isEqualTo(expected);
+      assertThat(run.received).isEqualTo(expected);
     }
   }
 
@@ -77,24 +77,24 @@ final class WatchRegistryPropertyTest {
       subscription = watches.open(from, group, sink, () -> state, now);
     }
 
-    void take(Happening step) {
+    void perform(Action step) {
       switch (step) {
-        case EVENT -> happens(1);
-        case EVENT_OF_THE_GROUP -> change();
-        case MANY_EVENTS -> happens(700);
-        case SINK_STALLS -> sink.room = 0;
-        case SINK_TAKES_ONE -> takes(1);
-        case SINK_TAKES_ALL -> takes(Integer.MAX_VALUE);
+        case EVENT -> produceEvents(1);
+        case EVENT_OF_THE_GROUP -> updateGroup();
+        case MANY_EVENTS -> produceEvents(700);
+        case SINK_STALLS -> sink.capacity = 0;
+        case SINK_TAKES_ONE -> acceptBatches(1);
+        case SINK_TAKES_ALL -> acceptBatches(Integer.MAX_VALUE);
         case TIME_PASSES -> now += 600_000_000;
         case CLIENT_RESUMES -> resume();
-        case SNAPSHOT_INSTALLED -> installed();
+        case SNAPSHOT_INSTALLED -> installSnapshot();
       }
       watches.pump(state, now);
       received.addAll(sink.events);
       sink.events.clear();
     }
 
-    private void happens(int events) {
+    private void produceEvents(int events) {
       for (int i = 0; i < events; i++) {
         apply(new AgentCommand.OpenSession("agent"));
         if (i % 10 == 0) {
@@ -104,17 +104,17 @@ final class WatchRegistryPropertyTest {
     }
 
     /** Updates the group with a different TTL each time, so that every call produces an event. */
-    private void change() {
+    private void updateGroup() {
       long ttlMillis = 5_000 + rounds;
       apply(new GroupCommand.UpdateGroup("h", GroupSpec.DEFAULT.withTtlMillis(ttlMillis), 0));
     }
 
     private void apply(Command command) {
-      RoundResult result = written(command);
+      RoundResult result = applyAndStore(command);
       watches.add(result.events());
     }
 
-    private RoundResult written(Command command) {
+    private RoundResult applyAndStore(Command command) {
       RoundId id = new RoundId(new UUID(0, 1), ++rounds);
       RoundResult result =
           state.apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(command))));
@@ -129,8 +129,8 @@ final class WatchRegistryPropertyTest {
       return result;
     }
 
-    private void takes(int batches) {
-      sink.room = batches;
+    private void acceptBatches(int batches) {
+      sink.capacity = batches;
       subscription.resume();
     }
 
@@ -138,17 +138,17 @@ final class WatchRegistryPropertyTest {
     private void resume() {
       subscription.cancel();
       received.addAll(sink.events);
-      next = Math.max(next, sink.reached + 1);
+      next = Math.max(next, sink.lastRevision + 1);
       sink = new RecordingSink();
       subscription = watches.open(next, group, sink, () -> state, now);
     }
 
     /** Simulates a coordinator that missed some rounds and caught up by installing a snapshot. */
-    private void installed() {
+    private void installSnapshot() {
       for (int i = 0; i < 5; i++) {
-        written(new AgentCommand.OpenSession("agent"));
+        applyAndStore(new AgentCommand.OpenSession("agent"));
       }
-      watches.forgetRecent();
+      watches.clearRecentEvents();
     }
 
     boolean compacted() {

@@ -25,7 +25,7 @@ final class WatchRegistryTest {
   }
 
   /** Opens sessions. Each one produces a single event. */
-  private void open(int sessions) {
+  private void openSessions(int sessions) {
     for (int i = 0; i < sessions; i++) {
       cluster.accept(new AgentCommand.OpenSession("agent"));
     }
@@ -40,22 +40,22 @@ final class WatchRegistryTest {
   }
 
   @Test
-  void aWatchFromARevisionGetsThePastAndTheFutureOnceAndInOrder() {
-    open(5);
+  void aWatchFromARevisionGetsPastAndNewEventsOnceAndInOrder() {
+    openSessions(5);
     watch(1);
     assertThat(sink.revisions()).isEqualTo(revisions(1, revision()));
-    open(5);
+    openSessions(5);
     assertThat(sink.revisions()).isEqualTo(revisions(1, revision()));
-    assertThat(sink.reached).isEqualTo(revision());
+    assertThat(sink.lastRevision).isEqualTo(revision());
   }
 
   @Test
-  void aWatchFromZeroGetsWhatHappensNext() {
-    open(1);
+  void aWatchFromZeroGetsOnlyNewEvents() {
+    openSessions(1);
     long before = revision();
     watch(0);
     assertThat(sink.events).isEmpty();
-    open(2);
+    openSessions(2);
     assertThat(sink.revisions()).isEqualTo(revisions(before + 1, before + 2));
   }
 
@@ -63,33 +63,33 @@ final class WatchRegistryTest {
   void aWatchFromAFutureRevisionWaitsForIt() {
     long from = revision() + 3;
     watch(from);
-    open(2);
+    openSessions(2);
     assertThat(sink.events).isEmpty();
-    open(2);
+    openSessions(2);
     assertThat(sink.revisions()).containsExactly(from, from + 1);
   }
 
   @Test
-  void aSlowSinkGetsEverythingOnceItTakesMore() {
+  void aSlowSinkGetsAllEventsOnceItIsReadyAgain() {
     CoordinatorApi.Subscription subscription = watch(1);
     long before = revision();
-    sink.room = 0;
-    open(450);
+    sink.capacity = 0;
+    openSessions(450);
     assertThat(sink.revisions()).isEqualTo(revisions(1, before));
-    sink.room = 1;
+    sink.capacity = 1;
     subscription.resume();
     assertThat(sink.revisions().size()).as("one batch").isBetween((int) before + 1, 300);
-    sink.room = Integer.MAX_VALUE;
+    sink.capacity = Integer.MAX_VALUE;
     subscription.resume();
     assertThat(sink.revisions()).isEqualTo(revisions(1, revision()));
   }
 
   @Test
-  void aSlowSinkMissesNothingThatIsNoLongerAmongTheNewest() {
+  void aSlowSinkGetsEventsThatHaveLeftTheRecentEventsCache() {
     CoordinatorApi.Subscription subscription = watch(1);
-    sink.room = 0;
-    open(2_500);
-    sink.room = Integer.MAX_VALUE;
+    sink.capacity = 0;
+    openSessions(2_500);
+    sink.capacity = Integer.MAX_VALUE;
     subscription.resume();
     assertThat(sink.revisions()).isEqualTo(revisions(1, revision()));
   }
@@ -98,7 +98,7 @@ final class WatchRegistryTest {
   void aWatchThatKeepsUpNeverReadsTheStore() {
     watch(0);
     int reads = leader.store.reads;
-    open(50);
+    openSessions(50);
     assertThat(leader.store.reads).isEqualTo(reads);
     assertThat(sink.events).hasSize(50);
   }
@@ -106,39 +106,39 @@ final class WatchRegistryTest {
   @Test
   void aWatchResumesAfterTheLastRevisionItReached() {
     CoordinatorApi.Subscription first = watch(1);
-    open(3);
+    openSessions(3);
     first.cancel();
-    open(3);
+    openSessions(3);
     RecordingSink second = new RecordingSink();
-    leader.node.watch(sink.reached + 1, "", second);
-    assertThat(second.revisions()).isEqualTo(revisions(sink.reached + 1, revision()));
+    leader.node.watch(sink.lastRevision + 1, "", second);
+    assertThat(second.revisions()).isEqualTo(revisions(sink.lastRevision + 1, revision()));
   }
 
   @Test
-  void aWatchOfOneGroupGetsNoOthersEvents() {
+  void aFilteredWatchGetsOnlyTheEventsOfItsGroup() {
     leader.node.watch(1, "h", sink);
-    open(3);
+    openSessions(3);
     assertThat(sink.events).isEmpty();
     cluster.accept(new GroupCommand.CreateGroup("h", GroupSpec.DEFAULT));
-    open(3);
+    openSessions(3);
     assertThat(sink.events)
         .extracting(HistoryEvent::type)
         .containsExactly(HistoryEvent.Type.GROUP_CREATED);
   }
 
   @Test
-  void aFilteredWatchReachesBeyondWhatItWasNotTold() {
+  void aFilteredWatchAdvancesPastSkippedEvents() {
     leader.node.watch(1, "h", sink);
-    open(3);
+    openSessions(3);
     cluster.run(1_100);
-    assertThat(sink.reached).isEqualTo(revision());
+    assertThat(sink.lastRevision).isEqualTo(revision());
   }
 
   @Test
-  void aWatchThatHistoryNoLongerReachesIsToldCompactedAndNothingMore() {
+  void aWatchBehindTheHistoryReceivesCompactedAndNothingElse() {
     CoordinatorApi.Subscription slow = watch(1);
-    sink.room = 0;
-    open(10_050);
+    sink.capacity = 0;
+    openSessions(10_050);
     long floor = leader.state().cluster().compactedRevision();
     assertThat(floor).isGreaterThan(1);
     RecordingSink late = new RecordingSink();
@@ -148,15 +148,15 @@ final class WatchRegistryTest {
     RecordingSink inTime = new RecordingSink();
     leader.node.watch(floor + 1, "", inTime);
     assertThat(inTime.revisions()).isEqualTo(revisions(floor + 1, revision()));
-    sink.room = Integer.MAX_VALUE;
+    sink.capacity = Integer.MAX_VALUE;
     slow.resume();
     slow.resume();
-    open(1);
+    openSessions(1);
     assertThat(sink.compacted).hasSize(1);
   }
 
   @Test
-  void aSilentWatchHasAHeartbeatASecondWithTheAppliedRevision() {
+  void anIdleWatchGetsOneHeartbeatPerSecondWithTheAppliedRevision() {
     watch(0);
     assertThat(sink.heartbeats)
         .as("the first heartbeat is sent immediately")
@@ -168,7 +168,7 @@ final class WatchRegistryTest {
   @Test
   void aSinkThatIsNotReadyGetsNoHeartbeat() {
     watch(0);
-    sink.room = 0;
+    sink.capacity = 0;
     cluster.run(3_050);
     assertThat(sink.heartbeats).hasSize(1);
   }
@@ -180,14 +180,14 @@ final class WatchRegistryTest {
         0,
         "",
         new CoordinatorApi.WatchSink() {
-          private long askedNanos;
-          private int asked;
+          private long lastCheckNanos;
+          private int checks;
 
           @Override
-          public boolean ready() {
-            asked = askedNanos == leader.ticker.nanos() ? asked + 1 : 0;
-            askedNanos = leader.ticker.nanos();
-            return asked % 2 == 1;
+          public boolean isReady() {
+            checks = lastCheckNanos == leader.ticker.nanos() ? checks + 1 : 0;
+            lastCheckNanos = leader.ticker.nanos();
+            return checks % 2 == 1;
           }
 
           @Override
@@ -210,7 +210,7 @@ final class WatchRegistryTest {
     CoordinatorApi.Subscription subscription = watch(0);
     subscription.cancel();
     subscription.cancel();
-    open(1);
+    openSessions(1);
     cluster.run(1_500);
     subscription.resume();
     assertThat(sink.events).isEmpty();
@@ -227,7 +227,7 @@ final class WatchRegistryTest {
             "",
             new CoordinatorApi.WatchSink() {
               @Override
-              public boolean ready() {
+              public boolean isReady() {
                 return true;
               }
 
@@ -243,7 +243,7 @@ final class WatchRegistryTest {
               public void compacted(long compactedRevision) {}
             });
     watch(0);
-    open(3);
+    openSessions(3);
     assertThat(once.events).hasSize(1);
     assertThat(sink.events).hasSize(3);
   }
@@ -252,22 +252,22 @@ final class WatchRegistryTest {
   void aFollowerServesWatches() {
     long before = revision();
     follower.node.watch(0, "", sink);
-    open(4);
+    openSessions(4);
     assertThat(sink.revisions()).isEqualTo(revisions(before + 1, before + 4));
     cluster.run(1_100);
     assertThat(sink.heartbeats).isNotEmpty();
   }
 
   @Test
-  void aWatchGoesOnWithoutAGapWhereASnapshotWasInstalled() {
+  void aWatchContinuesWithoutAGapAfterASnapshotIsInstalled() {
     long before = revision();
     follower.node.watch(0, "", sink);
-    open(2);
+    openSessions(2);
     follower.cutOff = true;
-    open(5);
+    openSessions(5);
     follower.cutOff = false;
     cluster.install(leader, follower);
-    open(2);
+    openSessions(2);
     assertThat(sink.revisions()).isEqualTo(revisions(before + 1, before + 9));
   }
 
@@ -275,9 +275,9 @@ final class WatchRegistryTest {
   void aWatchSurvivesAChangeOfLeader() {
     long before = revision();
     watch(0);
-    open(2);
+    openSessions(2);
     cluster.elect(follower);
-    open(2);
+    openSessions(2);
     assertThat(sink.revisions()).isEqualTo(revisions(before + 1, before + 4));
   }
 }

@@ -29,7 +29,7 @@ final class CoordinatorsTest {
   }
 
   @Test
-  void theFirstCommandSaysWhoTheClusterIs() {
+  void bootstrapSetsTheClusterIdAndRegistersTheCoordinators() {
     assertThat(cluster.types()).containsExactly(CLUSTER_FOUNDED, COORDINATOR_REGISTERED);
     assertThat(cluster.state().cluster().id()).isEqualTo("c-1");
     assertThat(cluster.state().cluster().revision()).isEqualTo(2);
@@ -37,8 +37,8 @@ final class CoordinatorsTest {
   }
 
   @Test
-  void aClusterIsFoundedOnce() {
-    cluster.refuse(
+  void aClusterIsBootstrappedOnlyOnce() {
+    cluster.assertRejected(
         Code.ALREADY_EXISTS,
         "cluster_id",
         new ClusterCommand.Found("c-2", 60_000, 5_000, List.of()));
@@ -65,7 +65,7 @@ final class CoordinatorsTest {
   }
 
   @Test
-  void aCoordinatorMayMove() {
+  void aCoordinatorCanChangeItsAddresses() {
     CoordinatorInfo moved = new CoordinatorInfo("n1", "dir-1", "elsewhere:7000", "r", "h", false);
 
     cluster.accept(new ClusterCommand.RegisterCoordinator(moved));
@@ -81,9 +81,9 @@ final class CoordinatorsTest {
     CoordinatorInfo atItsApiPort =
         new CoordinatorInfo("n3", "dir-3", N1.apiAddress(), "n3:7002", "n3:7001", false);
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.PRECONDITION, "raft_address", new ClusterCommand.RegisterCoordinator(atItsRaftPort));
-    cluster.refuse(
+    cluster.assertRejected(
         Code.PRECONDITION, "api_address", new ClusterCommand.RegisterCoordinator(atItsApiPort));
 
     cluster.accept(new ClusterCommand.RegisterCoordinator(N2));
@@ -93,7 +93,7 @@ final class CoordinatorsTest {
 
   @Test
   void anIdIsNeverGivenToAnotherDirectory() {
-    cluster.refuse(
+    cluster.assertRejected(
         Code.ALREADY_EXISTS,
         "id",
         new ClusterCommand.RegisterCoordinator(coordinator("n1", "dir-9")));
@@ -104,24 +104,24 @@ final class CoordinatorsTest {
     cluster.accept(new ClusterCommand.RetireCoordinator("n1"));
     assertThat(cluster.types()).containsExactly(COORDINATOR_RETIRED);
 
-    cluster.refuse(Code.ALREADY_EXISTS, "id", new ClusterCommand.RegisterCoordinator(N1));
+    cluster.assertRejected(Code.ALREADY_EXISTS, "id", new ClusterCommand.RegisterCoordinator(N1));
     cluster.accept(new ClusterCommand.RetireCoordinator("n1"));
     assertThat(cluster.events()).isEmpty();
   }
 
   @Test
   void anUnknownCoordinatorCanNotRetire() {
-    cluster.refuse(Code.NOT_FOUND, "id", new ClusterCommand.RetireCoordinator("n9"));
+    cluster.assertRejected(Code.NOT_FOUND, "id", new ClusterCommand.RetireCoordinator("n9"));
   }
 
   @Test
-  void aLeaderSuspectsItselfOnceATerm() {
+  void aMassSessionLossIsReportedAtMostOncePerTerm() {
     cluster.accept(new LeaderCommand.SuspectSelf("n1", 4, 12, 20));
     assertThat(cluster.types()).containsExactly(LEADER_SUSPECTED_ITSELF);
     assertThat(cluster.state().cluster().suspectedTerm()).isEqualTo(4);
 
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n1", 4, 12, 20));
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n2", 3, 12, 20));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n1", 4, 12, 20));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n2", 3, 12, 20));
     cluster.accept(new LeaderCommand.SuspectSelf("n2", 5, 12, 20));
   }
 

@@ -26,7 +26,7 @@ final class FailoverDocTest {
   private static final Pattern ROW = Pattern.compile("\\| `([A-Z_]+)` \\| (.*) \\|");
 
   @Test
-  void thePageHasTheRulesInTheirOrder() throws IOException {
+  void thePageListsTheRulesInOrder() throws IOException {
     List<String> rows = new ArrayList<>();
     for (String line : Files.readAllLines(PAGE)) {
       Matcher row = ROW.matcher(line);
@@ -41,13 +41,13 @@ final class FailoverDocTest {
                 .flatMap(
                     kind ->
                         Arrays.stream(FailoverRule.values())
-                            .filter(r -> r.kind() == kind && !r.retired()))
+                            .filter(r -> r.kind() == kind && !r.isRetired()))
                 .map(rule -> rule + ": " + rule.text())
                 .toList());
   }
 
   @Test
-  void everyRuleHappensInATranscript() throws IOException {
+  void everyRuleAppearsInATranscript() throws IOException {
     String all;
     try (Stream<Path> files = Files.list(SCENARIOS)) {
       all = files.map(FailoverDocTest::read).collect(Collectors.joining());
@@ -57,7 +57,7 @@ final class FailoverDocTest {
     assertThat(words)
         .containsAll(
             Stream.of(FailoverRule.values())
-                .filter(r -> !r.retired())
+                .filter(r -> !r.isRetired())
                 .map(FailoverRule::name)
                 .toList());
   }

@@ -35,22 +35,22 @@ final class GroupsTest {
   }
 
   @Test
-  void aNameIsGivenOnce() {
+  void aDuplicateNameIsRejected() {
     cluster.create("orders");
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.ALREADY_EXISTS, "name", new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT));
   }
 
   @Test
   void anUnknownGroupCanNeitherBeChangedNorDeleted() {
-    cluster.refuse(
+    cluster.assertRejected(
         Code.NOT_FOUND, "name", new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0));
-    cluster.refuse(Code.NOT_FOUND, "name", new GroupCommand.DeleteGroup("orders", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "name", new GroupCommand.DeleteGroup("orders", 0));
   }
 
   @Test
-  void anUpdateTakesANewSpecRevision() {
+  void anUpdateAdvancesTheSpecRevision() {
     cluster.create("orders");
 
     long changed = cluster.changeTtl("orders", 7_000);
@@ -62,7 +62,7 @@ final class GroupsTest {
   }
 
   @Test
-  void anUpdateTellsEveryMemberItsOrdersAnew() {
+  void anUpdateResendsEveryMembersAssignment() {
     cluster.create("orders");
     long first = cluster.member("db-1");
     long second = cluster.member("db-2");
@@ -86,10 +86,10 @@ final class GroupsTest {
     long created = cluster.create("orders");
     GroupSpec slower = GroupSpec.DEFAULT.withTtlMillis(9_000);
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.CONFLICT, "if_revision", new GroupCommand.UpdateGroup("orders", slower, created + 1));
     cluster.accept(new GroupCommand.UpdateGroup("orders", slower, created));
-    cluster.refuse(
+    cluster.assertRejected(
         Code.CONFLICT,
         "if_revision",
         new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, created));
@@ -99,7 +99,7 @@ final class GroupsTest {
   void aDeletionComparesTheSpecRevisionItWasGiven() {
     long created = cluster.create("orders");
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.CONFLICT, "if_revision", new GroupCommand.DeleteGroup("orders", created + 1));
     cluster.accept(new GroupCommand.DeleteGroup("orders", created));
   }
@@ -138,7 +138,7 @@ final class GroupsTest {
     Lease lease = cluster.lease("orders");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.ALREADY_EXISTS, "name", new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT));
     cluster.accept(StateFixture.stopped(lease));
 
@@ -170,17 +170,17 @@ final class GroupsTest {
   }
 
   @Test
-  void aGroupThatIsBeingDeletedTakesNoCommands() {
+  void aGroupThatIsBeingDeletedRejectsCommands() {
     cluster.create("orders");
     cluster.member("db-1");
     long other = cluster.open("agent-2");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
-    cluster.refuse(Code.NOT_FOUND, "group", JoinBuilder.of(other, "orders", "db-2").build());
-    cluster.refuse(
+    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(other, "orders", "db-2").build());
+    cluster.assertRejected(
         Code.NOT_FOUND, "name", new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0));
-    cluster.refuse(Code.NOT_FOUND, "name", new GroupCommand.DeleteGroup("orders", 0));
-    cluster.refuse(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("orders", 0, "", "", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "name", new GroupCommand.DeleteGroup("orders", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("orders", 0, "", "", 0));
   }
 
   @Test

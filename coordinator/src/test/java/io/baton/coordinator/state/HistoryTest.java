@@ -50,27 +50,27 @@ final class HistoryTest {
 
   @Test
   void theLast10000EventsAreKept() {
-    opened(StateLimits.EVENTS_KEPT);
+    openSessions(StateLimits.EVENTS_KEPT);
     assertThat(cluster.state().cluster().compactedRevision()).isZero();
 
-    opened(1);
+    openSessions(1);
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(1);
     assertThat(cluster.last().touched()).containsKey(ClusterInfo.KEY);
 
-    opened(41);
+    openSessions(41);
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(42);
   }
 
   @Test
-  void theFloorStandsWhereNothingHappens() {
-    opened(StateLimits.EVENTS_KEPT + 7);
+  void anEmptyRoundDoesNotAdvanceTheCompactedRevision() {
+    openSessions(StateLimits.EVENTS_KEPT + 7);
     cluster.round(List.of());
 
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(7);
     assertThat(cluster.last().touched()).isEmpty();
   }
 
-  private void opened(int times) {
+  private void openSessions(int times) {
     CommandRequest[] requests = new CommandRequest[times];
     java.util.Arrays.fill(requests, CommandRequest.of(new AgentCommand.OpenSession("agent")));
     cluster.round(List.of(), requests);
@@ -79,13 +79,13 @@ final class HistoryTest {
   // ------------------------------------------------------------------ retained history (level 2)
 
   @Test
-  void whoWasActiveAndWhatOperatorsDidOutlivesTheNewestEvents() {
-    raise();
+  void retainedEventsSurviveCompaction() {
+    raiseLevel();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
-    opened(StateLimits.EVENTS_KEPT);
+    openSessions(StateLimits.EVENTS_KEPT);
 
-    HistoryRetention orders = chronicle();
+    HistoryRetention orders = retention();
     assertThat(orders.pages()).hasSize(1);
     assertThat(orders.oldest().events()).isEqualTo(2);
     assertThat(cluster.state().cluster().compactedRevision())
@@ -94,8 +94,8 @@ final class HistoryTest {
   }
 
   @Test
-  void theSlotsOfAShardedGroupUseNothingUp() {
-    raise();
+  void theInitialGrantsOfAShardedGroupAreNotRetained() {
+    raiseLevel();
     cluster.create("shards", GroupSpec.of(GroupMode.SHARDED, 64));
     cluster.member("shards", "a", "a-1", "");
     cluster.accept(
@@ -110,8 +110,8 @@ final class HistoryTest {
   }
 
   @Test
-  void ofAFailoverOfSharedSlotsTheFirstGrantLasts() {
-    raise();
+  void onlyTheFirstGrantOfAShardedFailoverIsRetained() {
+    raiseLevel();
     long dead = shards(64, "a", "b").get(0);
     cluster.accept(cluster.expiry(dead, "shards"));
 
@@ -123,10 +123,10 @@ final class HistoryTest {
 
   @Test
   void aRollingRestartOf1024SlotsMovesNoneAndLeavesOthersHistoryAlone() {
-    raise();
+    raiseLevel();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
-    HistoryRetention before = chronicle();
+    HistoryRetention before = retention();
     List<Long> sessions = shards(1_024, "a", "b", "c");
     Map<Integer, String> holders = holders();
 
@@ -140,8 +140,8 @@ final class HistoryTest {
     assertThat(holders()).isEqualTo(holders);
     assertThat(cluster.state().cluster().compactedRevision())
         .isGreaterThan(before.oldest().revision());
-    assertThat(chronicle()).isEqualTo(before);
-    HistoryRetention shards = Objects.requireNonNull(cluster.state().chronicles().get("shards"));
+    assertThat(retention()).isEqualTo(before);
+    HistoryRetention shards = Objects.requireNonNull(cluster.state().historyRetentions().get("shards"));
     assertThat(shards.pages()).hasSize(1);
   }
 
@@ -154,11 +154,11 @@ final class HistoryTest {
     }
     PendingDelay gather =
         Objects.requireNonNull(
-            cluster.state().waitOf(PendingDelay.keyOf("shards", PendingDelay.Kind.GATHER, 0)),
+            cluster.state().pendingDelay(PendingDelay.keyOf("shards", PendingDelay.Kind.GATHER, 0)),
             "gathers");
     cluster.accept(
         new LeaderCommand.WaitOver("shards", PendingDelay.Kind.GATHER, 0, gather.revision()));
-    sessions.forEach(session -> together(leases(session).map(StateFixture::started)));
+    sessions.forEach(session -> applyInOneRound(leases(session).map(StateFixture::started)));
     return sessions;
   }
 
@@ -167,15 +167,15 @@ final class HistoryTest {
     long joined = cluster.membership(session, "shards").joinRevision();
     cluster.accept(new AgentCommand.Returns(session, "shards", joined));
     cluster.ready(session, "shards", Readiness.SYNCING);
-    together(leases(session).map(lease -> StateFixture.lapsed(lease, Cause.LEFT)));
-    together(leases(session).map(StateFixture::stopped));
+    applyInOneRound(leases(session).map(lease -> StateFixture.lapsed(lease, Cause.LEFT)));
+    applyInOneRound(leases(session).map(StateFixture::stopped));
     cluster.accept(new AgentCommand.Leave(session, "shards", joined));
     long next = cluster.member("shards", member, incarnation, "");
-    together(leases(next).map(StateFixture::started));
+    applyInOneRound(leases(next).map(StateFixture::started));
     return next;
   }
 
-  private void together(Stream<? extends Command> commands) {
+  private void applyInOneRound(Stream<? extends Command> commands) {
     CommandRequest[] requests = commands.map(CommandRequest::of).toArray(CommandRequest[]::new);
     assertThat(cluster.round(List.of(), requests).outcomes())
         .isNotEmpty()
@@ -197,50 +197,50 @@ final class HistoryTest {
   }
 
   @Test
-  void ofGroupsThatAreGoneOnlyTheLatestHaveAHistory() {
-    raise();
+  void onlyRecentlyRemovedGroupsKeepTheirHistory() {
+    raiseLevel();
     cluster.create("long-lived");
-    for (int i = 0; i < StateLimits.GONE_GROUPS_KEPT + 2; i++) {
+    for (int i = 0; i < StateLimits.REMOVED_GROUPS_KEPT + 2; i++) {
       cluster.create("branch-" + i);
       cluster.accept(new GroupCommand.DeleteGroup("branch-" + i, 0));
     }
 
-    assertThat(cluster.state().chronicles())
-        .hasSize(StateLimits.GONE_GROUPS_KEPT + 1)
+    assertThat(cluster.state().historyRetentions())
+        .hasSize(StateLimits.REMOVED_GROUPS_KEPT + 1)
         .doesNotContainKeys("branch-0", "branch-1")
         .containsKey("branch-2");
 
     cluster.accept(new GroupCommand.DeleteGroup("long-lived", 0));
-    assertThat(cluster.state().chronicles())
+    assertThat(cluster.state().historyRetentions())
         .containsKey("long-lived")
         .doesNotContainKey("branch-2");
   }
 
   @Test
-  void aGroupsOldestPageGoesWhereThereAreTooMany() {
-    raise();
+  void aGroupsOldestPageIsDiscardedAtThePageLimit() {
+    raiseLevel();
     cluster.create("orders");
-    for (int i = 0; i < StateLimits.PAGES_KEPT * StateLimits.EVENTS_A_PAGE / 2; i++) {
+    for (int i = 0; i < StateLimits.PAGES_KEPT * StateLimits.EVENTS_PER_PAGE / 2; i++) {
       cluster.accept(new OperatorCommand.Pause("orders", 0));
       cluster.accept(new OperatorCommand.Resume("orders"));
     }
 
-    HistoryRetention orders = chronicle();
+    HistoryRetention orders = retention();
     assertThat(orders.pages()).hasSize(StateLimits.PAGES_KEPT);
-    assertThat(orders.oldest().revision()).isGreaterThan(StateLimits.EVENTS_A_PAGE);
+    assertThat(orders.oldest().revision()).isGreaterThan(StateLimits.EVENTS_PER_PAGE);
   }
 
   @Test
-  void thePageThatTheLeaderFoundTooOldIsForgotten() {
-    raise();
+  void theLeaderCanDiscardOnlyTheOldestPage() {
+    raiseLevel();
     cluster.create("orders");
-    long page = chronicle().oldest().revision();
+    long page = retention().oldest().revision();
 
     assertThat(cluster.send(new LeaderCommand.Forget("orders", page - 1)))
         .isInstanceOf(Outcome.Rejected.class);
     cluster.accept(new LeaderCommand.Forget("orders", page));
 
-    assertThat(cluster.state().chronicles()).doesNotContainKey("orders");
+    assertThat(cluster.state().historyRetentions()).doesNotContainKey("orders");
     assertThat(cluster.last().touched())
         .containsEntry(HistoryRetention.keyOf("orders"), Optional.empty());
   }
@@ -251,17 +251,17 @@ final class HistoryTest {
     cluster.accept(new ClusterCommand.Found("c", 60_000, 5_000, List.of(), now));
     assertThat(cluster.event(HistoryEvent.Type.CLUSTER_FOUNDED).revision()).isEqualTo(now);
 
-    opened(StateLimits.EVENTS_KEPT - 1);
+    openSessions(StateLimits.EVENTS_KEPT - 1);
     assertThat(cluster.state().cluster().compactedRevision()).isZero();
-    opened(1);
+    openSessions(1);
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(now);
   }
 
-  private void raise() {
+  private void raiseLevel() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
   }
 
-  private HistoryRetention chronicle() {
-    return Objects.requireNonNull(cluster.state().chronicles().get("orders"));
+  private HistoryRetention retention() {
+    return Objects.requireNonNull(cluster.state().historyRetentions().get("orders"));
   }
 }

@@ -20,7 +20,7 @@ public final class JoinBuilder {
   private String address = "10.0.0.1:80";
   private Map<String, String> metadata = Map.of();
   private MemberLocation site = MemberLocation.UNKNOWN;
-  private boolean sharesOut = true;
+  private boolean supportsShards = true;
   private boolean runsChecks = true;
   private Readiness readiness = Readiness.READY;
   private long stoppedEpoch;
@@ -62,8 +62,8 @@ public final class JoinBuilder {
     return this;
   }
 
-  JoinBuilder knowingOneSlotOnly() {
-    sharesOut = false;
+  JoinBuilder withoutShardSupport() {
+    supportsShards = false;
     return this;
   }
 
@@ -77,7 +77,7 @@ public final class JoinBuilder {
     return this;
   }
 
-  public JoinBuilder being(Readiness newReadiness) {
+  public JoinBuilder withReadiness(Readiness newReadiness) {
     readiness = newReadiness;
     return this;
   }
@@ -103,7 +103,7 @@ public final class JoinBuilder {
         address,
         metadata,
         site,
-        sharesOut,
+        supportsShards,
         runsChecks,
         readiness,
         stoppedEpoch,

@@ -58,12 +58,12 @@ final class LeasesTest {
     long e = lease.epoch();
     cluster.create("mail");
 
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1));
     cluster.accept(new AgentCommand.Stopped(s, "orders", 0, e));
   }
 
@@ -72,19 +72,19 @@ final class LeasesTest {
     long s = lease.session();
     long e = lease.epoch();
 
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1));
-    cluster.refuse(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
-    cluster.refuse(
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
+    cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Lapsed(s, "orders", 0, e + 1, Cause.LAPSED, ""));
-    cluster.refuse(
+    cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Lapsed(s + 1, "orders", 0, e, Cause.LAPSED, ""));
   }
 
   @Test
-  void stoppedOfALeaseThatEndedIsRefusedSoThatItIsNotRepeatedForEver() {
+  void aStopReportForAnEndedLeaseIsRejectedSoThatTheAgentStopsResendingIt() {
     cluster.accept(StateFixture.stopped(lease));
 
-    cluster.refuse(Code.NOT_FOUND, "epoch", StateFixture.stopped(lease));
+    cluster.assertRejected(Code.NOT_FOUND, "epoch", StateFixture.stopped(lease));
   }
 
   @Test
@@ -132,7 +132,7 @@ final class LeasesTest {
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
     assertThat(cluster.lease("orders").epoch()).isGreaterThan(lease.epoch());
     assertThat(cluster.lease("orders").started()).isFalse();
-    assertThat(cluster.lease("orders").revoked()).isFalse();
+    assertThat(cluster.lease("orders").isRevoked()).isFalse();
   }
 
   @Test
@@ -148,27 +148,27 @@ final class LeasesTest {
   }
 
   @Test
-  void aForcedMoveNamesEpochAndRevocation() {
-    cluster.refuse(Code.CONFLICT, "", cluster.force(lease));
+  void aForcedMoveMustMatchTheEpochAndTheRevocation() {
+    cluster.assertRejected(Code.CONFLICT, "", cluster.force(lease));
     cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
-    LeaderCommand.ForceFree right = cluster.force(cluster.lease("orders"));
+    LeaderCommand.ForceFree valid = cluster.force(cluster.lease("orders"));
 
-    cluster.refuse(Code.CONFLICT, "", forced("orders", 0, right.epoch() + 1, right));
-    cluster.refuse(Code.CONFLICT, "", forced("orders", 1, right.epoch(), right));
-    cluster.refuse(Code.CONFLICT, "", forced("nowhere", 0, right.epoch(), right));
-    cluster.refuse(
+    cluster.assertRejected(Code.CONFLICT, "", forced("orders", 0, valid.epoch() + 1, valid));
+    cluster.assertRejected(Code.CONFLICT, "", forced("orders", 1, valid.epoch(), valid));
+    cluster.assertRejected(Code.CONFLICT, "", forced("nowhere", 0, valid.epoch(), valid));
+    cluster.assertRejected(
         Code.CONFLICT,
         "",
         new LeaderCommand.ForceFree(
-            "orders", 0, right.epoch(), right.revokedRevision() + 1, right.specRevision()));
-    cluster.accept(right);
-    cluster.refuse(Code.CONFLICT, "", right);
+            "orders", 0, valid.epoch(), valid.revokedRevision() + 1, valid.specRevision()));
+    cluster.accept(valid);
+    cluster.assertRejected(Code.CONFLICT, "", valid);
   }
 
   private static LeaderCommand.ForceFree forced(
-      String group, int slot, long epoch, LeaderCommand.ForceFree like) {
+      String group, int slot, long epoch, LeaderCommand.ForceFree template) {
     return new LeaderCommand.ForceFree(
-        group, slot, epoch, like.revokedRevision(), like.specRevision());
+        group, slot, epoch, template.revokedRevision(), template.specRevision());
   }
 
   @Test
@@ -177,7 +177,7 @@ final class LeasesTest {
     LeaderCommand.ForceFree force = cluster.force(cluster.lease("orders"));
     cluster.changeTtl("orders", 9_000);
 
-    cluster.refuse(Code.CONFLICT, "", force);
+    cluster.assertRejected(Code.CONFLICT, "", force);
     cluster.accept(cluster.force(cluster.lease("orders")));
   }
 }

@@ -25,12 +25,12 @@ final class LocksTest {
   private static final String NAME = "Reports/TaskScheduler_dailyReport";
   private static final int SHARED = Integer.MAX_VALUE;
 
-  private final StateFixture cluster = founded();
+  private final StateFixture cluster = clusterAtLevel2();
   private final long a = cluster.member(GROUP, "a", "a-1", "directory");
   private final long b = cluster.member("b");
   private final long c = cluster.member("c");
 
-  private static StateFixture founded() {
+  private static StateFixture clusterAtLevel2() {
     StateFixture fixture = StateFixture.withGroup();
     fixture.accept(new ClusterCommand.RaiseLevel(2, "0.2.0"));
     return fixture;
@@ -40,8 +40,8 @@ final class LocksTest {
   void aLockLeavesNoHistoryAndIsGoneWithItsLastClaim() {
     long revision = cluster.state().revision();
 
-    cluster.accept(tries(a, 1));
-    cluster.refuse(Code.CONFLICT, "name", tries(b, 1));
+    cluster.accept(tryAcquire(a, 1));
+    cluster.assertRejected(Code.CONFLICT, "name", tryAcquire(b, 1));
     assertThat(queue()).containsExactly("a HELD");
     release(a, 1, 0);
 
@@ -51,8 +51,8 @@ final class LocksTest {
   }
 
   @Test
-  void thoseWhoWaitGetItInTurnUnderGrowingEpochs() {
-    List.of(a, c, b).forEach(session -> cluster.accept(waits(session, 1, 0)));
+  void waitersAreGrantedInOrderWithIncreasingEpochs() {
+    List.of(a, c, b).forEach(session -> cluster.accept(acquireOrWait(session, 1, 0)));
     long first = head().epoch();
 
     release(a, 1, 0);
@@ -63,21 +63,21 @@ final class LocksTest {
   }
 
   @Test
-  void askingAgainUnderOneNumberChangesNothing() {
-    cluster.accept(tries(a, 1));
+  void aRepeatedAcquireWithTheSameClaimNumberChangesNothing() {
+    cluster.accept(tryAcquire(a, 1));
     LockClaimState held = head();
 
-    cluster.accept(tries(a, 1));
+    cluster.accept(tryAcquire(a, 1));
 
     assertThat(cluster.state().locks().claims()).containsExactly(held);
   }
 
   @Test
   void readersShareAndNoneOvertakesAWriter() {
-    cluster.accept(waits(a, SHARED, 0));
+    cluster.accept(acquireOrWait(a, SHARED, 0));
     cluster.accept(acquire(a, 2, NAME, SHARED, 0, true));
-    cluster.accept(waits(b, 1, 0));
-    cluster.accept(waits(c, SHARED, 0));
+    cluster.accept(acquireOrWait(b, 1, 0));
+    cluster.accept(acquireOrWait(c, SHARED, 0));
     assertThat(queue()).containsExactly("a HELD", "a HELD", "b WAITING", "c WAITING");
 
     release(b, 1, 0);
@@ -86,10 +86,10 @@ final class LocksTest {
   }
 
   @Test
-  void theFewestPermitsAmongTheHoldersCount() {
-    cluster.accept(waits(a, 2, 0));
-    cluster.accept(waits(b, 3, 0));
-    cluster.accept(waits(c, 3, 0));
+  void theSmallestPermitCountAmongTheHoldersApplies() {
+    cluster.accept(acquireOrWait(a, 2, 0));
+    cluster.accept(acquireOrWait(b, 3, 0));
+    cluster.accept(acquireOrWait(c, 3, 0));
     assertThat(queue()).containsExactly("a HELD", "b HELD", "c WAITING");
 
     release(b, 1, 0);
@@ -98,9 +98,9 @@ final class LocksTest {
   }
 
   @Test
-  void aLockThatRestsOutlivesItsSession() {
-    cluster.accept(tries(b, 1));
-    cluster.accept(waits(c, 1, 0));
+  void theMinimumHoldTimeOutlivesTheSession() {
+    cluster.accept(tryAcquire(b, 1));
+    cluster.accept(acquireOrWait(c, 1, 0));
 
     release(b, 1, 30_000);
     cluster.accept(new AgentCommand.CloseSession(b));
@@ -108,15 +108,15 @@ final class LocksTest {
 
     cluster.accept(new LockCommand.Rested(head().epoch()));
     assertThat(queue()).containsExactly("c HELD");
-    cluster.refuse(Code.CONFLICT, "", new LockCommand.Rested(head().epoch()));
+    cluster.assertRejected(Code.CONFLICT, "", new LockCommand.Rested(head().epoch()));
   }
 
   @Test
-  void itEndsByTheVerdictThatEndsALeaseUnlessItsMemberHasRenewed() {
-    cluster.accept(waits(b, 1, 7_000));
+  void aClaimExpiresWithItsMemberUnlessTheMemberHasRenewed() {
+    cluster.accept(acquireOrWait(b, 1, 7_000));
     LeaderCommand.Expire late = cluster.expiry(b, GROUP);
     cluster.renew(b);
-    cluster.refuse(Code.CONFLICT, "", late);
+    cluster.assertRejected(Code.CONFLICT, "", late);
 
     cluster.accept(cluster.expiry(b, GROUP));
 
@@ -124,10 +124,10 @@ final class LocksTest {
   }
 
   @Test
-  void aMemberWhosePlaceIsTakenKeepsWhatItHoldsUntilItHasRunOut() {
-    cluster.accept(tries(b, 1));
+  void aSupersededMemberKeepsItsHeldLocksUntilItExpires() {
+    cluster.accept(tryAcquire(b, 1));
     cluster.accept(acquire(b, 2, NAME, 1, 0, true));
-    cluster.accept(waits(c, 1, 0));
+    cluster.accept(acquireOrWait(c, 1, 0));
 
     cluster.accept(cluster.takeover(b));
     assertThat(cluster.session(b).claimsIn(GROUP)).containsOnlyKeys(1L);
@@ -139,9 +139,9 @@ final class LocksTest {
   }
 
   @Test
-  void aProofOfDeathFreesItAtOnce() {
-    cluster.accept(tries(a, 1));
-    cluster.accept(waits(c, 1, 0));
+  void proofOfDeathReleasesALockImmediately() {
+    cluster.accept(tryAcquire(a, 1));
+    cluster.accept(acquireOrWait(c, 1, 0));
     long next = cluster.open("agent-a-2");
 
     cluster.join(JoinBuilder.of(next, GROUP, "a").as("a-2").from("directory").declaringDead("a-1"));
@@ -150,18 +150,18 @@ final class LocksTest {
   }
 
   @Test
-  void whoHoldsOneCanNeitherLeaveNorClose() {
-    cluster.accept(tries(b, 1));
+  void aLockHolderCanNeitherLeaveNorCloseItsSession() {
+    cluster.accept(tryAcquire(b, 1));
     long joined = cluster.membership(b, GROUP).joinRevision();
 
-    cluster.refuse(Code.PRECONDITION, "group", new AgentCommand.Leave(b, GROUP, joined));
-    cluster.refuse(Code.PRECONDITION, "session", new AgentCommand.CloseSession(b));
+    cluster.assertRejected(Code.PRECONDITION, "group", new AgentCommand.Leave(b, GROUP, joined));
+    cluster.assertRejected(Code.PRECONDITION, "session", new AgentCommand.CloseSession(b));
   }
 
   @Test
-  void theNameOfADeletedGroupIsFreeOnlyWhenItsLocksAre() {
-    cluster.accept(tries(b, 1));
-    cluster.accept(waits(c, 1, 0));
+  void aDeletedGroupIsRemovedOnlyAfterItsLocksAreReleased() {
+    cluster.accept(tryAcquire(b, 1));
+    cluster.accept(acquireOrWait(c, 1, 0));
     Lease lease = cluster.lease(GROUP);
     cluster.accept(new GroupCommand.DeleteGroup(GROUP, 0));
     cluster.accept(StateFixture.stopped(lease));
@@ -174,15 +174,15 @@ final class LocksTest {
   }
 
   @Test
-  void aDrainedMemberGetsNone() {
+  void aDrainedMemberCannotAcquireALock() {
     cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
 
-    cluster.refuse(Code.CONFLICT, "", tries(b, 1));
+    cluster.assertRejected(Code.CONFLICT, "", tryAcquire(b, 1));
   }
 
   @Test
-  void aDrainEndsTheWait() {
-    List.of(a, b, c).forEach(session -> cluster.accept(waits(session, 1, 0)));
+  void aDrainRemovesTheMembersWaitingClaim() {
+    List.of(a, b, c).forEach(session -> cluster.accept(acquireOrWait(session, 1, 0)));
 
     cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
 
@@ -190,8 +190,8 @@ final class LocksTest {
   }
 
   @Test
-  void theRestOfADeadHolderEndsWhenItWouldHave() {
-    cluster.accept(waits(b, 1, 7_000));
+  void expiryOfTheHolderDoesNotChangeWhenTheMinimumHoldTimeEnds() {
+    cluster.accept(acquireOrWait(b, 1, 7_000));
     long end = head().restEndMillis();
 
     cluster.accept(cluster.expiry(b, GROUP));
@@ -201,23 +201,23 @@ final class LocksTest {
   }
 
   @Test
-  void locksThatRestCountAgainstTheirGroup() {
-    for (int i = 1; i <= StateLimits.MAX_CLAIMS_OF_A_GROUP; i++) {
+  void claimsInTheirMinimumHoldTimeCountTowardsTheGroupLimit() {
+    for (int i = 1; i <= StateLimits.MAX_CLAIMS_PER_GROUP; i++) {
       cluster
           .state()
           .locks()
           .put(new LockClaimState(GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING));
     }
 
-    assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tries(a, 1)))
+    assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tryAcquire(a, 1)))
         .isEqualTo(
-            Decision.refuse(
+            Decision.reject(
                 Code.LIMIT, "", "a group can have at most 50000 lock claims at a time"));
   }
 
   @Test
-  void aRestoreKeepsNoClaimAndLeapsOverTheirEpochs() {
-    cluster.accept(tries(a, 1));
+  void aRestoreDropsAllClaimsAndSkipsPastTheirEpochs() {
+    cluster.accept(tryAcquire(a, 1));
 
     ClusterState seed = StateRestorer.seed(cluster.state());
 
@@ -226,33 +226,33 @@ final class LocksTest {
   }
 
   @Test
-  void whatIsWrongIsNamed() {
+  void anInvalidAcquireIsRejectedWithTheFieldName() {
     cluster.accept(acquire(a, 1, "x".repeat(255), 1, 0, false));
 
-    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "x".repeat(256), 1, 0, false));
-    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "", 1, 0, false));
-    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "a\nb", 1, 0, false));
-    cluster.refuse(Code.INVALID, "permits", acquire(a, 2, NAME, 0, 0, false));
-    cluster.refuse(Code.INVALID, "rest_millis", acquire(a, 2, NAME, 1, Long.MAX_VALUE, false));
+    cluster.assertRejected(Code.INVALID, "name", acquire(a, 2, "x".repeat(256), 1, 0, false));
+    cluster.assertRejected(Code.INVALID, "name", acquire(a, 2, "", 1, 0, false));
+    cluster.assertRejected(Code.INVALID, "name", acquire(a, 2, "a\nb", 1, 0, false));
+    cluster.assertRejected(Code.INVALID, "permits", acquire(a, 2, NAME, 0, 0, false));
+    cluster.assertRejected(Code.INVALID, "rest_millis", acquire(a, 2, NAME, 1, Long.MAX_VALUE, false));
   }
 
-  private Command tries(long session, long number) {
+  private Command tryAcquire(long session, long number) {
     return acquire(session, number, NAME, 1, 0, false);
   }
 
-  private Command waits(long session, int permits, long restMillis) {
-    return acquire(session, 1, NAME, permits, restMillis, true);
+  private Command acquireOrWait(long session, int permits, long minHoldMillis) {
+    return acquire(session, 1, NAME, permits, minHoldMillis, true);
   }
 
   private Command acquire(
-      long session, long number, String name, int permits, long restMillis, boolean mayWait) {
+      long session, long number, String name, int permits, long minHoldMillis, boolean mayWait) {
     long joined = cluster.membership(session, GROUP).joinRevision();
     return new LockCommand.Acquire(
-        session, GROUP, joined, number, name, permits, restMillis, mayWait);
+        session, GROUP, joined, number, name, permits, minHoldMillis, mayWait);
   }
 
-  private void release(long session, long number, long restMillis) {
-    cluster.accept(new LockCommand.Release(session, GROUP, number, restMillis));
+  private void release(long session, long number, long minHoldMillis) {
+    cluster.accept(new LockCommand.Release(session, GROUP, number, minHoldMillis));
   }
 
   private LockClaimState head() {

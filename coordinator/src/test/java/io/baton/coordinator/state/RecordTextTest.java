@@ -24,10 +24,10 @@ final class RecordTextTest {
             .declaringDead("i,1", "i 2")
             .with(Map.of("z=one", "1", "zone", "2"))
             .build();
-    Command found =
+    Command bootstrap =
         new ClusterCommand.Found(
             "c", 1, 0, List.of(new CoordinatorInfo("n1", "d", "", "r", "h", true)));
-    CommandRequest request = new CommandRequest(new RequestId("c", 1, 0), Actor.SYSTEM, found);
+    CommandRequest request = new CommandRequest(new RequestId("c", 1, 0), Actor.SYSTEM, bootstrap);
 
     assertThat(RecordText.read(Command.class, RecordText.write((Record) join))).isEqualTo(join);
     assertThat(RecordText.read(CommandRequest.class, RecordText.write(request))).isEqualTo(request);
@@ -40,7 +40,7 @@ final class RecordTextTest {
   }
 
   @Test
-  void whatCanNotBeReadIsRefused() {
+  void malformedTextIsRejected() {
     for (String bad : List.of("", "Renewal", "Renewal(", "Actor()", "Renewal(x=1)", "Renewal()x")) {
       assertThatThrownBy(() -> RecordText.read(Renewal.class, bad))
           .isInstanceOf(IllegalArgumentException.class);

@@ -78,7 +78,7 @@ public final class RecordedLog {
     rounds++;
     RoundResult result = state.apply(round);
     result.renewals().forEach(r -> add(RecordText.write(r)));
-    result.outcomes().forEach(o -> add(decided(o)));
+    result.outcomes().forEach(o -> add(digestText(o)));
     result.events().forEach(e -> add(RecordText.write(e)));
     state.entities().forEach(e -> add(RecordText.write((Record) e)));
     return HexFormat.of().formatHex(digestSoFar(), 0, 8);
@@ -88,9 +88,9 @@ public final class RecordedLog {
    * Returns the text of an outcome for the digest. It omits a rejection's message, which may be
    * reworded.
    */
-  private static String decided(Outcome outcome) {
-    return outcome instanceof Outcome.Rejected refused
-        ? refused.code() + " " + refused.field()
+  private static String digestText(Outcome outcome) {
+    return outcome instanceof Outcome.Rejected rejected
+        ? rejected.code() + " " + rejected.field()
         : RecordText.write((Record) outcome);
   }
 

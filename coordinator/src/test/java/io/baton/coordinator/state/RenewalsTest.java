@@ -33,7 +33,7 @@ final class RenewalsTest {
   }
 
   @Test
-  void aRenewalEchoesTheKeepaliveItWasPackedWith() {
+  void aRenewalResultCarriesItsKeepaliveNumber() {
     long session = cluster.open("agent-1");
 
     RoundResult result = cluster.round(List.of(new Renewal(session, 41), new Renewal(session, 42)));
@@ -43,7 +43,7 @@ final class RenewalsTest {
   }
 
   @Test
-  void aRenewalMakesNoEventAndNoRevision() {
+  void aRenewalProducesNoEventAndNoRevision() {
     long session = cluster.open("agent-1");
     long before = cluster.state().revision();
 
@@ -57,8 +57,8 @@ final class RenewalsTest {
   }
 
   @Test
-  void aSessionThatDoesNotExistIsGone() {
-    assertThat(cluster.round(List.of(new Renewal(99, 1))).renewals().get(0).gone()).isTrue();
+  void renewingAnUnknownSessionReportsItAsGone() {
+    assertThat(cluster.round(List.of(new Renewal(99, 1))).renewals().get(0).isSessionGone()).isTrue();
   }
 
   @Test
@@ -71,10 +71,10 @@ final class RenewalsTest {
   }
 
   @Test
-  void aRefusedJoinIsNoRenewal() {
+  void aRejectedJoinDoesNotCountAsARenewal() {
     long session = cluster.open("agent-1");
 
-    cluster.refuse(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
+    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
 
     assertThat(cluster.session(session).renewalNumber()).isZero();
   }
@@ -96,12 +96,12 @@ final class RenewalsTest {
   }
 
   @Test
-  void expiryIsRejectedWhenALaterRenewalStandsBeforeIt() {
+  void expiryIsRejectedIfALaterRenewalWasAppliedFirst() {
     long session = cluster.member("db-1");
     LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.renew(session);
 
-    cluster.refuse(Code.CONFLICT, "", expiry);
+    cluster.assertRejected(Code.CONFLICT, "", expiry);
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
   }
 
@@ -118,22 +118,22 @@ final class RenewalsTest {
   }
 
   @Test
-  void expiryIsRejectedWhenAJoinStandsBeforeIt() {
+  void expiryIsRejectedIfAJoinWasAppliedFirst() {
     long session = cluster.member("db-1");
     cluster.create("mail");
     LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.join(JoinBuilder.of(session, "mail", "db-1"));
 
-    cluster.refuse(Code.CONFLICT, "", expiry);
+    cluster.assertRejected(Code.CONFLICT, "", expiry);
   }
 
   @Test
-  void expiryIsRejectedWhenANewerSpecStandsBeforeIt() {
+  void expiryIsRejectedIfASpecUpdateWasAppliedFirst() {
     long session = cluster.member("db-1");
     LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.changeTtl("orders", 9_000);
 
-    cluster.refuse(Code.CONFLICT, "", expiry);
+    cluster.assertRejected(Code.CONFLICT, "", expiry);
     cluster.accept(cluster.expiry(session, "orders"));
   }
 
@@ -142,15 +142,15 @@ final class RenewalsTest {
     long session = cluster.open("agent-1");
     LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
-    cluster.refuse(Code.CONFLICT, "", expiry);
+    cluster.assertRejected(Code.CONFLICT, "", expiry);
     cluster.create("orders");
 
-    cluster.refuse(Code.CONFLICT, "", expiry);
+    cluster.assertRejected(Code.CONFLICT, "", expiry);
   }
 
   @Test
   void expiryOfASessionThatIsGoneIsRejected() {
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Expire(99, "orders", 0, 1, 5_000));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.Expire(99, "orders", 0, 1, 5_000));
   }
 
   @Test
@@ -168,30 +168,30 @@ final class RenewalsTest {
   }
 
   @Test
-  void aSessionWithoutMembershipsExpiresByItself() {
+  void expireSessionEndsASessionWithoutMemberships() {
     long session = cluster.open("agent-1");
 
     cluster.accept(new LeaderCommand.ExpireSession(session, 0));
 
     assertThat(cluster.state().session(session)).isNull();
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
   }
 
   @Test
-  void aSessionThatRenewedOrBelongsToAGroupDoesNotExpireByItself() {
+  void expireSessionIsRejectedAfterARenewalOrAJoin() {
     long session = cluster.open("agent-1");
     cluster.renew(session);
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
     cluster.join(JoinBuilder.of(session, "orders", "db-1"));
 
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 2));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 2));
   }
 
   @Test
-  void aSessionThatStillHoldsALeaseOfADeletedGroupDoesNotExpireByItself() {
+  void expireSessionIsRejectedWhileTheSessionHoldsALeaseOfADeletedGroup() {
     long session = cluster.member("db-1");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 1));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 1));
   }
 }

@@ -31,7 +31,7 @@ final class RequestIdsTest {
   private final StateFixture cluster = new StateFixture();
 
   @Test
-  void aRetryGetsTheFirstAnswer() {
+  void aRetryGetsTheOriginalResponse() {
     RequestId id = new RequestId("cli-1", 1, 0);
     Outcome first = cluster.send(id, create("orders"));
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
@@ -42,7 +42,7 @@ final class RequestIdsTest {
   }
 
   @Test
-  void aRetryInTheSameRoundGetsTheFirstAnswer() {
+  void aRetryInTheSameRoundGetsTheOriginalResponse() {
     CommandRequest request =
         new CommandRequest(new RequestId("cli-1", 1, 0), Actor.SYSTEM, create("orders"));
 
@@ -53,20 +53,20 @@ final class RequestIdsTest {
   }
 
   @Test
-  void aRetryOfWhatWasThereAlreadyDoesNotUndoALaterChange() {
+  void aRetryOfANoOpDoesNotUndoALaterChange() {
     GroupSpec later = GroupSpec.DEFAULT.withTimes(9_000, 5_000, 3_000);
     cluster.accept(create("orders"));
     RequestId id = new RequestId("cli-1", 1, cluster.state().revision());
-    Command nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
-    Outcome first = cluster.send(id, nothingToDo);
+    Command noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
+    Outcome first = cluster.send(id, noOp);
     cluster.accept(new GroupCommand.UpdateGroup("orders", later, 0));
 
-    assertThat(cluster.send(id, nothingToDo)).isEqualTo(first);
+    assertThat(cluster.send(id, noOp)).isEqualTo(first);
     assertThat(cluster.events()).isEmpty();
   }
 
   @Test
-  void aRetryAfterARestoreGetsTheFirstAnswer() {
+  void aRetryAfterARestoreGetsTheOriginalResponse() {
     RequestId id = new RequestId("cli-1", 1, 0);
     Outcome first = cluster.send(id, create("orders"));
     StateFixture restored = new StateFixture(ClusterState.restore(cluster.entities()));
@@ -87,7 +87,7 @@ final class RequestIdsTest {
   }
 
   @Test
-  void aRefusalIsNoAnswerToKeep() {
+  void aRejectionIsNotCached() {
     RequestId id = new RequestId("cli-1", 1, 0);
     Command delete = new GroupCommand.DeleteGroup("orders", 0);
     assertThat(cluster.send(id, delete)).isInstanceOf(Outcome.Rejected.class);
@@ -97,60 +97,60 @@ final class RequestIdsTest {
   }
 
   @Test
-  void aStaleBaseIsRefusedOnceItsAnswerMayBeForgotten() {
+  void aRequestIsStaleOnceItsResponseMayHaveBeenEvicted() {
     RequestId first = new RequestId("cli-1", 1, 0);
-    Outcome answer = cluster.send(first, open());
-    for (int i = 2; i <= StateLimits.ANSWERS_KEPT; i++) {
-      cluster.send(new RequestId("cli-1", i, 0), open());
+    Outcome response = cluster.send(first, openSession());
+    for (int i = 2; i <= StateLimits.RESPONSES_KEPT; i++) {
+      cluster.send(new RequestId("cli-1", i, 0), openSession());
     }
-    assertThat(cluster.send(first, open())).isEqualTo(answer);
+    assertThat(cluster.send(first, openSession())).isEqualTo(response);
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
-    RequestId last = new RequestId("cli-1", StateLimits.ANSWERS_KEPT + 1, 0);
-    cluster.send(last, open());
+    RequestId last = new RequestId("cli-1", StateLimits.RESPONSES_KEPT + 1, 0);
+    cluster.send(last, openSession());
 
     long floor = cluster.state().cluster().answersFloor();
-    assertThat(floor).isEqualTo(((Outcome.Applied) answer).revision() + 1);
+    assertThat(floor).isEqualTo(((Outcome.Applied) response).revision() + 1);
     assertThat(cluster.last().touched().get(StoredResponse.keyOf("cli-1", 1))).isEmpty();
-    assertStale(cluster.send(first, open()));
-    assertStale(cluster.send(new RequestId("cli-2", 1, floor - 1), open()));
-    assertThat(cluster.send(new RequestId("cli-2", 1, floor), open()))
+    assertStale(cluster.send(first, openSession()));
+    assertStale(cluster.send(new RequestId("cli-2", 1, floor - 1), openSession()));
+    assertThat(cluster.send(new RequestId("cli-2", 1, floor), openSession()))
         .isInstanceOf(Outcome.Applied.class);
-    assertThat(cluster.send(last, open()))
+    assertThat(cluster.send(last, openSession()))
         .as("a cached response is returned regardless of the base revision")
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.events()).isEmpty();
   }
 
   @Test
-  void whatHadNothingToDoDoesNotRunAgainOnceItsAnswerIsForgotten() {
+  void aNoOpIsNotExecutedAgainAfterItsResponseIsEvicted() {
     cluster.accept(create("orders"));
     long base = cluster.state().revision();
     RequestId first = new RequestId("cli-1", 0, base);
-    Command nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
-    cluster.send(first, nothingToDo);
-    for (int i = 1; i <= StateLimits.ANSWERS_KEPT; i++) {
-      cluster.send(new RequestId("cli-1", i, base), nothingToDo);
+    Command noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
+    cluster.send(first, noOp);
+    for (int i = 1; i <= StateLimits.RESPONSES_KEPT; i++) {
+      cluster.send(new RequestId("cli-1", i, base), noOp);
     }
-    assertThat(cluster.send(new RequestId("cli-2", 1, base), open()))
+    assertThat(cluster.send(new RequestId("cli-2", 1, base), openSession()))
         .as("a request based on the current revision is not stale")
         .isInstanceOf(Outcome.Applied.class);
 
-    assertStale(cluster.send(first, nothingToDo));
+    assertStale(cluster.send(first, noOp));
   }
 
   @Test
-  void answersOfTheLastHalfMinuteAreKeptHoweverManyThereAre() {
+  void responsesOfTheLast30SecondsAreKeptBeyondTheNormalCacheSize() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
-    int many = StateLimits.ANSWERS_KEPT + 1_000;
+    int many = StateLimits.RESPONSES_KEPT + 1_000;
     CommandRequest[] requests =
         IntStream.range(0, many)
-            .mapToObj(i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, open()))
+            .mapToObj(i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
             .toArray(CommandRequest[]::new);
 
-    List<Outcome> answers = cluster.round(List.of(), requests).outcomes();
+    List<Outcome> responses = cluster.round(List.of(), requests).outcomes();
 
-    assertThat(cluster.send(new RequestId("cli-1", 0, 0), open())).isEqualTo(answers.get(0));
+    assertThat(cluster.send(new RequestId("cli-1", 0, 0), openSession())).isEqualTo(responses.get(0));
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
     // Each round of the fixture advances the time by one second.
@@ -158,33 +158,33 @@ final class RequestIdsTest {
       cluster.round(List.of());
     }
     for (int i = 0; i < 1_000; i++) {
-      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), open());
+      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), openSession());
     }
 
-    assertStale(cluster.send(new RequestId("cli-1", 1_999, 0), open()));
-    assertThat(cluster.send(new RequestId("cli-1", 2_000, 0), open()))
-        .isEqualTo(answers.get(2_000));
+    assertStale(cluster.send(new RequestId("cli-1", 1_999, 0), openSession()));
+    assertThat(cluster.send(new RequestId("cli-1", 2_000, 0), openSession()))
+        .isEqualTo(responses.get(2_000));
   }
 
   @Test
-  void answersThatTheClientHasAreForgottenAndTheirCommandsRefused() {
+  void acknowledgedResponsesAreEvictedAndTheirRetriesRejected() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     RequestId first = new RequestId("cli-1", 1, 0, 1);
     RequestId second = new RequestId("cli-1", 2, 0, 1);
-    cluster.send(first, open());
-    Outcome answer = cluster.send(second, open());
-    cluster.send(new RequestId("cli-2", 1, 0), open());
+    cluster.send(first, openSession());
+    Outcome response = cluster.send(second, openSession());
+    cluster.send(new RequestId("cli-2", 1, 0), openSession());
 
-    cluster.send(new RequestId("cli-1", 3, 0, 2), open());
+    cluster.send(new RequestId("cli-1", 3, 0, 2), openSession());
 
     assertThat(cluster.last().touched().get(StoredResponse.keyOf("cli-1", 1))).isEmpty();
     StateFixture restored = new StateFixture(ClusterState.restore(cluster.entities()));
     for (StateFixture each : List.of(cluster, restored)) {
-      assertThat(each.send(second, open())).isEqualTo(answer);
-      assertThat(each.send(first, open()))
+      assertThat(each.send(second, openSession())).isEqualTo(response);
+      assertThat(each.send(first, openSession()))
           .isInstanceOfSatisfying(
               Outcome.Rejected.class,
-              refused -> assertThat(refused.field()).isEqualTo("id.sequence"));
+              rejection -> assertThat(rejection.field()).isEqualTo("id.sequence"));
       assertThat(each.events()).isEmpty();
     }
   }
@@ -194,32 +194,32 @@ final class RequestIdsTest {
    * still rejected.
    */
   @Test
-  void whatAClientHasSaidOutlivesItsOtherAnswers() {
+  void aClientsAcknowledgementOutlivesItsEvictedResponses() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     for (int i = 1; i <= 100; i++) {
-      cluster.send(new RequestId("cli-1", i, 0, i), open());
+      cluster.send(new RequestId("cli-1", i, 0, i), openSession());
     }
 
     assertThat(cluster.entities().filter(StoredResponse.class::isInstance)).hasSize(1);
     for (int i = 1; i < 100; i++) {
-      assertThat(cluster.send(new RequestId("cli-1", i, 0, 0), open()))
+      assertThat(cluster.send(new RequestId("cli-1", i, 0, 0), openSession()))
           .isInstanceOf(Outcome.Rejected.class);
     }
   }
 
   /** A client cannot have received the response to the command that it is sending right now. */
   @Test
-  void aClientThatClaimsTooMuchGetsItsAnswerAllTheSame() {
+  void anAcknowledgementBeyondTheRequestsOwnSequenceIsCapped() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
-    cluster.send(new RequestId("cli-1", 12, 0, 3), open());
+    cluster.send(new RequestId("cli-1", 12, 0, 3), openSession());
     RequestId tooMuch = new RequestId("cli-1", 5, 0, 10);
-    Outcome answer = cluster.send(tooMuch, open());
+    Outcome response = cluster.send(tooMuch, openSession());
 
     StateFixture restored = new StateFixture(ClusterState.restore(cluster.entities()));
 
     for (StateFixture each : List.of(cluster, restored)) {
-      assertThat(each.send(tooMuch, open())).isEqualTo(answer);
-      assertThat(each.send(new RequestId("cli-1", 7, 0, 3), open()))
+      assertThat(each.send(tooMuch, openSession())).isEqualTo(response);
+      assertThat(each.send(new RequestId("cli-1", 7, 0, 3), openSession()))
           .isInstanceOf(Outcome.Applied.class);
     }
   }
@@ -229,26 +229,26 @@ final class RequestIdsTest {
    * a revision.
    */
   @Test
-  void aRestoredStateForgetsAnswersInTheSameOrder() {
-    GroupCommand nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
+  void aRestoredStateEvictsResponsesInTheSameOrder() {
+    GroupCommand noOp = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.accept(create("orders"));
-    for (int i = StateLimits.ANSWERS_KEPT; i > 0; i--) {
-      cluster.send(new RequestId("cli-1", i, cluster.state().revision()), nothingToDo);
+    for (int i = StateLimits.RESPONSES_KEPT; i > 0; i--) {
+      cluster.send(new RequestId("cli-1", i, cluster.state().revision()), noOp);
     }
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
     for (int i = 10; i > 0; i--) {
-      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), nothingToDo);
+      cluster.send(new RequestId("cli-2", i, cluster.state().revision()), noOp);
     }
     ClusterState restored = ClusterState.restore(cluster.entities());
 
-    for (int i = 1; i <= StateLimits.ANSWERS_KEPT + 5; i++) {
+    for (int i = 1; i <= StateLimits.RESPONSES_KEPT + 5; i++) {
       RequestId id = new RequestId("cli-3", i, cluster.state().revision());
       Round later =
           new Round(
               new RoundId(new UUID(0, 0), i),
               1_000_000_000,
               List.of(),
-              List.of(new CommandRequest(id, Actor.SYSTEM, open())),
+              List.of(new CommandRequest(id, Actor.SYSTEM, openSession())),
               FeatureLevel.SECOND);
       RoundResult here = cluster.state().apply(later);
       assertThat(restored.apply(later).touched().keySet()).isEqualTo(here.touched().keySet());
@@ -267,7 +267,7 @@ final class RequestIdsTest {
     return new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT);
   }
 
-  private static Command open() {
+  private static Command openSession() {
     return new AgentCommand.OpenSession("agent");
   }
 }

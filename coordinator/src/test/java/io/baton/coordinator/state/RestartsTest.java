@@ -45,7 +45,7 @@ final class RestartsTest {
   }
 
   @Test
-  void proofOfDeathNamesTheMembershipByTheJoinNotByWhatCameBefore() {
+  void afterProofOfDeathTheJoinRevisionIsThatOfTheJoinEvent() {
     long joined = cluster.join(rejoin().declaringDead("i-1"));
 
     assertThat(joined).isEqualTo(cluster.event(MEMBER_JOINED).revision());
@@ -53,7 +53,7 @@ final class RestartsTest {
   }
 
   @Test
-  void proofOfDeathEndsAllThatTheDeadProcessHad() {
+  void proofOfDeathEndsAllMembershipsOfTheDeadProcess() {
     cluster.create("mail");
     cluster.join(JoinBuilder.of(old, "mail", "node-1").as("i-1"));
 
@@ -64,23 +64,23 @@ final class RestartsTest {
   }
 
   @Test
-  void withoutProofTheIdIsTaken() {
-    refuse(rejoin());
+  void aJoinWithoutProofIsRejectedAsADuplicate() {
+    assertRejected(rejoin());
   }
 
   @Test
-  void proofFromAnotherDirectoryIsNone() {
-    refuse(rejoin().from("dir-2").declaringDead("i-1"));
+  void proofFromAnotherDirectoryIsRejected() {
+    assertRejected(rejoin().from("dir-2").declaringDead("i-1"));
   }
 
   @Test
-  void proofThatDoesNotNameTheRegisteredIncarnationIsNone() {
-    refuse(rejoin().declaringDead("i-0", "i-3"));
+  void proofThatDoesNotNameTheRegisteredIncarnationIsRejected() {
+    assertRejected(rejoin().declaringDead("i-0", "i-3"));
   }
 
   @Test
-  void proofWithoutDirectoryIsNone() {
-    refuse(rejoin().from("").declaringDead("i-1"));
+  void proofWithoutADirectoryIsRejected() {
+    assertRejected(rejoin().from("").declaringDead("i-1"));
   }
 
   @Test
@@ -90,7 +90,7 @@ final class RestartsTest {
     cluster.join(JoinBuilder.of(session, "mail", "db-1").as("i-5").from(""));
 
     for (String directory : new String[] {"", "dir-1"}) {
-      cluster.refuse(
+      cluster.assertRejected(
           Code.ALREADY_EXISTS,
           "member",
           JoinBuilder.of(restarted, "mail", "db-1")
@@ -103,15 +103,15 @@ final class RestartsTest {
 
   @Test
   void anIncarnationCanNotProveItsOwnDeath() {
-    refuse(rejoin().as("i-1").declaringDead("i-1"));
+    assertRejected(rejoin().as("i-1").declaringDead("i-1"));
   }
 
   private JoinBuilder rejoin() {
     return JoinBuilder.of(restarted, "orders", "db-1").as("i-2").from("dir-1");
   }
 
-  private void refuse(JoinBuilder join) {
-    cluster.refuse(Code.ALREADY_EXISTS, "member", join.build());
+  private void assertRejected(JoinBuilder join) {
+    cluster.assertRejected(Code.ALREADY_EXISTS, "member", join.build());
     assertThat(cluster.lease("orders")).isEqualTo(lease);
   }
 
@@ -123,26 +123,26 @@ final class RestartsTest {
 
     assertThat(cluster.types()).containsExactly(LEASE_REVOKED, MEMBER_GONE, SESSION_SUPERSEDED);
     assertThat(cluster.lease("orders").epoch()).isEqualTo(lease.epoch());
-    assertThat(cluster.lease("orders").revoked()).isTrue();
+    assertThat(cluster.lease("orders").isRevoked()).isTrue();
     assertThat(cluster.session(old).superseded()).isTrue();
     assertThat(cluster.last().orders()).contains(new MembershipRef(old, "orders"));
   }
 
   @Test
-  void takeoverIsRejectedWhenALaterRenewalStandsBeforeIt() {
+  void takeoverIsRejectedIfALaterRenewalWasAppliedFirst() {
     LeaderCommand.Takeover takeover = cluster.takeover(old);
     cluster.renew(old);
 
-    cluster.refuse(Code.CONFLICT, "", takeover);
+    cluster.assertRejected(Code.CONFLICT, "", takeover);
   }
 
   @Test
-  void takeoverIsRejectedByAnEarlierOne() {
+  void aRepeatedTakeoverIsRejected() {
     LeaderCommand.Takeover takeover = cluster.takeover(old);
     cluster.accept(takeover);
 
-    cluster.refuse(Code.CONFLICT, "", takeover);
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Takeover(99, 0));
+    cluster.assertRejected(Code.CONFLICT, "", takeover);
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.Takeover(99, 0));
   }
 
   @Test
@@ -151,16 +151,16 @@ final class RestartsTest {
     long joined = lease.joinRevision();
 
     assertThat(cluster.renew(old)).isZero();
-    cluster.refuse(Code.NOT_FOUND, "session", JoinBuilder.of(old, "orders", "db-1").build());
-    cluster.refuse(Code.NOT_FOUND, "session", new AgentCommand.CloseSession(old));
-    cluster.refuse(
+    cluster.assertRejected(Code.NOT_FOUND, "session", JoinBuilder.of(old, "orders", "db-1").build());
+    cluster.assertRejected(Code.NOT_FOUND, "session", new AgentCommand.CloseSession(old));
+    cluster.assertRejected(
         Code.NOT_FOUND,
         "join_revision",
         new AgentCommand.SetReadiness(old, "orders", joined, Readiness.READY, ""));
   }
 
   @Test
-  void theNewIncarnationJoinsWhileTheOldLeaseStands() {
+  void theNewIncarnationCanJoinBeforeTheOldLeaseEnds() {
     cluster.accept(cluster.takeover(old));
 
     cluster.accept(rejoin().build());
@@ -196,7 +196,7 @@ final class RestartsTest {
   }
 
   @Test
-  void aSupersededHolderMayStillSayThatItStopped() {
+  void aSupersededHolderCanStillReportThatItStopped() {
     cluster.accept(cluster.takeover(old));
     cluster.accept(rejoin().build());
 
@@ -218,7 +218,7 @@ final class RestartsTest {
   }
 
   @Test
-  void takeoverLeavesARevocationThatStandsAlreadyAsItIs() {
+  void takeoverKeepsAnExistingRevocation() {
     cluster.member("db-2");
     cluster.accept(new OperatorCommand.Switchover("orders", 0, "", "db-2", 0));
     Lease revoked = cluster.lease("orders");

@@ -26,24 +26,24 @@ final class RestoreTest {
   private final StateFixture cluster = StateFixture.withGroup();
 
   @Test
-  void aRestoredGroupForgetsTheMemberThatHasBeenGoneLongest() {
-    for (int i = StateLimits.GONE_MEMBERS_KEPT; i > 0; i--) {
-      comeAndGo(cluster, "m" + i);
+  void aRestoredGroupEvictsItsOldestFormerMember() {
+    for (int i = StateLimits.FORMER_MEMBERS_KEPT; i > 0; i--) {
+      joinAndLeave(cluster, "m" + i);
     }
     StateFixture restored = restored();
 
-    comeAndGo(restored, "one-more");
+    joinAndLeave(restored, "one-more");
 
-    assertThat(restored.group("orders").gone())
-        .hasSize(StateLimits.GONE_MEMBERS_KEPT)
+    assertThat(restored.group("orders").formerMembers())
+        .hasSize(StateLimits.FORMER_MEMBERS_KEPT)
         .extracting(Member::id)
-        .doesNotContain("m" + StateLimits.GONE_MEMBERS_KEPT)
+        .doesNotContain("m" + StateLimits.FORMER_MEMBERS_KEPT)
         .contains("m1");
   }
 
   @Test
-  void aRestoredStateForgetsTheOldestAnswer() {
-    CommandRequest[] requests = new CommandRequest[StateLimits.ANSWERS_KEPT];
+  void aRestoredStateEvictsTheOldestResponse() {
+    CommandRequest[] requests = new CommandRequest[StateLimits.RESPONSES_KEPT];
     for (int i = 0; i < requests.length; i++) {
       RequestId id = new RequestId("cli", requests.length - i, 0);
       requests[i] = new CommandRequest(id, Actor.SYSTEM, new AgentCommand.OpenSession("agent"));
@@ -64,9 +64,9 @@ final class RestoreTest {
     return new StateFixture(ClusterState.restore(entities.stream()));
   }
 
-  private static void comeAndGo(StateFixture cluster, String member) {
+  private static void joinAndLeave(StateFixture cluster, String member) {
     long session = cluster.open("agent-" + member);
-    cluster.join(JoinBuilder.of(session, "orders", member).being(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", member).withReadiness(Readiness.SYNCING));
     cluster.accept(new AgentCommand.CloseSession(session));
   }
 }

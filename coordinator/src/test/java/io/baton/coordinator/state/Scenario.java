@@ -88,7 +88,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scenario {
   /** Event details that are omitted from transcripts, because no scenario depends on them. */
-  private static final Set<String> UNTOLD =
+  private static final Set<String> OMITTED_DETAILS =
       Set.of("address", "mode", "slots", "failover", "promote_millis", "demote_millis");
 
   private final StateFixture cluster = new StateFixture();
@@ -134,15 +134,15 @@ final class Scenario {
       long keepalive = keepalives.merge(session, 1L, Long::sum);
       RoundResult result = cluster.round(List.of(new Renewal(session, keepalive)));
       RenewalResult renewal = result.renewals().get(0);
-      return List.of(renewal.gone() ? "  gone" : "  renewal " + renewal.renewalNumber());
+      return List.of(renewal.isSessionGone() ? "  gone" : "  renewal " + renewal.renewalNumber());
     }
     List<String> lines = new ArrayList<>();
     Actor actor = new Actor(words.option("by", "system"), words.option("why", ""));
     CommandRequest request = new CommandRequest(null, actor, command(words));
     Outcome outcome = cluster.round(List.of(), request).outcomes().get(0);
-    if (outcome instanceof Outcome.Rejected refused) {
-      lines.add("  refused: " + (refused.code() + " " + refused.field()).strip());
-      lines.add("    " + refused.message());
+    if (outcome instanceof Outcome.Rejected rejected) {
+      lines.add("  refused: " + (rejected.code() + " " + rejected.field()).strip());
+      lines.add("    " + rejected.message());
     } else if (outcome instanceof Outcome.Applied applied
         && applied.result() instanceof Outcome.Opened opened) {
       sessions.put(words.word(1), opened.session());
@@ -158,14 +158,14 @@ final class Scenario {
   }
 
   private List<String> explain(ScenarioWords words) {
-    PlacementExplanation why =
+    PlacementExplanation explanation =
         PlacementExplanation.of(cluster.state(), words.word(1), slot(words)).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(
         "  "
-            + (why.holder().isEmpty() ? "free" : "held by " + why.holder())
-            + (why.heldBack() == null ? "" : ", held back: " + why.heldBack()));
-    why.candidates().forEach(c -> lines.add("  " + candidate(c)));
+            + (explanation.holder().isEmpty() ? "free" : "held by " + explanation.holder())
+            + (explanation.heldBack() == null ? "" : ", held back: " + explanation.heldBack()));
+    explanation.candidates().forEach(c -> lines.add("  " + candidate(c)));
     return lines;
   }
 
@@ -205,7 +205,7 @@ final class Scenario {
           new OperatorCommand.DrainHost(words.word(1), words.verb().equals("drain-host"));
       case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
-      case "over" -> over(words);
+      case "over" -> delayElapsed(words);
       case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
       case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
       case "hold-over" ->
@@ -222,11 +222,11 @@ final class Scenario {
           new LeaderCommand.ExpireSession(session(words), words.option("renewal", renewal(words)));
       case "takeover" ->
           new LeaderCommand.Takeover(session(words), words.option("renewal", renewal(words)));
-      default -> commandOfMember(words, session(words), words.word(2));
+      default -> memberCommand(words, session(words), words.word(2));
     };
   }
 
-  private Command commandOfMember(ScenarioWords words, long session, String group) {
+  private Command memberCommand(ScenarioWords words, long session, String group) {
     return switch (words.verb()) {
       case "join" -> join(words, session, group);
       case "leave" -> new AgentCommand.Leave(session, group, joinRevision(session, group));
@@ -288,7 +288,7 @@ final class Scenario {
    * forced=reason}.
    */
   private @Nullable StopRecord stop(ScenarioWords words) {
-    if (!cluster.state().cluster().hasReleases()) {
+    if (!cluster.state().cluster().supportsGracefulReleases()) {
       return null;
     }
     String forced = words.option("forced", "");
@@ -308,12 +308,12 @@ final class Scenario {
 
   private Command overdue(ScenarioWords words) {
     String group = words.word(1);
-    PendingDelay wait =
-        cluster.state().waitOf(PendingDelay.keyOf(group, PendingDelay.Kind.RELEASE, slot(words)));
+    PendingDelay delay =
+        cluster.state().pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.RELEASE, slot(words)));
     return new LeaderCommand.ReleaseOverdue(
         group,
         slot(words),
-        words.option("revision", wait == null ? 0 : wait.revision()),
+        words.option("revision", delay == null ? 0 : delay.revision()),
         words.option("spec", cluster.group(group).info().specRevision()));
   }
 
@@ -323,15 +323,15 @@ final class Scenario {
     PendingDelay deadline =
         cluster
             .state()
-            .waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+            .pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
     return "  "
         + lease.member()
         + " epoch="
         + lease.epoch()
-        + (lease.revoked() ? " revoked" : " valid")
+        + (lease.isRevoked() ? " revoked" : " valid")
         + (release == null ? "" : " releasing=" + release.cause())
         + (deadline == null ? "" : " deadline=" + deadline.millis())
-        + (lease.pinned() ? " pinned" : "");
+        + (lease.isPinned() ? " pinned" : "");
   }
 
   private PeerAgreement agreement(String group) {
@@ -342,7 +342,7 @@ final class Scenario {
     String member = words.word(3);
     String dead = words.option("dead", "");
     return JoinBuilder.of(session, group, member)
-        .being(Readiness.valueOf(words.word(4)))
+        .withReadiness(Readiness.valueOf(words.word(4)))
         .as(words.option("incarnation", member + "-1"))
         .from(words.option("directory", ""))
         .on(
@@ -358,29 +358,29 @@ final class Scenario {
   }
 
   private Command force(ScenarioWords words) {
-    LeaderCommand.ForceFree now = cluster.force(cluster.lease(words.word(1), slot(words)));
+    LeaderCommand.ForceFree current = cluster.force(cluster.lease(words.word(1), slot(words)));
     return new LeaderCommand.ForceFree(
-        now.group(),
-        now.slot(),
-        words.option("epoch", now.epoch()),
-        words.option("revoked", now.revokedRevision()),
-        words.option("spec", now.specRevision()));
+        current.group(),
+        current.slot(),
+        words.option("epoch", current.epoch()),
+        words.option("revoked", current.revokedRevision()),
+        words.option("spec", current.specRevision()));
   }
 
-  private static GroupSpec spec(ScenarioWords words, GroupSpec now) {
-    return SpecWords.spec(words, now);
+  private static GroupSpec spec(ScenarioWords words, GroupSpec current) {
+    return SpecWords.spec(words, current);
   }
 
   private static int slot(ScenarioWords words) {
     return (int) words.option("slot", 0);
   }
 
-  private Command over(ScenarioWords words) {
+  private Command delayElapsed(ScenarioWords words) {
     PendingDelay.Kind kind = PendingDelay.Kind.valueOf(words.word(2));
     long number = words.option("number", 0);
     String group = words.word(1).equals("-") ? "" : words.word(1);
-    PendingDelay wait = cluster.state().waitOf(PendingDelay.keyOf(group, kind, number));
-    long revision = words.option("revision", wait == null ? 0 : wait.revision());
+    PendingDelay delay = cluster.state().pendingDelay(PendingDelay.keyOf(group, kind, number));
+    long revision = words.option("revision", delay == null ? 0 : delay.revision());
     return new LeaderCommand.WaitOver(group, kind, number, revision);
   }
 
@@ -433,7 +433,7 @@ final class Scenario {
     }
     event
         .details()
-        .forEach((name, value) -> line.add(UNTOLD.contains(name) ? "" : name + "=" + value));
+        .forEach((name, value) -> line.add(OMITTED_DETAILS.contains(name) ? "" : name + "=" + value));
     if (event.cause() != null) {
       line.add(event.cause().name());
     }

@@ -37,12 +37,12 @@ public final class ScenarioWords {
   }
 
   /** Returns the word at the given position, or the default if the line has too few words. */
-  String wordOr(int position, String otherwise) {
-    return position < words.size() ? words.get(position) : otherwise;
+  String wordOr(int position, String defaultValue) {
+    return position < words.size() ? words.get(position) : defaultValue;
   }
 
   /** Returns the options whose names start with the prefix, keyed by the rest of the name. */
-  Map<String, String> optionsOf(String prefix) {
+  Map<String, String> optionsWithPrefix(String prefix) {
     Map<String, String> found = new TreeMap<>();
     options.forEach(
         (name, value) -> {
@@ -53,12 +53,12 @@ public final class ScenarioWords {
     return found;
   }
 
-  String option(String name, String otherwise) {
-    return options.getOrDefault(name, otherwise);
+  String option(String name, String defaultValue) {
+    return options.getOrDefault(name, defaultValue);
   }
 
-  long option(String name, long otherwise) {
-    return Long.parseLong(option(name, Long.toString(otherwise)));
+  long option(String name, long defaultValue) {
+    return Long.parseLong(option(name, Long.toString(defaultValue)));
   }
 
   @Override

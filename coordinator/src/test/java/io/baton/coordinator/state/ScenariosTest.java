@@ -21,15 +21,15 @@ final class ScenariosTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  void aScenarioHappensAsItIsWritten(String name) throws Exception {
-    String written = Files.readString(directory().resolve(name));
+  void theOutputMatchesTheTranscript(String name) throws Exception {
+    String expected = Files.readString(directory().resolve(name));
 
-    String played = Scenario.play(written);
+    String actual = Scenario.play(expected);
 
     if (Boolean.getBoolean("scenarios.rewrite")) {
-      Files.writeString(SOURCES.resolve(name), played);
+      Files.writeString(SOURCES.resolve(name), actual);
     } else {
-      assertThat(played).isEqualTo(written);
+      assertThat(actual).isEqualTo(expected);
     }
   }
 

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 public final class SpecWords {
   private SpecWords() {}
 
-  public static GroupSpec spec(ScenarioWords words, GroupSpec now) {
-    GroupMode mode = GroupMode.valueOf(word(words, "mode", now.mode().name()));
-    GroupSpec base = mode == now.mode() ? now : GroupSpec.of(mode, mode.growsWithMembers() ? 0 : 1);
+  public static GroupSpec spec(ScenarioWords words, GroupSpec current) {
+    GroupMode mode = GroupMode.valueOf(enumName(words, "mode", current.mode().name()));
+    GroupSpec base = mode == current.mode() ? current : GroupSpec.of(mode, mode.hasSlotPerMember() ? 0 : 1);
     return new GroupSpec(
         mode,
         (int) words.option("slots", base.slots()),
@@ -39,10 +39,10 @@ public final class SpecWords {
   }
 
   private static Map<GroupSetting, Long> settings(
-      ScenarioWords words, Map<GroupSetting, Long> now) {
-    TreeMap<GroupSetting, Long> settings = new TreeMap<>(now);
+      ScenarioWords words, Map<GroupSetting, Long> current) {
+    TreeMap<GroupSetting, Long> settings = new TreeMap<>(current);
     words
-        .optionsOf("set.")
+        .optionsWithPrefix("set.")
         .forEach((name, value) -> settings.put(GroupSetting.valueOf(name), Long.valueOf(value)));
     return settings;
   }
@@ -50,53 +50,53 @@ public final class SpecWords {
   /**
    * Returns the checks. The option {@code tcp=db:5432} replaces them with one TCP check named "db".
    */
-  private static List<GroupCheck> checks(ScenarioWords words, List<GroupCheck> now) {
+  private static List<GroupCheck> checks(ScenarioWords words, List<GroupCheck> current) {
     String address = words.option("tcp", "");
     return address.isEmpty()
-        ? now
+        ? current
         : List.of(
             new GroupCheck("db", GroupCheck.Kind.TCP, List.of(address), 0, 2_000, 1_000, 1, 3));
   }
 
-  private static FailoverPolicy failover(ScenarioWords words, FailoverPolicy now) {
+  private static FailoverPolicy failover(ScenarioWords words, FailoverPolicy current) {
     return new FailoverPolicy(
-        FailoverPolicy.Kind.valueOf(word(words, "failover", now.kind().name())),
-        words.option("grace", now.disconnectGraceMillis()),
-        words.option("lock-delay", now.lockDelayMillis()),
-        words.option("cool-down", now.coolDownMillis()),
-        (int) words.option("flap-budget", now.flapBudget()),
-        now.flapWindowMillis(),
-        FailoverPolicy.Failback.valueOf(word(words, "failback", now.failback().name())),
+        FailoverPolicy.Kind.valueOf(enumName(words, "failover", current.kind().name())),
+        words.option("grace", current.disconnectGraceMillis()),
+        words.option("lock-delay", current.lockDelayMillis()),
+        words.option("cool-down", current.coolDownMillis()),
+        (int) words.option("flap-budget", current.flapBudget()),
+        current.flapWindowMillis(),
+        FailoverPolicy.Failback.valueOf(enumName(words, "failback", current.failback().name())),
         FailoverPolicy.CoordinatorLoss.valueOf(
-            word(words, "on-loss", now.onCoordinatorLoss().name())));
+            enumName(words, "on-loss", current.onCoordinatorLoss().name())));
   }
 
-  private static Preference preference(ScenarioWords words, Preference now) {
-    String zones = words.option("zones", String.join(",", now.zones()));
-    Map<String, MemberPreference> members = new TreeMap<>(now.members());
+  private static Preference preference(ScenarioWords words, Preference current) {
+    String zones = words.option("zones", String.join(",", current.zones()));
+    Map<String, MemberPreference> members = new TreeMap<>(current.members());
     words
-        .optionsOf("priority.")
+        .optionsWithPrefix("priority.")
         .forEach(
             (member, value) ->
                 members.merge(
                     member,
                     new MemberPreference(Integer.parseInt(value), 0),
-                    (was, is) -> new MemberPreference(is.priority(), was.weight())));
+                    (existing, update) -> new MemberPreference(update.priority(), existing.weight())));
     words
-        .optionsOf("weight.")
+        .optionsWithPrefix("weight.")
         .forEach(
             (member, value) ->
                 members.merge(
                     member,
                     new MemberPreference(0, Integer.parseInt(value)),
-                    (was, is) -> new MemberPreference(was.priority(), is.weight())));
+                    (existing, update) -> new MemberPreference(existing.priority(), update.weight())));
     return new Preference(
         zones.isEmpty() ? List.of() : List.of(zones.split(",")),
-        words.option("max-lag", now.maxLag()),
+        words.option("max-lag", current.maxLag()),
         new TreeMap<>(members));
   }
 
-  private static String word(ScenarioWords words, String name, String otherwise) {
-    return words.option(name, otherwise).toUpperCase(Locale.ROOT).replace('-', '_');
+  private static String enumName(ScenarioWords words, String name, String defaultValue) {
+    return words.option(name, defaultValue).toUpperCase(Locale.ROOT).replace('-', '_');
   }
 }

@@ -84,7 +84,7 @@ public final class StateFixture {
    * Sends a command, and asserts that it is rejected with the given code and field and changes
    * nothing.
    */
-  public Outcome.Rejected refuse(Outcome.Code code, String field, Command command) {
+  public Outcome.Rejected assertRejected(Outcome.Code code, String field, Command command) {
     List<Entity> before = state.entities().toList();
     Outcome outcome = send(command);
     assertThat(outcome).isInstanceOf(Outcome.Rejected.class);
@@ -129,11 +129,11 @@ public final class StateFixture {
   // ------------------------------------------------------------------ state queries
 
   public Group group(String name) {
-    return state.groupThatExists(name);
+    return state.requireGroup(name);
   }
 
   public Session session(long id) {
-    return state.sessionThatExists(id);
+    return state.requireSession(id);
   }
 
   public Member member(String group, String id) {
@@ -177,16 +177,16 @@ public final class StateFixture {
 
   /** Creates a group and returns its spec revision. */
   public long create(String group, GroupSpec spec) {
-    return stored(new GroupCommand.CreateGroup(group, spec));
+    return storeGroup(new GroupCommand.CreateGroup(group, spec));
   }
 
   /** Changes the group's TTL and returns its spec revision. */
   long changeTtl(String group, long millis) {
     GroupSpec spec = group(group).info().spec().withTtlMillis(millis);
-    return stored(new GroupCommand.UpdateGroup(group, spec, 0));
+    return storeGroup(new GroupCommand.UpdateGroup(group, spec, 0));
   }
 
-  private long stored(Command command) {
+  private long storeGroup(Command command) {
     return ((Outcome.GroupStored) accept(command).result()).specRevision();
   }
 

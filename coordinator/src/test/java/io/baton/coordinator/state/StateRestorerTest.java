@@ -35,23 +35,23 @@ final class StateRestorerTest {
     return next;
   }
 
-  private static void passWaits(StateFixture cluster) {
-    for (PendingDelay wait : List.copyOf(cluster.state().waits())) {
+  private static void endAllDelays(StateFixture cluster) {
+    for (PendingDelay delay : List.copyOf(cluster.state().pendingDelays())) {
       cluster.accept(
-          new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision()));
+          new LeaderCommand.WaitOver(delay.group(), delay.kind(), delay.number(), delay.revision()));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"mode=active-passive", "mode=all-active"})
-  void nothingIsGrantedBeforeTheLongestTtlHasPassedNotEvenByOrder(String mode) {
+  void notEvenAnOperatorCanGrantALeaseBeforeTheLongestTtlHasPassed(String mode) {
     StateFixture cluster = restored(mode);
     var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true));
     assertThat(cluster.holder("orders")).isEmpty();
-    assertThat(cluster.state().waits())
-        .anyMatch(wait -> wait.kind() == PendingDelay.Kind.RESTORE && wait.millis() == 60_600);
+    assertThat(cluster.state().pendingDelays())
+        .anyMatch(delay -> delay.kind() == PendingDelay.Kind.RESTORE && delay.millis() == 60_600);
 
-    passWaits(cluster);
+    endAllDelays(cluster);
 
     assertThat(cluster.lease("orders").epoch()).isGreaterThan(NOW << 20);
     assertThat(cluster.state().sessions()).hasSize(1);
@@ -59,9 +59,9 @@ final class StateRestorerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"failover=manual", "on-loss=hold-if-fenced"})
-  void anOperatorIsAwaitedWhereTimeProvesNothing(String setting) {
+  void manualAndHoldIfFencedGroupsWaitForAnOperator(String setting) {
     StateFixture cluster = restored(setting);
-    passWaits(cluster);
+    endAllDelays(cluster);
     assertThat(cluster.holder("orders")).isEmpty();
 
     cluster.accept(new OperatorCommand.Failover("orders", 0, "a", false));
@@ -79,12 +79,12 @@ final class StateRestorerTest {
   }
 
   @Test
-  void theRevisionLeapsWhateverTheClockSays() {
+  void theRevisionJumpsAheadEvenIfTheClockIsBehind() {
     assertThat(StateRestorer.firstRevision(NOW << 20, 0)).isEqualTo((NOW << 20) + (1L << 32));
   }
 
   @Test
-  void restoresThatFollowEachOtherCloselyBeginEverHigher() {
+  void restoresInQuickSuccessionStartAtIncreasingRevisions() {
     long saved = StateRestorer.firstRevision(7, NOW) + 100;
     assertThat(
             List.of(
@@ -97,7 +97,7 @@ final class StateRestorerTest {
   }
 
   @Test
-  void aGroupThatTheOlderCopyLacksIsHeldBackToo() {
+  void aGroupCreatedAfterADataRollbackIsBlockedToo() {
     old.accept(new ClusterCommand.Witness(1_000, List.of("*")));
     old.create("orders");
     old.member("a");
@@ -106,7 +106,7 @@ final class StateRestorerTest {
   }
 
   @Test
-  void anOlderCopyGrantsNothingUntilAnOperatorSaysOtherwise() {
+  void afterADataRollbackNothingIsGrantedUntilAnOperatorAcknowledges() {
     old.create("orders");
     old.accept(new ClusterCommand.Witness(1_000, List.of("o*")));
     old.member("a");

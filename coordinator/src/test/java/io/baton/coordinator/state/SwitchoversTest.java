@@ -26,7 +26,7 @@ final class SwitchoversTest {
 
   @Test
   void aSwitchoverRevokesFirstAndMovesWhenTheHolderHasStopped() {
-    Outcome.Applied outcome = cluster.accept(to("db-3"));
+    Outcome.Applied outcome = cluster.accept(switchoverTo("db-3"));
 
     assertThat(cluster.types()).containsExactly(LEASE_REVOKED);
     long revoked = cluster.event(LEASE_REVOKED).revision();
@@ -50,24 +50,24 @@ final class SwitchoversTest {
   }
 
   @Test
-  void whoAskedAndWhyStandsInHistory() {
+  void theHistoryRecordsTheOperatorAndTheReason() {
     Actor alice = new Actor("alice", "kernel update");
-    cluster.round(List.of(), new CommandRequest(null, alice, to("db-2")));
+    cluster.round(List.of(), new CommandRequest(null, alice, switchoverTo("db-2")));
 
     assertThat(cluster.event(LEASE_REVOKED).actor()).isEqualTo(alice);
   }
 
   @Test
   void withoutTargetTheBestCandidateIsNext() {
-    cluster.accept(to(""));
+    cluster.accept(switchoverTo(""));
     cluster.accept(StateFixture.stopped(lease));
 
     assertThat(cluster.lease("orders").session()).isEqualTo(second);
   }
 
   @Test
-  void aTargetThatWentIsReplacedByTheBestCandidate() {
-    cluster.accept(to("db-3"));
+  void anExpiredTargetIsReplacedByTheBestCandidate() {
+    cluster.accept(switchoverTo("db-3"));
     cluster.accept(cluster.expiry(third, "orders"));
     cluster.accept(StateFixture.stopped(lease));
 
@@ -75,8 +75,8 @@ final class SwitchoversTest {
   }
 
   @Test
-  void whenNobodyElseIsLeftTheOldHolderGetsTheSlotBack() {
-    cluster.accept(to("db-3"));
+  void theOldHolderGetsTheSlotBackIfNoOtherMemberIsLeft() {
+    cluster.accept(switchoverTo("db-3"));
     cluster.accept(cluster.expiry(third, "orders"));
     cluster.accept(cluster.expiry(second, "orders"));
     cluster.accept(StateFixture.stopped(lease));
@@ -87,7 +87,7 @@ final class SwitchoversTest {
 
   @Test
   void theHolderMayDieInsteadOfStopping() {
-    cluster.accept(to("db-3"));
+    cluster.accept(switchoverTo("db-3"));
     cluster.accept(cluster.expiry(first, "orders"));
 
     assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.SESSION_EXPIRED);
@@ -96,52 +96,52 @@ final class SwitchoversTest {
 
   @Test
   void groupAndSlotMustExist() {
-    cluster.refuse(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("mail", 0, "", "", 0));
-    cluster.refuse(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", 1, "", "", 0));
-    cluster.refuse(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", -1, "", "", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("mail", 0, "", "", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", 1, "", "", 0));
+    cluster.assertRejected(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", -1, "", "", 0));
   }
 
   @Test
-  void thereMustBeAnActiveToSwitchFrom() {
+  void aSwitchoverRequiresAnActiveMember() {
     cluster.create("mail");
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.PRECONDITION, "group", new OperatorCommand.Switchover("mail", 0, "", "", 0));
   }
 
   @Test
   void oneHandoverAtATime() {
-    cluster.accept(to("db-2"));
+    cluster.accept(switchoverTo("db-2"));
 
-    cluster.refuse(Code.PRECONDITION, "group", to("db-3"));
+    cluster.assertRejected(Code.PRECONDITION, "group", switchoverTo("db-3"));
   }
 
   @Test
-  void fromMustBeTheActive() {
-    cluster.refuse(
+  void fromMustNameTheActiveMember() {
+    cluster.assertRejected(
         Code.PRECONDITION, "from", new OperatorCommand.Switchover("orders", 0, "db-2", "db-3", 0));
     cluster.accept(new OperatorCommand.Switchover("orders", 0, "db-1", "db-3", 0));
   }
 
   @Test
   void theTargetMustBeAnotherMemberThatIsReady() {
-    cluster.refuse(Code.PRECONDITION, "to", to("db-1"));
-    cluster.refuse(Code.NOT_FOUND, "to", to("db-9"));
+    cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-1"));
+    cluster.assertRejected(Code.NOT_FOUND, "to", switchoverTo("db-9"));
     cluster.ready(third, "orders", Readiness.SYNCING);
-    cluster.refuse(Code.PRECONDITION, "to", to("db-3"));
+    cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-3"));
     cluster.ready(third, "orders", Readiness.UNHEALTHY);
-    cluster.refuse(Code.PRECONDITION, "to", to("db-3"));
+    cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-3"));
   }
 
   @Test
-  void withoutTargetSomebodyElseMustBeReady() {
+  void withoutATargetAnotherMemberMustBeReady() {
     cluster.ready(second, "orders", Readiness.SYNCING);
     cluster.ready(third, "orders", Readiness.UNHEALTHY);
 
-    cluster.refuse(Code.PRECONDITION, "to", to(""));
+    cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo(""));
   }
 
-  private static OperatorCommand.Switchover to(String member) {
+  private static OperatorCommand.Switchover switchoverTo(String member) {
     return new OperatorCommand.Switchover("orders", 0, "", member, 0);
   }
 }

@@ -19,21 +19,21 @@ final class TtlLoweringTest {
   private final StateFixture cluster = StateFixture.withGroup();
 
   @Test
-  void aLoweringHoldsTheOldTtl() {
+  void aReductionKeepsTheOldTtlAsAHold() {
     long lowered = cluster.changeTtl("orders", 2_000);
 
     assertThat(info().holds()).containsExactly(new Hold(lowered, 5_000));
   }
 
   @Test
-  void aRaiseHoldsNothing() {
+  void anIncreaseCreatesNoHold() {
     cluster.changeTtl("orders", 9_000);
 
     assertThat(info().holds()).isEmpty();
   }
 
   @Test
-  void aChangeOfAnythingElseHoldsNothing() {
+  void otherSpecChangesCreateNoHold() {
     GroupSpec spec = GroupSpec.DEFAULT.withTimes(5_000, 1, 1);
     cluster.accept(new GroupCommand.UpdateGroup("orders", spec, 0));
 
@@ -41,7 +41,7 @@ final class TtlLoweringTest {
   }
 
   @Test
-  void severalLoweringsHoldEachItsOwnOldTtl() {
+  void eachReductionCreatesItsOwnHold() {
     long first = cluster.changeTtl("orders", 4_000);
     long second = cluster.changeTtl("orders", 2_000);
     cluster.changeTtl("orders", 3_500);
@@ -52,7 +52,7 @@ final class TtlLoweringTest {
   }
 
   @Test
-  void aLoweringReplacesTheEarlierOnesThatItOutlasts() {
+  void aNewHoldReplacesEarlierHoldsWithShorterTtls() {
     long first = cluster.changeTtl("orders", 4_000);
     cluster.changeTtl("orders", 2_000);
     cluster.changeTtl("orders", 4_500);
@@ -62,7 +62,7 @@ final class TtlLoweringTest {
   }
 
   @Test
-  void settlingForgetsExactlyItsOwnLowering() {
+  void settlingRemovesOnlyTheNamedHold() {
     long first = cluster.changeTtl("orders", 4_000);
     long second = cluster.changeTtl("orders", 2_000);
 
@@ -74,13 +74,13 @@ final class TtlLoweringTest {
   }
 
   @Test
-  void settlingWhatIsNotHeldIsRejected() {
+  void settlingAnUnknownHoldIsRejected() {
     long lowered = cluster.changeTtl("orders", 4_000);
 
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered + 1));
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("nowhere", lowered));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered + 1));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.Settle("nowhere", lowered));
     cluster.accept(new LeaderCommand.Settle("orders", lowered));
-    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered));
+    cluster.assertRejected(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered));
   }
 
   @Test

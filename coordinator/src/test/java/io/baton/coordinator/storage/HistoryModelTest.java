@@ -50,25 +50,25 @@ class HistoryModelTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whatIsReadIsWhatWasWrittenAndNotForgotten(boolean sharing) throws Exception {
+  void readsMatchTheModel(boolean useHardLinks) throws Exception {
     for (int seed = 0; seed < SEEDS; seed++) {
-      Path own = directory.resolve("seed" + seed);
-      Files.createDirectory(own);
-      new Run(seed, own, sharing ? HardLinks.OF_SYSTEM : NO_LINKS).run();
+      Path seedDirectory = directory.resolve("seed" + seed);
+      Files.createDirectory(seedDirectory);
+      new Run(seed, seedDirectory, useHardLinks ? HardLinks.SYSTEM : NO_LINKS).run();
     }
   }
 
   /** The expected contents of the history. */
   private static final class Model {
     final List<HistoryEvent> events = new ArrayList<>();
-    final List<HistoryEvent> lasting = new ArrayList<>();
+    final List<HistoryEvent> retained = new ArrayList<>();
     final Map<String, Long> oldest = new TreeMap<>();
     long compacted;
 
     Model copy() {
       Model copy = new Model();
       copy.events.addAll(events);
-      copy.lasting.addAll(lasting);
+      copy.retained.addAll(retained);
       copy.oldest.putAll(oldest);
       copy.compacted = compacted;
       return copy;
@@ -78,8 +78,8 @@ class HistoryModelTest {
       return events.stream().filter(e -> e.revision() > compacted).toList();
     }
 
-    List<HistoryEvent> lasting(String group) {
-      return lasting.stream()
+    List<HistoryEvent> retained(String group) {
+      return retained.stream()
           .filter(e -> group.isEmpty() || e.group().equals(group))
           .filter(e -> e.revision() >= oldest.getOrDefault(e.group(), Long.MAX_VALUE))
           .toList();
@@ -107,7 +107,7 @@ class HistoryModelTest {
     }
 
     private RocksStore open() throws IOException {
-      RocksStore opened = new RocksStore(directory, links, Disks.ROOMY, FAULTS);
+      RocksStore opened = new RocksStore(directory, links, Disks.UNLIMITED, FAULTS);
       var unused = opened.reload();
       return opened;
     }
@@ -129,44 +129,44 @@ class HistoryModelTest {
 
     private void write(int index) {
       List<HistoryEvent> events = new ArrayList<>();
-      List<HistoryEvent> lasting = new ArrayList<>();
+      List<HistoryEvent> retained = new ArrayList<>();
       Map<Entity.Key, Optional<Entity>> touched = new HashMap<>();
       for (int i = random.nextInt(5); i > 0; i--) {
         HistoryEvent event = StoreOnDisk.event(++revision, oneOf(GROUPS));
         events.add(event);
         if (random.nextInt(3) > 0) {
-          lasting.add(event);
+          retained.add(event);
           model.oldest.putIfAbsent(event.group(), event.revision());
           touch(event.group(), touched);
         }
       }
       model.events.addAll(events);
-      model.lasting.addAll(lasting);
+      model.retained.addAll(retained);
       if (random.nextInt(10) == 0) {
-        forget(oneOf(GROUPS), touched);
+        pruneRetained(oneOf(GROUPS), touched);
       }
       if (random.nextInt(10) == 0) {
         model.compacted += (revision - model.compacted) / 2;
       }
-      store.write(1, index, touched, events, lasting, model.compacted);
+      store.write(1, index, touched, events, retained, model.compacted);
     }
 
-    private void forget(String group, Map<Entity.Key, Optional<Entity>> touched) {
-      List<HistoryEvent> left =
-          model.lasting(group).stream().filter(e -> e.group().equals(group)).toList();
-      if (left.isEmpty() || random.nextInt(4) == 0) {
+    private void pruneRetained(String group, Map<Entity.Key, Optional<Entity>> touched) {
+      List<HistoryEvent> remaining =
+          model.retained(group).stream().filter(e -> e.group().equals(group)).toList();
+      if (remaining.isEmpty() || random.nextInt(4) == 0) {
         model.oldest.remove(group);
       } else {
-        model.oldest.put(group, oneOf(left).revision());
+        model.oldest.put(group, oneOf(remaining).revision());
       }
       touch(group, touched);
     }
 
     private void touch(String group, Map<Entity.Key, Optional<Entity>> touched) {
-      touched.put(HistoryRetention.keyOf(group), Optional.ofNullable(chronicle(group)));
+      touched.put(HistoryRetention.keyOf(group), Optional.ofNullable(retention(group)));
     }
 
-    private @Nullable HistoryRetention chronicle(String group) {
+    private @Nullable HistoryRetention retention(String group) {
       Long oldest = model.oldest.get(group);
       return oldest == null
           ? null
@@ -179,7 +179,7 @@ class HistoryModelTest {
       Stream<Entity> state =
           Stream.concat(
               Stream.of(new ClusterInfo("", revision, model.compacted, 0, 1, 1, 2, 0, null, "", 0)),
-              model.oldest.keySet().stream().map(this::chronicle).filter(Objects::nonNull));
+              model.oldest.keySet().stream().map(this::retention).filter(Objects::nonNull));
       SnapshotStore.Draft draft = store.draft(state).orElseThrow();
       saving = CompletableFuture.supplyAsync(draft::publish);
     }
@@ -204,12 +204,12 @@ class HistoryModelTest {
       assertThat(store.eventsBackFrom(from, limit))
           .as("seed %d, events back from %d", seed, from)
           .isEqualTo(descending(model.events(), from, limit));
-      assertThat(store.lastingFrom(group, from, limit))
+      assertThat(store.retainedFrom(group, from, limit))
           .as("seed %d, retained events of '%s' from %d", seed, group, from)
-          .isEqualTo(ascending(model.lasting(group), from, limit));
-      assertThat(store.lastingBackFrom(group, from, limit))
+          .isEqualTo(ascending(model.retained(group), from, limit));
+      assertThat(store.retainedBackFrom(group, from, limit))
           .as("seed %d, retained events of '%s' back from %d", seed, group, from)
-          .isEqualTo(descending(model.lasting(group), from, limit));
+          .isEqualTo(descending(model.retained(group), from, limit));
     }
 
     private static List<HistoryEvent> ascending(List<HistoryEvent> all, long from, int limit) {
@@ -222,8 +222,8 @@ class HistoryModelTest {
       return backwards.stream().filter(e -> e.revision() <= from).limit(limit).toList();
     }
 
-    private <T> T oneOf(List<T> some) {
-      return some.get(random.nextInt(some.size()));
+    private <T> T oneOf(List<T> choices) {
+      return choices.get(random.nextInt(choices.size()));
     }
   }
 }

@@ -20,7 +20,7 @@ final class ManifestRecordsTest {
   private static final int KEY_BYTES = 1_500;
 
   /** The padding at the end of the first block, which is too short for a record header. */
-  private static final int REST_OF_BLOCK_BYTES = 4;
+  private static final int PADDING_BYTES = 4;
 
   private static byte[] manifest;
 
@@ -41,7 +41,7 @@ final class ManifestRecordsTest {
         writeTable(db, KEY_BYTES);
         size = manifest(directory).length;
       }
-      int rest = ManifestRecords.BLOCK_BYTES - size - REST_OF_BLOCK_BYTES;
+      int rest = ManifestRecords.BLOCK_BYTES - size - PADDING_BYTES;
       writeTable(db, (rest - fixed) / 2);
       int end = manifest(directory).length;
       assertThat(ManifestRecords.BLOCK_BYTES - end).isBetween(1, 6);
@@ -71,26 +71,26 @@ final class ManifestRecordsTest {
   }
 
   @Test
-  void whatRocksDbWroteIsWhole() {
-    assertThat(new ManifestRecords(manifest).damaged()).isEmpty();
+  void acceptsAnIntactManifest() {
+    assertThat(new ManifestRecords(manifest).findCorruption()).isEmpty();
   }
 
   @Test
-  void everyByteCounts() {
+  void detectsAFlippedBitInEveryByte() {
     for (int i = 0; i < manifest.length; i++) {
-      byte[] rotten = manifest.clone();
-      rotten[i] ^= (byte) (1 << (i % 8));
+      byte[] corrupted = manifest.clone();
+      corrupted[i] ^= (byte) (1 << (i % 8));
 
-      assertThat(new ManifestRecords(rotten).damaged()).as("byte %s", i).isPresent();
+      assertThat(new ManifestRecords(corrupted).findCorruption()).as("byte %s", i).isPresent();
     }
   }
 
   @Test
-  void aPieceOfARecordIsNone() {
-    byte[] cut = Arrays.copyOf(manifest, manifest.length - 1);
+  void rejectsATruncatedOrEmptyManifest() {
+    byte[] truncated = Arrays.copyOf(manifest, manifest.length - 1);
 
-    assertThat(new ManifestRecords(cut).damaged()).isPresent();
-    assertThat(new ManifestRecords(new byte[0]).damaged()).hasValue(0);
-    assertThat(new ManifestRecords(new byte[5]).damaged()).hasValue(0);
+    assertThat(new ManifestRecords(truncated).findCorruption()).isPresent();
+    assertThat(new ManifestRecords(new byte[0]).findCorruption()).hasValue(0);
+    assertThat(new ManifestRecords(new byte[5]).findCorruption()).hasValue(0);
   }
 }

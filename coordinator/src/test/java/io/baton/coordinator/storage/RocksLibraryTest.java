@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RocksLibraryTest {
-  private static final int KILLED = 9;
+  private static final int HALT_EXIT_CODE = 9;
 
   @TempDir Path directory;
 
@@ -33,7 +33,7 @@ class RocksLibraryTest {
             "-Djava.io.tmpdir=" + temporary,
             "-cp",
             System.getProperty("java.class.path"),
-            Killed.class.getName(),
+            HaltingProcess.class.getName(),
             directory.resolve("store").toString());
     Process process =
         new ProcessBuilder(command)
@@ -45,7 +45,7 @@ class RocksLibraryTest {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(process.exitValue()).as(() -> contents(output)).isEqualTo(KILLED);
+    assertThat(process.exitValue()).as(() -> contents(output)).isEqualTo(HALT_EXIT_CODE);
     try (Stream<Path> left = Files.list(temporary)) {
       assertThat(left).isEmpty();
     }
@@ -53,7 +53,7 @@ class RocksLibraryTest {
 
   /** Simulates a full disk with a file size limit. */
   @Test
-  void aTemporaryDirectoryWithoutRoomIsNamedWithTheWayOut() throws Exception {
+  void aFullTemporaryDirectoryIsReportedWithAdvice() throws Exception {
     Path temporary = Files.createDirectory(directory.resolve("tmp"));
     Path output = directory.resolve("output");
     String java = ProcessHandle.current().info().command().orElseThrow();
@@ -69,7 +69,7 @@ class RocksLibraryTest {
                 "-Djava.io.tmpdir=" + temporary,
                 "-cp",
                 System.getProperty("java.class.path"),
-                Killed.class.getName(),
+                HaltingProcess.class.getName(),
                 directory.resolve("store").toString())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
@@ -93,11 +93,11 @@ class RocksLibraryTest {
   }
 
   /** Opens a store and then halts without running shutdown hooks, as if killed by SIGKILL. */
-  static final class Killed {
+  static final class HaltingProcess {
     public static void main(String[] args) throws IOException {
       FaultHandler faults = IllegalStateException::new;
-      new RocksStore(Path.of(args[0]), Disks.ROOMY, faults).reload();
-      Runtime.getRuntime().halt(KILLED);
+      new RocksStore(Path.of(args[0]), Disks.UNLIMITED, faults).reload();
+      Runtime.getRuntime().halt(HALT_EXIT_CODE);
     }
   }
 }

@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Test;
  */
 final class RocksStatsTest extends StoreOnDisk {
   @Test
-  void rocksDbTellsEveryFigure() throws IOException {
+  void everyStatisticIsAvailable() throws IOException {
     write(3, session(1, 10));
     snapshot();
 
-    StoreStats figures = RocksStats.of(store);
+    StoreStats stats = RocksStats.of(store);
 
-    assertThat(figures.snapshotIndex()).isEqualTo(3);
-    assertThat(figures.fileBytes()).isPositive();
-    assertThat(figures.memoryBytes()).isPositive();
-    assertThat(figures.keys()).isPositive();
-    assertThat(figures.cacheBytes()).isNotNegative();
-    assertThat(figures.unmergedBytes()).isNotNegative();
-    assertThat(figures.stalled()).isFalse();
+    assertThat(stats.snapshotIndex()).isEqualTo(3);
+    assertThat(stats.fileBytes()).isPositive();
+    assertThat(stats.memoryBytes()).isPositive();
+    assertThat(stats.keys()).isPositive();
+    assertThat(stats.cacheBytes()).isNotNegative();
+    assertThat(stats.unmergedBytes()).isNotNegative();
+    assertThat(stats.stalled()).isFalse();
   }
 }

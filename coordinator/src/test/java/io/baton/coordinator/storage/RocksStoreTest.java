@@ -33,7 +33,7 @@ final class RocksStoreTest extends StoreOnDisk {
       };
 
   @Test
-  void whatWasWrittenAfterTheSnapshotIsForgottenAtTheNextStart() throws IOException {
+  void aRestartDiscardsWritesAfterTheSnapshot() throws IOException {
     write(3, session(1, 10));
     snapshot();
     write(4, session(2, 20));
@@ -54,7 +54,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotHoldsTheRenewalNumbersOfItsMoment() throws IOException {
+  void aSnapshotContainsTheCurrentRenewalNumbers() throws IOException {
     write(3, session(1, 10));
     assertThat(store.draft(Stream.of(session(1, 11))).orElseThrow().publish()).isPresent();
 
@@ -63,7 +63,7 @@ final class RocksStoreTest extends StoreOnDisk {
 
   /** The core thread creates the draft, and it must never wait for the disk. */
   @Test
-  void aFrozenStateIsNotOnTheDiskYet() throws IOException {
+  void creatingADraftWritesNothingToDisk() throws IOException {
     write(3, session(1, 10));
     Map<Path, Long> before = sizes();
 
@@ -84,7 +84,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotHoldsNothingThatWasWrittenAfterItsMoment() throws IOException {
+  void aSnapshotExcludesWritesAfterItsDraft() throws IOException {
     store.write(
         7,
         3,
@@ -105,7 +105,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotWhoseStoreWasReplacedMeanwhileIsNone() {
+  void aDraftIsDiscardedIfTheStoreWasReloaded() {
     write(3, session(1, 10));
     SnapshotStore.Draft draft = store.draft(Stream.of()).orElseThrow();
     store.reload();
@@ -116,7 +116,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void theLiveStoreIsUsedUntilTheNextOneTakesItsPlace() {
+  void theLiveDatabaseIsUsedUntilItIsReplaced() {
     write(3, session(1, 10));
     snapshot();
     store.write(7, 4, Map.of(), events(1, 9), List.of(), 0);
@@ -130,14 +130,14 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void withoutHardLinksFilesAreCopied(@TempDir Path elsewhere) throws IOException {
+  void withoutHardLinksFilesAreCopied(@TempDir Path otherDirectory) throws IOException {
     write(3, session(1, 10));
     snapshot();
     store.close();
-    store = new RocksStore(directory, NO_LINKS, Disks.ROOMY, FAULTS);
+    store = new RocksStore(directory, NO_LINKS, Disks.UNLIMITED, FAULTS);
 
     assertThat(store.reload().entities()).contains(session(1, 10));
-    try (RocksStore other = new RocksStore(elsewhere, NO_LINKS, Disks.ROOMY, FAULTS)) {
+    try (RocksStore other = new RocksStore(otherDirectory, NO_LINKS, Disks.UNLIMITED, FAULTS)) {
       send(store, other);
       assertThat(other.reload().entities()).contains(session(1, 10));
     }
@@ -151,7 +151,7 @@ final class RocksStoreTest extends StoreOnDisk {
    * sharing starts with a later snapshot.
    */
   @Test
-  void snapshotsShareTheirTables() throws IOException {
+  void snapshotsShareSstFilesThroughHardLinks() throws IOException {
     snapshotOfHistory();
     AtomicLong index = new AtomicLong(3);
 
@@ -160,7 +160,7 @@ final class RocksStoreTest extends StoreOnDisk {
             () -> {
               write(index.incrementAndGet(), session(1, 10));
               snapshot();
-              return (Integer) Files.getAttribute(table("7_" + index), "unix:nlink") > 1;
+              return (Integer) Files.getAttribute(largestSstFile("7_" + index), "unix:nlink") > 1;
             });
 
     assertThat(reopen().entities()).contains(session(1, 10));
@@ -168,7 +168,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void withoutHardLinksASnapshotWaitsForRoom() throws IOException {
+  void withoutHardLinksASnapshotWaitsForFreeSpace() throws IOException {
     AtomicLong free = new AtomicLong(Long.MAX_VALUE);
     store.close();
     try (DiskSpaceGuard disk = new DiskSpaceGuard(free::get, DiskSpaceGuard.Bounds.DEFAULT)) {
@@ -177,22 +177,22 @@ final class RocksStoreTest extends StoreOnDisk {
       write(3, session(1, 10));
 
       free.set(DiskSpaceGuard.Bounds.DEFAULT.watermarkBytes() + 1);
-      disk.requireRoom(directory);
+      disk.requireFreeSpace(directory);
       assertThat(store.draft(Stream.of()).orElseThrow().publish()).isEmpty();
 
       free.set(Long.MAX_VALUE);
-      disk.requireRoom(directory);
+      disk.requireFreeSpace(directory);
       assertThat(snapshot()).isEqualTo(new Position(7, 3));
     }
   }
 
   @Test
-  void whatWasLeftUnfinishedIsDeletedBeforeRoomIsAskedFor() throws IOException {
+  void deletesUnfinishedSnapshotsBeforeCheckingFreeSpace() throws IOException {
     store.close();
     Path unfinished = Files.createDirectory(directory.resolve("snapshots/7_3-taken.tmp"));
-    DiskSpaceGuard.Gauge filledByIt = () -> Files.exists(unfinished) ? 0 : Long.MAX_VALUE;
+    DiskSpaceGuard.Gauge fullUntilDeleted = () -> Files.exists(unfinished) ? 0 : Long.MAX_VALUE;
 
-    try (DiskSpaceGuard disk = new DiskSpaceGuard(filledByIt, DiskSpaceGuard.Bounds.DEFAULT)) {
+    try (DiskSpaceGuard disk = new DiskSpaceGuard(fullUntilDeleted, DiskSpaceGuard.Bounds.DEFAULT)) {
       store = new RocksStore(directory, disk, FAULTS);
     }
 
@@ -200,9 +200,9 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotCountsIndicesOfForeignEntries() {
+  void theSnapshotPositionIncludesInternalRaftEntries() {
     write(3, session(1, 10));
-    store.mark(8, 4);
+    store.markApplied(8, 4);
 
     assertThat(snapshot()).isEqualTo(new Position(8, 4));
   }
@@ -220,12 +220,12 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void anUnfinishedSnapshotIsNoSnapshot() throws IOException {
+  void anUnpublishedDraftIsDiscardedAtRestart() throws IOException {
     write(3, session(1, 10));
     assertThat(store.draft(Stream.of())).isPresent();
     store.close();
 
-    store = new RocksStore(directory, Disks.ROOMY, FAULTS);
+    store = new RocksStore(directory, Disks.UNLIMITED, FAULTS);
 
     assertThat(store.newest()).isEmpty();
     assertThat(directory.resolve("snapshots")).isEmptyDirectory();
@@ -242,7 +242,7 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void compactedEventsAreNeverSeenAgain() {
+  void compactedEventsAreNotReturned() {
     store.write(7, 3, Map.of(), events(1, 1000), List.of(), 10);
 
     assertThat(revisions(store.eventsFrom(0, 1))).containsExactly(11L);
@@ -255,35 +255,35 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   @Test
-  void whatLastsIsFoundByItsGroupAndGoesWithItsPage() throws IOException {
-    List<HistoryEvent> lasting = List.of(event(1, "a"), event(2, "b"), event(3, "a"), event(5, ""));
-    Map<Entity.Key, Optional<Entity>> chronicles = new TreeMap<>(chronicle("a", 1));
-    chronicles.putAll(chronicle("b", 2));
-    chronicles.putAll(chronicle("", 5));
-    store.write(7, 3, chronicles, lasting, lasting, 4);
-    chronicles.forEach((key, chronicle) -> state.put(key, chronicle.orElseThrow()));
+  void retainedEventsAreIndexedByGroupAndExpireWithTheirPage() throws IOException {
+    List<HistoryEvent> retained = List.of(event(1, "a"), event(2, "b"), event(3, "a"), event(5, ""));
+    Map<Entity.Key, Optional<Entity>> retentions = new TreeMap<>(retention("a", 1));
+    retentions.putAll(retention("b", 2));
+    retentions.putAll(retention("", 5));
+    store.write(7, 3, retentions, retained, retained, 4);
+    retentions.forEach((key, retention) -> state.put(key, retention.orElseThrow()));
     snapshot();
     reopen();
 
-    assertThat(revisions(store.lastingFrom("a", 0, 9))).containsExactly(1L, 3L);
-    assertThat(revisions(store.lastingFrom("", 2, 2))).containsExactly(2L, 3L);
-    assertThat(revisions(store.lastingBackFrom("a", 2, 9))).containsExactly(1L);
-    assertThat(revisions(store.lastingBackFrom("", 9, 9))).containsExactly(5L, 3L, 2L, 1L);
+    assertThat(revisions(store.retainedFrom("a", 0, 9))).containsExactly(1L, 3L);
+    assertThat(revisions(store.retainedFrom("", 2, 2))).containsExactly(2L, 3L);
+    assertThat(revisions(store.retainedBackFrom("a", 2, 9))).containsExactly(1L);
+    assertThat(revisions(store.retainedBackFrom("", 9, 9))).containsExactly(5L, 3L, 2L, 1L);
 
-    store.write(7, 4, chronicle("a", 3), List.of(), List.of(), 4);
-    assertThat(revisions(store.lastingFrom("", 0, 9))).containsExactly(2L, 3L, 5L);
+    store.write(7, 4, retention("a", 3), List.of(), List.of(), 4);
+    assertThat(revisions(store.retainedFrom("", 0, 9))).containsExactly(2L, 3L, 5L);
     List<HistoryEvent> last = List.of(event(6, "a"));
-    store.write(7, 5, Map.of(chronicleOf("a", 3).key(), Optional.empty()), last, last, 4);
-    assertThat(revisions(store.lastingFrom("", 0, 9))).containsExactly(2L, 5L);
-    assertThat(store.lastingFrom("a", 0, 9)).isEmpty();
+    store.write(7, 5, Map.of(retentionOf("a", 3).key(), Optional.empty()), last, last, 4);
+    assertThat(revisions(store.retainedFrom("", 0, 9))).containsExactly(2L, 5L);
+    assertThat(store.retainedFrom("a", 0, 9)).isEmpty();
   }
 
-  private static Map<Entity.Key, Optional<Entity>> chronicle(String group, long oldest) {
-    HistoryRetention chronicle = chronicleOf(group, oldest);
-    return Map.of(chronicle.key(), Optional.of(chronicle));
+  private static Map<Entity.Key, Optional<Entity>> retention(String group, long oldest) {
+    HistoryRetention retention = retentionOf(group, oldest);
+    return Map.of(retention.key(), Optional.of(retention));
   }
 
-  private static HistoryRetention chronicleOf(String group, long oldest) {
+  private static HistoryRetention retentionOf(String group, long oldest) {
     return new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
   }
 }

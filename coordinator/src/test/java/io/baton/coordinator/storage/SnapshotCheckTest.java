@@ -20,8 +20,8 @@ final class SnapshotCheckTest {
   private Path snapshot;
 
   @BeforeEach
-  void take() throws IOException {
-    try (RocksStore store = new RocksStore(directory, Disks.ROOMY, IllegalStateException::new)) {
+  void takeSnapshot() throws IOException {
+    try (RocksStore store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       store.reload();
       store.write(7, 3, Map.of(), StoreOnDisk.events(1, 30), List.of(), 0);
       store.draft(Stream.of()).orElseThrow().publish();
@@ -30,23 +30,23 @@ final class SnapshotCheckTest {
   }
 
   @Test
-  void aSnapshotAsItWasTakenIsWhole() {
+  void acceptsAnIntactSnapshot() {
     assertThatCode(() -> SnapshotCheck.verify(snapshot)).doesNotThrowAnyException();
   }
 
   @Test
-  void aBitThatTurnedRoundAnywhereInATableIsSeen() throws IOException {
+  void detectsAFlippedBitAnywhereInAnSstFile() throws IOException {
     for (Path table : files(".*\\.sst")) {
-      assertThat(unseen(table, 3)).isEmpty();
+      assertThat(undetectedFlips(table, 3)).isEmpty();
     }
   }
 
   /** RocksDB 11.8 loops forever if the third bit of a MANIFEST record's type is flipped. */
   @Test
-  void aBitThatTurnedRoundInWhatNamesTheTablesIsSeen() throws IOException {
+  void detectsAFlippedBitInCurrentAndManifest() throws IOException {
     for (Path file : files("CURRENT|MANIFEST-\\d+")) {
       for (int bit = 0; bit < Byte.SIZE; bit++) {
-        assertThat(unseen(file, bit)).isEmpty();
+        assertThat(undetectedFlips(file, bit)).isEmpty();
       }
     }
   }
@@ -55,28 +55,28 @@ final class SnapshotCheckTest {
    * Flips the given bit in each byte of the file in turn, and returns the positions at which the
    * check did not detect it.
    */
-  private List<String> unseen(Path file, int bit) throws IOException {
-    List<String> unseen = new ArrayList<>();
-    byte[] whole = Files.readAllBytes(file);
-    for (int i = 0; i < whole.length; i++) {
-      byte[] rotten = whole.clone();
-      rotten[i] ^= (byte) (1 << bit);
-      Files.write(file, rotten);
-      if (isWhole()) {
-        unseen.add(file.getFileName() + " byte " + i + " of " + whole.length);
+  private List<String> undetectedFlips(Path file, int bit) throws IOException {
+    List<String> undetectedFlips = new ArrayList<>();
+    byte[] intact = Files.readAllBytes(file);
+    for (int i = 0; i < intact.length; i++) {
+      byte[] corrupted = intact.clone();
+      corrupted[i] ^= (byte) (1 << bit);
+      Files.write(file, corrupted);
+      if (passesVerification()) {
+        undetectedFlips.add(file.getFileName() + " byte " + i + " of " + intact.length);
       }
     }
-    Files.write(file, whole);
-    assertThat(isWhole()).isTrue();
-    return unseen;
+    Files.write(file, intact);
+    assertThat(passesVerification()).isTrue();
+    return undetectedFlips;
   }
 
-  private boolean isWhole() {
+  private boolean passesVerification() {
     try {
       SnapshotCheck.verify(snapshot);
       return true;
-    } catch (IOException damaged) {
-      assertThat(damaged).hasMessageContaining("is corrupt");
+    } catch (IOException failure) {
+      assertThat(failure).hasMessageContaining("is corrupt");
       return false;
     }
   }

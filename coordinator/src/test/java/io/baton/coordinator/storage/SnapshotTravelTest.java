@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that a snapshot is transferred to another coordinator either intact or not at all. */
 final class SnapshotTravelTest extends StoreOnDisk {
   @Test
-  void aSnapshotTravels(@TempDir Path elsewhere) throws IOException {
+  void transfersASnapshotToAnotherStore(@TempDir Path otherDirectory) throws IOException {
     write(3, session(1, 10), session(2, 20));
     snapshot();
-    try (RocksStore other = new RocksStore(elsewhere, Disks.ROOMY, FAULTS)) {
+    try (RocksStore other = new RocksStore(otherDirectory, Disks.UNLIMITED, FAULTS)) {
       other.reload();
       send(store, other);
 
@@ -35,7 +35,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
   }
 
   @Test
-  void aReceivedFileStaysInItsDirectory() throws IOException {
+  void rejectsAFileNameOutsideTheSnapshotDirectory() throws IOException {
     try (SnapshotStore.Incoming incoming = store.receive(new Position(7, 3))) {
       assertThatThrownBy(() -> incoming.append("../evil", ByteBuffer.allocate(1)))
           .isInstanceOf(IOException.class);
@@ -44,12 +44,12 @@ final class SnapshotTravelTest extends StoreOnDisk {
   }
 
   @Test
-  void aDamagedSnapshotIsNamedTogetherWithTheWayBack() throws IOException {
+  void aCorruptSnapshotIsReportedWithRecoveryAdvice() throws IOException {
     write(3, session(1, 10));
     snapshot();
     Files.delete(directory.resolve("snapshots/7_3/CURRENT"));
 
-    assertNamedWithTheWayBack(this::reopen);
+    assertFatalWithRecoveryAdvice(this::reopen);
   }
 
   /**
@@ -57,19 +57,19 @@ final class SnapshotTravelTest extends StoreOnDisk {
    * snapshot.
    */
   @Test
-  void aDamagedSnapshotIsNotSent() throws IOException {
+  void aCorruptSnapshotIsNotSent() throws IOException {
     snapshotOfHistory();
-    flip(table("7_3"), 40);
+    flip(largestSstFile("7_3"), 40);
 
-    assertNamedWithTheWayBack(store::openNewest);
+    assertFatalWithRecoveryAdvice(store::openNewest);
   }
 
   @Test
-  void aSnapshotThatLacksATableIsNotSent() throws IOException {
+  void aSnapshotWithAMissingSstFileIsNotSent() throws IOException {
     snapshotOfHistory();
-    Files.delete(table("7_3"));
+    Files.delete(largestSstFile("7_3"));
 
-    assertNamedWithTheWayBack(store::openNewest);
+    assertFatalWithRecoveryAdvice(store::openNewest);
     assertThat(directory.resolve("snapshots")).isDirectoryNotContaining("glob:**.tmp");
   }
 
@@ -78,9 +78,9 @@ final class SnapshotTravelTest extends StoreOnDisk {
    * file descriptors.
    */
   @Test
-  void aSnapshotThatCantBeReadNowIsNotSentAndEndsNothing() throws IOException {
+  void aTransientReadErrorFailsTheTransferButIsNotFatal() throws IOException {
     snapshotOfHistory();
-    Path table = table("7_3");
+    Path table = largestSstFile("7_3");
     Path aside = Files.move(table, directory.resolve("aside"));
     Files.createDirectory(table);
 
@@ -96,16 +96,16 @@ final class SnapshotTravelTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotThatComesWithoutATableIsNone(@TempDir Path elsewhere) throws IOException {
+  void discardsAReceivedSnapshotWithAMissingSstFile(@TempDir Path otherDirectory) throws IOException {
     snapshotOfHistory();
-    String missing = String.valueOf(table("7_3").getFileName());
-    try (RocksStore other = new RocksStore(elsewhere, Disks.ROOMY, FAULTS);
-        SnapshotStore.Outgoing whole = store.openNewest().orElseThrow()) {
-      assertThatThrownBy(() -> send(without(missing, whole), other))
+    String missing = String.valueOf(largestSstFile("7_3").getFileName());
+    try (RocksStore other = new RocksStore(otherDirectory, Disks.UNLIMITED, FAULTS);
+        SnapshotStore.Outgoing complete = store.openNewest().orElseThrow()) {
+      assertThatThrownBy(() -> send(without(missing, complete), other))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("corrupt");
       assertThat(other.newest()).isEmpty();
-      assertThat(elsewhere.resolve("snapshots")).isEmptyDirectory();
+      assertThat(otherDirectory.resolve("snapshots")).isEmptyDirectory();
     }
   }
 
@@ -132,30 +132,30 @@ final class SnapshotTravelTest extends StoreOnDisk {
   }
 
   @Test
-  void aSnapshotThatComesDamagedIsNone(@TempDir Path elsewhere) throws IOException {
+  void discardsAReceivedSnapshotThatIsCorrupt(@TempDir Path otherDirectory) throws IOException {
     snapshotOfHistory();
-    try (RocksStore other = new RocksStore(elsewhere, Disks.ROOMY, FAULTS);
+    try (RocksStore other = new RocksStore(otherDirectory, Disks.UNLIMITED, FAULTS);
         SnapshotStore.Outgoing outgoing = store.openNewest().orElseThrow()) {
-      flip(table("7_3"), 40);
+      flip(largestSstFile("7_3"), 40);
 
       assertThatThrownBy(() -> send(outgoing, other))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("corrupt");
       assertThat(other.newest()).isEmpty();
-      assertThat(elsewhere.resolve("snapshots")).isEmptyDirectory();
+      assertThat(otherDirectory.resolve("snapshots")).isEmptyDirectory();
     }
   }
 
   @Test
-  void aStoreWhoseHistoryIsDamagedIsNotOpened() throws IOException {
+  void aStoreWithACorruptHistoryFailsToOpen() throws IOException {
     snapshotOfHistory();
-    flip(table("7_3"), 40);
+    flip(largestSstFile("7_3"), 40);
 
-    assertNamedWithTheWayBack(this::reopen);
+    assertFatalWithRecoveryAdvice(this::reopen);
   }
 
-  private static void assertNamedWithTheWayBack(ThrowableAssert.ThrowingCallable reading) {
-    assertThatThrownBy(reading)
+  private static void assertFatalWithRecoveryAdvice(ThrowableAssert.ThrowingCallable action) {
+    assertThatThrownBy(action)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("7_3")
         .hasMessageContaining("new id");
@@ -164,10 +164,10 @@ final class SnapshotTravelTest extends StoreOnDisk {
   /** Flips a bit in place, so that readers that already have the file open see the change. */
   private static void flip(Path file, int position) throws IOException {
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
-      ByteBuffer one = ByteBuffer.allocate(1);
-      assertThat(channel.read(one, position)).isEqualTo(1);
-      one.put(0, (byte) (one.get(0) ^ 4));
-      assertThat(channel.write(one.rewind(), position)).isEqualTo(1);
+      ByteBuffer buffer = ByteBuffer.allocate(1);
+      assertThat(channel.read(buffer, position)).isEqualTo(1);
+      buffer.put(0, (byte) (buffer.get(0) ^ 4));
+      assertThat(channel.write(buffer.rewind(), position)).isEqualTo(1);
     }
   }
 }

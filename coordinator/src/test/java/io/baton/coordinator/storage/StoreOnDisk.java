@@ -38,7 +38,7 @@ abstract class StoreOnDisk {
 
   @BeforeEach
   void open() throws IOException {
-    store = new RocksStore(directory, Disks.ROOMY, FAULTS);
+    store = new RocksStore(directory, Disks.UNLIMITED, FAULTS);
     store.reload();
   }
 
@@ -52,7 +52,7 @@ abstract class StoreOnDisk {
     snapshot();
   }
 
-  Path table(String snapshot) throws IOException {
+  Path largestSstFile(String snapshot) throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve("snapshots").resolve(snapshot))) {
       return files
           .filter(f -> f.toString().endsWith(".sst"))
@@ -81,7 +81,7 @@ abstract class StoreOnDisk {
 
   ClusterState reopen() throws IOException {
     store.close();
-    store = new RocksStore(directory, Disks.ROOMY, FAULTS);
+    store = new RocksStore(directory, Disks.UNLIMITED, FAULTS);
     return store.reload();
   }
 

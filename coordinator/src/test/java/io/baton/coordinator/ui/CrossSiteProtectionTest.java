@@ -32,15 +32,15 @@ final class CrossSiteProtectionTest {
           true,  n1.example:7001,       '',                       cross-site,  200, 403
           true,  n1.example:7001,       '',                       same-site,   200, 403
           """)
-  void otherSitesMayLinkToThePageAndNoMore(
-      boolean tls, String host, String origin, String site, int file, int data) {
+  void otherSitesMayLinkToThePageButNotCallItsApi(
+      boolean tls, String host, String origin, String site, int fileStatus, int apiStatus) {
     Map<String, String> headers = Map.of("host", host, "origin", origin, "sec-fetch-site", site);
     RouteRequest request =
         new RouteRequest("GET", URI.create("/ui"), headers, "", "", tls, Optional.empty());
-    CrossSiteProtection rules = new CrossSiteProtection(List.of("n1.example"));
+    CrossSiteProtection protection = new CrossSiteProtection(List.of("n1.example"));
 
-    assertThat(rules.refusal(request, false).map(RouteResponse::status).orElse(200))
-        .isEqualTo(file);
-    assertThat(rules.refusal(request, true).map(RouteResponse::status).orElse(200)).isEqualTo(data);
+    assertThat(protection.rejection(request, false).map(RouteResponse::status).orElse(200))
+        .isEqualTo(fileStatus);
+    assertThat(protection.rejection(request, true).map(RouteResponse::status).orElse(200)).isEqualTo(apiStatus);
   }
 }

@@ -36,19 +36,19 @@ final class PageApiHandlerTest {
   private static final List<String> LARGE_LIMITS = List.of("0", "1000", "4294967295");
 
   private final FakeCoordinator coordinator;
-  private final PageApiHandler calls;
+  private final PageApiHandler handler;
 
   PageApiHandlerTest() throws IOException {
     coordinator = new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT);
     InProcessApi api = coordinator.server.inProcess();
-    LeaderForwarder relay =
+    LeaderForwarder forwarder =
         new LeaderForwarder(
             api,
             (id, address) -> {
               throw new AssertionError("there is no other coordinator");
             },
             TrustSettings.NONE);
-    calls = new PageApiHandler(api, relay);
+    handler = new PageApiHandler(api, forwarder);
   }
 
   @AfterEach
@@ -57,40 +57,40 @@ final class PageApiHandlerTest {
   }
 
   @Test
-  void eventsComeInShortPagesWhateverIsAskedFor() {
-    groupsWithAMemberEach(LocalStateReader.PAGE + 1);
+  void capsThePageSizeOfEvents() {
+    groupsWithAMemberEach(LocalStateReader.PAGE_SIZE + 1);
 
     for (String limit : LARGE_LIMITS) {
-      JsonObject page = ask("ListEvents", "{limit:" + limit + "}", System.nanoTime());
-      assertThat(page.getAsJsonArray("events").size()).as(limit).isEqualTo(LocalStateReader.PAGE);
+      JsonObject page = post("ListEvents", "{limit:" + limit + "}", System.nanoTime());
+      assertThat(page.getAsJsonArray("events").size()).as(limit).isEqualTo(LocalStateReader.PAGE_SIZE);
       assertThat(page.keySet()).contains("nextRevision");
     }
-    assertThat(ask("ListEvents", "{limit:3}", System.nanoTime()).getAsJsonArray("events"))
+    assertThat(post("ListEvents", "{limit:3}", System.nanoTime()).getAsJsonArray("events"))
         .hasSize(3);
   }
 
   @Test
-  void membersComeInShortPagesWhateverIsAskedFor() {
-    groupsWithAMemberEach(LocalStateReader.PAGE + 1);
+  void capsThePageSizeOfMembers() {
+    groupsWithAMemberEach(LocalStateReader.PAGE_SIZE + 1);
 
     for (String limit : LARGE_LIMITS) {
       JsonObject page = members("limit:" + limit);
-      assertThat(page.getAsJsonArray("members").size()).as(limit).isEqualTo(LocalStateReader.PAGE);
+      assertThat(page.getAsJsonArray("members").size()).as(limit).isEqualTo(LocalStateReader.PAGE_SIZE);
       assertThat(members("token:" + page.get("next")).getAsJsonArray("members")).hasSize(1);
     }
     assertThat(members("limit:3").getAsJsonArray("members")).hasSize(3);
   }
 
   @Test
-  void anOrderThatHasWaitedTooLongIsNotCarriedOut() {
-    String order = "{id:{client:'%s',sequence:1},host:'app-1'}".formatted(UUID.randomUUID());
-    long longAgo = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ApiTimeouts.MILLIS + 1);
+  void rejectsACommandThatWasQueuedTooLong() {
+    String drainRequest = "{id:{client:'%s',sequence:1},host:'app-1'}".formatted(UUID.randomUUID());
+    long longAgo = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ApiTimeouts.TIMEOUT_MILLIS + 1);
 
-    assertThatThrownBy(() -> ask("Drain", order, longAgo))
+    assertThatThrownBy(() -> post("Drain", drainRequest, longAgo))
         .hasMessageContainingAll("UNAVAILABLE", "nothing was done");
     assertThat(coordinator.api.submitted).isEmpty();
 
-    assertThat(ask("Drain", order, System.nanoTime()).keySet()).contains("revision");
+    assertThat(post("Drain", drainRequest, System.nanoTime()).keySet()).contains("revision");
     assertThat(coordinator.api.submitted).hasSize(1);
   }
 
@@ -117,14 +117,14 @@ final class PageApiHandlerTest {
   }
 
   private JsonObject members(String page) {
-    return ask("ListMembers", "{page:{" + page + "}}", System.nanoTime());
+    return post("ListMembers", "{page:{" + page + "}}", System.nanoTime());
   }
 
   /**
    * Calls the page's API and returns the response. The JSON is parsed leniently, so it may omit
    * quotes.
    */
-  private JsonObject ask(String call, String json, long arrivedNanos) {
+  private JsonObject post(String call, String json, long arrivedNanos) {
     RouteRequest request =
         new RouteRequest(
             "POST",
@@ -134,8 +134,8 @@ final class PageApiHandlerTest {
             "127.0.0.1",
             true,
             Optional.of("on-call"));
-    InProcessApi.Visitor visitor = new InProcessApi.Visitor("127.0.0.1", Optional.empty(), "");
-    return JsonParser.parseString(calls.answer(call, request, visitor, arrivedNanos).text())
+    InProcessApi.Client caller = new InProcessApi.Client("127.0.0.1", Optional.empty(), "");
+    return JsonParser.parseString(handler.handle(call, request, caller, arrivedNanos).text())
         .getAsJsonObject();
   }
 }

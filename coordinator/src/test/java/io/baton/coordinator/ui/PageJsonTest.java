@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the JSON that describes handovers to the status page. */
 final class PageJsonTest {
   @Test
-  void aFailoverBeginsWithTheHoldersLastWord() {
-    assertThat(began(100_000, 100_000, 15_000)).isEqualTo(85_000);
+  void aFailoverBeginsAtTheHoldersLastRenewal() {
+    assertThat(beganMillis(100_000, 100_000, 15_000)).isEqualTo(85_000);
   }
 
   @Test
   void silenceAfterTheDetectionIsNotCountedTwice() {
-    assertThat(began(100_000, 117_000, 15_000)).isEqualTo(100_000);
+    assertThat(beganMillis(100_000, 117_000, 15_000)).isEqualTo(100_000);
   }
 
   @Test
@@ -47,7 +47,7 @@ final class PageJsonTest {
             "\"state\":\"stopping\"", "\"releasing\":1", "a is finishing work for a handover");
   }
 
-  private static long began(long detectedMillis, long freedMillis, long silentMillis) {
+  private static long beganMillis(long detectedMillis, long freedMillis, long silentMillis) {
     Handover.Builder handover =
         Handover.newBuilder()
             .setDetectedAtMillis(detectedMillis)

@@ -9,24 +9,24 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class PageStateTest {
-  private static PageState frame(Map<String, String> rows, Map<Long, String> handovers) {
+  private static PageState state(Map<String, String> rows, Map<Long, String> handovers) {
     return new PageState("{}", new TreeMap<>(rows), new TreeMap<>(handovers), "[]", true);
   }
 
-  private static List<String> between(PageState known, PageState now) {
+  private static List<String> eventsBetween(PageState previous, PageState current) {
     List<String> events = new ArrayList<>();
-    now.since(known, "{}").forEachRemaining(events::add);
+    current.eventsSince(previous, "{}").forEachRemaining(events::add);
     assertThat(events.remove(events.size() - 1)).startsWith("event: tick\n");
     return events;
   }
 
   @Test
-  void onlyWhatDiffersIsSent() {
-    PageState known = frame(Map.of("a", "1", "b", "2", "c", "3"), Map.of(7L, "70"));
-    PageState now = frame(Map.of("a", "1", "b", "4", "d", "5"), Map.of(7L, "70", 9L, "90"));
+  void sendsOnlyChanges() {
+    PageState previous = state(Map.of("a", "1", "b", "2", "c", "3"), Map.of(7L, "70"));
+    PageState current = state(Map.of("a", "1", "b", "4", "d", "5"), Map.of(7L, "70", 9L, "90"));
 
-    assertThat(between(now, now)).isEmpty();
-    assertThat(between(known, now))
+    assertThat(eventsBetween(current, current)).isEmpty();
+    assertThat(eventsBetween(previous, current))
         .containsExactly(
             "event: removed\ndata: [\"c\"]\n\n",
             "event: groups\ndata: [4,5]\n\n",
@@ -34,14 +34,14 @@ final class PageStateTest {
   }
 
   @Test
-  void manyGroupsComeInParts() {
+  void sendsManyGroupsInBatches() {
     Map<String, String> rows = new TreeMap<>();
-    for (int i = 0; i <= 2 * PageState.PART; i++) {
+    for (int i = 0; i <= 2 * PageState.BATCH_SIZE; i++) {
       rows.put("g" + i, "0");
     }
 
-    assertThat(between(PageState.NONE, frame(rows, Map.of())))
+    assertThat(eventsBetween(PageState.NONE, state(rows, Map.of())))
         .extracting(event -> event.split(",", -1).length)
-        .containsExactly(PageState.PART, PageState.PART, 1);
+        .containsExactly(PageState.BATCH_SIZE, PageState.BATCH_SIZE, 1);
   }
 }

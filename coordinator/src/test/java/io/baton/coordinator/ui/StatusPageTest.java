@@ -69,20 +69,20 @@ final class StatusPageTest {
   StatusPageTest(@TempDir Path directory) throws Exception {
     this.directory = directory;
     authority = Authority.create(directory.resolve("ca"), tomorrow);
-    trust = new TrustSettings(issued("coordinator-n1"), TlsMode.REQUIRE, List.of("coordinator-*"));
+    trust = new TrustSettings(issue("coordinator-n1"), TlsMode.REQUIRE, List.of("coordinator-*"));
     leader = secured("n1");
     serve(leader, trust);
   }
 
   @AfterEach
   void stop() throws Exception {
-    for (AutoCloseable one : opened) {
-      one.close();
+    for (AutoCloseable resource : opened) {
+      resource.close();
     }
   }
 
   @Test
-  void filesAreForAnybodyAndNothingElseOfTheJarIs() throws IOException {
+  void servesStaticFilesToAnyoneButNoOtherJarResources() throws IOException {
     assertThat(get(PLAIN, "/ui")).contains(" 302 ", "location: ui/");
     assertThat(get(PLAIN, "/ui/")).contains(" 200 ", "text/html", "default-src 'none'", "main.js");
     assertThat(get(PLAIN, "/ui/main.js")).contains(" 200 ", "text/javascript");
@@ -93,7 +93,7 @@ final class StatusPageTest {
   }
 
   @Test
-  void onlyViewersAndAboveSeeAnything() throws Exception {
+  void readingRequiresAtLeastTheViewerRole() throws Exception {
     SocketFactory agent = tls("web-1");
     assertThat(get(PLAIN, "/ui/api/stream")).contains(" 401 ");
     assertThat(get(agent, "/ui/api/stream")).contains(" 403 ", "requires the role viewer");
@@ -107,25 +107,25 @@ final class StatusPageTest {
   }
 
   @Test
-  void theStreamFollowsGroupsAndEndsWithItsAccount() throws Exception {
+  void theStreamReportsGroupChangesUntilItsAccountIsRevoked() throws Exception {
     BufferedReader stream = send(tls(), "GET /ui/api/stream", token("viewer"), "");
-    assertThat(next(stream, "groups")).contains("\"name\":\"web\"", "no member is present");
-    assertThat(next(stream, "tick")).contains("viewer (token)", "\"mayOperate\":false");
+    assertThat(nextEvent(stream, "groups")).contains("\"name\":\"web\"", "no member is present");
+    assertThat(nextEvent(stream, "tick")).contains("viewer (token)", "\"mayOperate\":false");
 
     leader.apply(new GroupCommand.CreateGroup("db", GroupSpec.DEFAULT));
-    assertThat(next(stream, "groups")).contains("\"name\":\"db\"").doesNotContain("web");
+    assertThat(nextEvent(stream, "groups")).contains("\"name\":\"db\"").doesNotContain("web");
     leader.apply(new GroupCommand.DeleteGroup("db", 0));
-    assertThat(next(stream, "removed")).isEqualTo("data: [\"db\"]");
+    assertThat(nextEvent(stream, "removed")).isEqualTo("data: [\"db\"]");
 
     leader.apply(grant("viewer", Account.Role.NONE));
-    assertThat(next(stream, "refused")).contains("403", "has no role");
-    assertThat(all(stream)).isBlank();
+    assertThat(nextEvent(stream, "refused")).contains("403", "has no role");
+    assertThat(readResponse(stream)).isBlank();
   }
 
   @Test
   void aStreamCountsAgainstTheLimitUntilItIsClosed() throws Exception {
     for (int i = 0; i < STREAMS; i++) {
-      assertThat(next(send(tls(), "GET /ui/api/stream", token("operator"), ""), "tick"))
+      assertThat(nextEvent(send(tls(), "GET /ui/api/stream", token("operator"), ""), "tick"))
           .contains("\"mayOperate\":true");
     }
     AutoCloseable last = opened.getFirst();
@@ -138,14 +138,14 @@ final class StatusPageTest {
   }
 
   @Test
-  void aChangeTakesAnOperatorAndIsSigned() throws Exception {
+  void aChangeRequiresAnOperatorAndRecordsItsName() throws Exception {
     SocketFactory operator = tls("operator");
     assertThat(drain(tls(), "")).contains(" 403 ", "read-only");
     assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
     assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "requires the role operator");
     assertThat(drain(operator, "Origin: https://other.example\r\n"))
         .contains(" 403 ", "cross-site requests");
-    assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", order())).contains(" 415 ");
+    assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", drainRequest())).contains(" 415 ");
     assertThat(get(operator, "/ui/api/Drain")).contains(" 405 ");
     assertThat(post(operator, "DeleteGroup", JSON, "{}")).contains(" 404 ");
     assertThat(post(operator, "Drain", JSON, "[".repeat(10_000))).contains(" 400 ");
@@ -157,12 +157,12 @@ final class StatusPageTest {
   }
 
   @Test
-  void withoutTlsEverybodyLooksAndNobodyChanges() throws Exception {
+  void withoutTlsThePageIsPublicAndReadOnly() throws Exception {
     FakeCoordinator open =
-        closing(new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT));
+        closeLater(new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT));
     serve(open, TrustSettings.NONE);
 
-    assertThat(next(send(PLAIN, "GET /ui/api/stream", "", ""), "tick"))
+    assertThat(nextEvent(send(PLAIN, "GET /ui/api/stream", "", ""), "tick"))
         .contains("\"mayOperate\":false", "\"tls\":false");
     assertThat(drain(PLAIN, "")).contains(" 403 ", "read-only");
     assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
@@ -170,10 +170,10 @@ final class StatusPageTest {
   }
 
   @Test
-  void aFollowerTakesChangesToTheLeaderAndLendsItsNameToNobodyElse() throws Exception {
+  void aFollowerForwardsOnlyAuthorizedChangesToTheLeader() throws Exception {
     FakeCoordinator follower = secured("n2");
     follower.api.hint = new LeaderHint(1, "n1", "127.0.0.1:" + leader.server.port());
-    follower.api.refusal = new RequestFailure.NotLeader(follower.api.hint);
+    follower.api.injectedFailure = new RequestFailure.NotLeader(follower.api.hint);
     serve(follower, trust);
     SocketFactory operator = tls("operator");
 
@@ -196,7 +196,7 @@ final class StatusPageTest {
 
   private FakeCoordinator secured(String id) throws IOException {
     FakeCoordinator coordinator =
-        closing(new FakeCoordinator(id, trust, new ClientLimits(100, STREAMS, 1_000, 9, 9, 9)));
+        closeLater(new FakeCoordinator(id, trust, new ClientLimits(100, STREAMS, 1_000, 9, 9, 9)));
     List.of(
             grant("operator", Account.Role.OPERATOR),
             grant("viewer", Account.Role.VIEWER),
@@ -213,48 +213,48 @@ final class StatusPageTest {
   }
 
   /** Starts a status page for the coordinator, and directs all later requests to it. */
-  private void serve(FakeCoordinator coordinator, TrustSettings its) throws IOException {
+  private void serve(FakeCoordinator coordinator, TrustSettings pageTrust) throws IOException {
     ManagedChannel toLeader =
-        new Dialer(its.outward())
+        new Dialer(pageTrust.outboundCredentials())
             .open(NettyChannelBuilder.forAddress("127.0.0.1", leader.server.port()));
     opened.push(toLeader::shutdownNow);
     HttpServerPort http =
-        closing(
+        closeLater(
             new HttpServerPort(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Duration.ofMinutes(1),
-                new PageAuthorizer(its.credentials(), (name, page) -> true, new Audit(line -> {})),
-                (method, uri) -> new HttpServerPort.Answer(404, "")));
+                new PageAuthorizer(pageTrust.credentials(), (name, page) -> true, new Audit(line -> {})),
+                (method, uri) -> new HttpServerPort.JsonResponse(404, "")));
     http.route(
         "/ui",
-        closing(
-            new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, its, List.of())));
-    port = http.number();
+        closeLater(
+            new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, pageTrust, List.of())));
+    port = http.portNumber();
   }
 
   private List<String> actors() {
     return leader.api.submitted.stream().map(request -> request.actor().name()).toList();
   }
 
-  private Credentials issued(String name) throws Exception {
+  private Credentials issue(String name) throws Exception {
     authority.issue(name, List.of("127.0.0.1"), tomorrow, directory.resolve(name));
     return Credentials.in(directory.resolve(name));
   }
 
-  private <T extends AutoCloseable> T closing(T one) {
-    opened.push(one);
-    return one;
+  private <T extends AutoCloseable> T closeLater(T resource) {
+    opened.push(resource);
+    return resource;
   }
 
   // ------------------------------------------------------------------ clients
 
-  private SocketFactory tls(String... certified) throws Exception {
+  private SocketFactory tls(String... certificateNames) throws Exception {
     SslContextBuilder builder =
         SslContextBuilder.forClient()
             .sslProvider(SslProvider.JDK)
             .trustManager(trust.credentials().keys().trust());
-    for (String name : certified) {
-      Keys keys = issued(name).keys();
+    for (String name : certificateNames) {
+      Keys keys = issue(name).keys();
       builder.keyManager(keys.key().orElseThrow(), keys.chain());
     }
     return ((JdkSslContext) builder.build()).context().getSocketFactory();
@@ -264,32 +264,32 @@ final class StatusPageTest {
     return "Authorization: Bearer " + secret + "\r\n";
   }
 
-  private static String order() {
+  private static String drainRequest() {
     String id = UUID.randomUUID().toString();
     return "{\"id\":{\"client\":\"%s\",\"sequence\":1},\"actor\":{\"name\":\"page\"},\"host\":\"%s\"}"
         .formatted(id, id);
   }
 
-  private String drain(SocketFactory visitor, String headers) throws IOException {
-    return post(visitor, "Drain", JSON + headers, order());
+  private String drain(SocketFactory client, String headers) throws IOException {
+    return post(client, "Drain", JSON + headers, drainRequest());
   }
 
-  private String get(SocketFactory visitor, String path) throws IOException {
-    return all(send(visitor, "GET " + path, "", ""));
+  private String get(SocketFactory client, String path) throws IOException {
+    return readResponse(send(client, "GET " + path, "", ""));
   }
 
-  private String post(SocketFactory visitor, String call, String headers, String body)
+  private String post(SocketFactory client, String call, String headers, String body)
       throws IOException {
-    return all(send(visitor, "POST /ui/api/" + call, headers, body));
+    return readResponse(send(client, "POST /ui/api/" + call, headers, body));
   }
 
-  private BufferedReader send(SocketFactory visitor, String what, String headers, String body)
+  private BufferedReader send(SocketFactory client, String requestLine, String headers, String body)
       throws IOException {
-    Socket socket = closing(visitor.createSocket("127.0.0.1", port));
+    Socket socket = closeLater(client.createSocket("127.0.0.1", port));
     socket.setSoTimeout(60_000);
     String request =
         "%s HTTP/1.1\r\nHost: 127.0.0.1\r\n%sContent-Length: %d\r\n\r\n%s"
-            .formatted(what, headers, body.length(), body);
+            .formatted(requestLine, headers, body.length(), body);
     socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
     return new BufferedReader(
         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
@@ -299,15 +299,15 @@ final class StatusPageTest {
    * Reads a response up to its first server-sent event, so that an unexpected stream fails the test
    * instead of blocking it.
    */
-  private static String all(BufferedReader answer) {
-    return answer
+  private static String readResponse(BufferedReader response) {
+    return response
         .lines()
         .takeWhile(line -> !line.startsWith("event: "))
         .collect(Collectors.joining("\n"));
   }
 
   /** Returns the data line of the next server-sent event with the given name. */
-  private static String next(BufferedReader stream, String name) throws IOException {
+  private static String nextEvent(BufferedReader stream, String name) throws IOException {
     for (int lines = 0; !("event: " + name).equals(stream.readLine()); lines++) {
       assertThat(lines).as("lines read while waiting for event " + name).isLessThan(100);
     }

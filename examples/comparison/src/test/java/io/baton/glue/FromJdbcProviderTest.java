@@ -64,24 +64,24 @@ final class FromJdbcProviderTest {
   }
 
   @Test
-  void oneOfTwoSendsByTheTable(TestCluster cluster) {
+  void onlyOneInstanceSendsWithTheJdbcProvider(TestCluster cluster) {
     new JdbcTemplate(database)
         .execute(
             "create table shedlock (name varchar(64) primary key, lock_until timestamp(3),"
                 + " locked_at timestamp(3), locked_by varchar(255))");
 
-    requireOneOfTwo(cluster, Before.class);
+    assertOnlyOneInstanceSends(cluster, Before.class);
   }
 
   @Test
-  void oneOfTwoSendsByBaton(TestCluster cluster) {
-    requireOneOfTwo(cluster, After.class);
+  void onlyOneInstanceSendsWithTheBatonProvider(TestCluster cluster) {
+    assertOnlyOneInstanceSends(cluster, After.class);
   }
 
-  private void requireOneOfTwo(TestCluster cluster, Class<?> provider) {
+  private void assertOnlyOneInstanceSends(TestCluster cluster, Class<?> provider) {
     cluster.createGroup("jobs", TestGroup.allActive());
-    try (var a = instance(cluster, "a", provider);
-        var b = instance(cluster, "b", provider)) {
+    try (var a = startInstance(cluster, "a", provider);
+        var b = startInstance(cluster, "b", provider)) {
       a.getBean(Service.class).send();
       b.getBean(Service.class).send();
     }
@@ -89,7 +89,7 @@ final class FromJdbcProviderTest {
     assertThat(senders).containsExactly("a");
   }
 
-  private AnnotationConfigApplicationContext instance(
+  private AnnotationConfigApplicationContext startInstance(
       TestCluster cluster, String member, Class<?> provider) {
     var context = new AnnotationConfigApplicationContext();
     Map<String, Object> properties =

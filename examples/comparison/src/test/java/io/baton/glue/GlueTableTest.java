@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GlueTableTest {
   @ParameterizedTest
   @ValueSource(strings = {"WithBaton", "WithShedLock", "WithCurator", "WithSpringIntegration"})
-  void hasItsLines(String program) throws IOException {
-    long glue = lines(program) - lines("WithoutCoordination");
+  void theGuideHasTheCurrentLineCount(String program) throws IOException {
+    long glue = countLines(program) - countLines("WithoutCoordination");
 
     assertThat(Files.readString(Path.of("../../docs/guides/spring.md")))
         .contains(program + ".java) | " + glue + " |");
   }
 
-  private static long lines(String program) throws IOException {
+  private static long countLines(String program) throws IOException {
     return Files.readAllLines(Path.of("src/main/java/io/baton/glue", program + ".java")).stream()
         .filter(line -> !line.matches("|import .*|/\\*\\*.*"))
         .count();

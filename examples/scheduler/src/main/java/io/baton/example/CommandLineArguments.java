@@ -19,17 +19,17 @@ final class CommandLineArguments {
    * Parses a command line.
    * @throws IllegalArgumentException if an option is not in {@code known}, or has no value
    */
-  static CommandLineArguments parse(String[] line, Set<String> known) {
+  static CommandLineArguments parse(String[] args, Set<String> known) {
     Map<String, String> values = new HashMap<>();
-    for (int i = 0; i < line.length; i += 2) {
-      if (!known.contains(line[i])) {
+    for (int i = 0; i < args.length; i += 2) {
+      if (!known.contains(args[i])) {
         throw new IllegalArgumentException(
-            "unknown option " + line[i] + "; valid options are " + String.join(", ", known));
+            "unknown option " + args[i] + "; valid options are " + String.join(", ", known));
       }
-      if (i + 1 == line.length) {
-        throw new IllegalArgumentException(line[i] + " needs a value");
+      if (i + 1 == args.length) {
+        throw new IllegalArgumentException(args[i] + " needs a value");
       }
-      values.put(line[i], line[i + 1]);
+      values.put(args[i], args[i + 1]);
     }
     return new CommandLineArguments(values);
   }

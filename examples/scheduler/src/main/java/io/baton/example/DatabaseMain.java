@@ -45,7 +45,7 @@ public final class DatabaseMain {
     database.createSchema();
     EventOutput.print("database-ready", "url=" + database.url());
     if (jobsPerSecond > 0) {
-      submitForEver(database, TimeUnit.SECONDS.toNanos(1) / jobsPerSecond);
+      submitForever(database, TimeUnit.SECONDS.toNanos(1) / jobsPerSecond);
     }
   }
 
@@ -57,7 +57,7 @@ public final class DatabaseMain {
         .start();
   }
 
-  private static void submitForEver(JobDatabase database, long periodNanos) throws Exception {
+  private static void submitForever(JobDatabase database, long periodNanos) throws Exception {
     try (Connection connection = database.connect()) {
       connection.setAutoCommit(true);
       for (long due = System.nanoTime(); ; due += periodNanos) {

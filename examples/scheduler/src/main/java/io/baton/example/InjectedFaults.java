@@ -29,16 +29,16 @@ record InjectedFaults(Path dir) {
   Check check() {
     return () -> {
       try {
-        look();
+        failIfInjected();
         EventOutput.print("looked", "well=true");
-      } catch (IOException ill) {
+      } catch (IOException failure) {
         EventOutput.print("looked", "well=false");
-        throw ill;
+        throw failure;
       }
     };
   }
 
-  private void look() throws IOException {
+  private void failIfInjected() throws IOException {
     if (Files.deleteIfExists(dir.resolve("stumble"))) {
       throw new IOException("stumbled");
     }
@@ -50,7 +50,7 @@ record InjectedFaults(Path dir) {
   /**
    * Blocks while the {@code hung} file exists. Like a real hung loop, it ignores interrupts.
    */
-  void hangIfTold() {
+  void hangIfInjected() {
     waitWhile("hung");
   }
 

@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
  * @param runs the total number of runs of these jobs
  * @param ranTwice the number of jobs with more than one run
  * @param lost the number of jobs that have no run, are not marked done, or are missing
- * @param reigns the epochs that ran jobs, in commit order
+ * @param epochSpans the epochs that ran jobs, in commit order
  */
-record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reigns) {
+record JobAudit(long jobs, long runs, long ranTwice, long lost, List<EpochSpan> epochSpans) {
 
   /**
    * A sequence of consecutive runs by one member under one epoch.
    */
-  record Reign(long epoch, String member, long runs) {}
+  record EpochSpan(long epoch, String member, long runs) {}
 
   JobAudit {
-    reigns = List.copyOf(reigns);
+    epochSpans = List.copyOf(epochSpans);
   }
 
   /**
@@ -38,7 +38,7 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
   /**
    * Returns how many of the jobs up to {@code last} are not done yet.
    */
-  static long waiting(Connection connection, long last) throws SQLException {
+  static long countPending(Connection connection, long last) throws SQLException {
     return count(connection, "SELECT COUNT(*) FROM jobs WHERE state <> 'DONE' AND id <= ?", last);
   }
 
@@ -63,15 +63,15 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
               AND EXISTS (SELECT 1 FROM runs r WHERE r.job_id = j.id)\
             """,
             last);
-    return new JobAudit(last, runs, ranTwice, last - done, reigns(connection, last));
+    return new JobAudit(last, runs, ranTwice, last - done, epochSpans(connection, last));
   }
 
   /**
    * Returns true if the epochs strictly increased, and no epoch was used by two members.
    */
-  boolean epochsGrow() {
-    for (int i = 1; i < reigns.size(); i++) {
-      if (reigns.get(i).epoch <= reigns.get(i - 1).epoch) {
+  boolean epochsIncrease() {
+    for (int i = 1; i < epochSpans.size(); i++) {
+      if (epochSpans.get(i).epoch <= epochSpans.get(i - 1).epoch) {
         return false;
       }
     }
@@ -82,12 +82,12 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
    * Returns the number of distinct members that ran jobs.
    */
   int members() {
-    Set<String> names = reigns.stream().map(Reign::member).collect(Collectors.toSet());
+    Set<String> names = epochSpans.stream().map(EpochSpan::member).collect(Collectors.toSet());
     return names.size();
   }
 
-  boolean holds() {
-    return jobs > 0 && ranTwice == 0 && lost == 0 && runs == jobs && epochsGrow();
+  boolean isSuccessful() {
+    return jobs > 0 && ranTwice == 0 && lost == 0 && runs == jobs && epochsIncrease();
   }
 
   private static long count(Connection connection, String sql, long last) throws SQLException {
@@ -101,28 +101,28 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
   }
 
   // Run ids are generated while the fence row is locked, so their order is the commit order.
-  private static List<Reign> reigns(Connection connection, long last) throws SQLException {
-    List<Reign> reigns = new ArrayList<>();
+  private static List<EpochSpan> epochSpans(Connection connection, long last) throws SQLException {
+    List<EpochSpan> epochSpans = new ArrayList<>();
     try (PreparedStatement select =
         connection.prepareStatement(
             "SELECT epoch, member FROM runs WHERE job_id <= ? ORDER BY id")) {
       select.setLong(1, last);
       try (ResultSet row = select.executeQuery()) {
         while (row.next()) {
-          append(reigns, row.getLong(1), row.getString(2));
+          append(epochSpans, row.getLong(1), row.getString(2));
         }
       }
     }
-    return reigns;
+    return epochSpans;
   }
 
-  private static void append(List<Reign> reigns, long epoch, String member) {
-    int end = reigns.size() - 1;
-    Reign current = end < 0 ? null : reigns.get(end);
+  private static void append(List<EpochSpan> epochSpans, long epoch, String member) {
+    int end = epochSpans.size() - 1;
+    EpochSpan current = end < 0 ? null : epochSpans.get(end);
     if (current != null && current.epoch == epoch && current.member.equals(member)) {
-      reigns.set(end, new Reign(epoch, member, current.runs + 1));
+      epochSpans.set(end, new EpochSpan(epoch, member, current.runs + 1));
     } else {
-      reigns.add(new Reign(epoch, member, 1));
+      epochSpans.add(new EpochSpan(epoch, member, 1));
     }
   }
 }

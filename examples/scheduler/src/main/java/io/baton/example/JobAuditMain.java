@@ -39,30 +39,30 @@ public final class JobAuditMain {
     try (Connection connection = database.connect()) {
       long last = JobAudit.newestJob(connection);
       awaitDone(connection, last, waitSeconds);
-      JobAudit proof = JobAudit.read(connection, last);
-      print(proof);
-      System.exit(proof.holds() ? 0 : 1);
+      JobAudit audit = JobAudit.read(connection, last);
+      print(audit);
+      System.exit(audit.isSuccessful() ? 0 : 1);
     }
   }
 
   private static void awaitDone(Connection connection, long last, int waitSeconds)
       throws Exception {
     long start = System.nanoTime();
-    while (JobAudit.waiting(connection, last) > 0
+    while (JobAudit.countPending(connection, last) > 0
         && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(waitSeconds)) {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 
-  private static void print(JobAudit proof) {
-    System.out.printf("jobs submitted            %6d%n", proof.jobs());
-    System.out.printf("jobs that ran twice       %6d%n", proof.ranTwice());
-    System.out.printf("jobs that were lost       %6d%n", proof.lost());
-    System.out.printf("epochs always increased   %6s%n", proof.epochsGrow() ? "yes" : "NO");
-    for (JobAudit.Reign reign : proof.reigns()) {
+  private static void print(JobAudit audit) {
+    System.out.printf("jobs submitted            %6d%n", audit.jobs());
+    System.out.printf("jobs that ran twice       %6d%n", audit.ranTwice());
+    System.out.printf("jobs that were lost       %6d%n", audit.lost());
+    System.out.printf("epochs always increased   %6s%n", audit.epochsIncrease() ? "yes" : "NO");
+    for (JobAudit.EpochSpan span : audit.epochSpans()) {
       System.out.printf(
-          "  epoch %-6d %-12s %6d jobs%n", reign.epoch(), reign.member(), reign.runs());
+          "  epoch %-6d %-12s %6d jobs%n", span.epoch(), span.member(), span.runs());
     }
-    System.out.println(proof.holds() ? "audit passed" : "AUDIT FAILED");
+    System.out.println(audit.isSuccessful() ? "audit passed" : "AUDIT FAILED");
   }
 }

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
  * Runs jobs sequentially on a dedicated thread, for the duration of one lease. <p>Each job is one fenced transaction. Selecting the job, executing it and marking it done either all commit under this lease's epoch, or do not commit at all.
  */
 final class JobRunner {
-  private static final Duration WHEN_IDLE = Duration.ofMillis(10);
-  private static final Duration WHEN_DATABASE_FAILS = Duration.ofMillis(200);
+  private static final Duration IDLE_DELAY = Duration.ofMillis(10);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
   private final Lease lease;
   private final String member;
-  private final LoopMonitor supervision;
+  private final LoopMonitor monitor;
   private final Fence fence;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
@@ -29,24 +29,24 @@ final class JobRunner {
    */
   private boolean confirmed = true;
 
-  private JobRunner(Fence fence, Lease lease, String member, LoopMonitor supervision) {
+  private JobRunner(Fence fence, Lease lease, String member, LoopMonitor monitor) {
     this.fence = fence;
     this.lease = lease;
     this.member = member;
-    this.supervision = supervision;
+    this.monitor = monitor;
     this.thread = new Thread(this::work, "jobs-epoch-" + lease.epoch());
   }
 
   /**
    * Advances the fence to the lease's epoch, and starts the worker thread.
-   * @param supervision receives a heartbeat for each iteration, and is notified if the worker fails
+   * @param monitor receives a heartbeat for each iteration, and is notified if the worker fails
    * @throws FencedException if the fence has already seen a newer epoch
    */
-  static JobRunner start(JobDatabase database, Lease lease, String member, LoopMonitor supervision)
+  static JobRunner start(JobDatabase database, Lease lease, String member, LoopMonitor monitor)
       throws SQLException {
     Fence fence = database.fence(lease.group(), member);
     fence.claim(lease.epoch());
-    JobRunner runner = new JobRunner(fence, lease, member, supervision);
+    JobRunner runner = new JobRunner(fence, lease, member, monitor);
     runner.thread.start();
     return runner;
   }
@@ -67,26 +67,26 @@ final class JobRunner {
     try {
       runJobs();
     } catch (FencedException e) {
-      refused("fence");
+      printRefusal("fence");
     } catch (RuntimeException | Error e) {
       EventOutput.print("work-failed", fields() + " error=\"" + e + '"');
-      supervision.failed();
+      monitor.onFailure();
     }
   }
 
   private void runJobs() {
-    Duration pause = Duration.ZERO;
-    while (!stoppedWithin(pause)) {
-      supervision.moved();
+    Duration delay = Duration.ZERO;
+    while (!stoppedWithin(delay)) {
+      monitor.heartbeat();
       try {
         assertHeld();
-        pause = runNext() ? Duration.ZERO : WHEN_IDLE;
+        delay = runNext() ? Duration.ZERO : IDLE_DELAY;
       } catch (NotActiveException e) {
-        refused("clock");
+        printRefusal("clock");
         return;
       } catch (SQLException e) {
         EventOutput.print("database-trouble", fields() + " error=\"" + e.getMessage() + '"');
-        pause = WHEN_DATABASE_FAILS;
+        delay = RETRY_DELAY;
       }
     }
   }
@@ -95,11 +95,11 @@ final class JobRunner {
    * Requires the lease to be held, but not necessarily confirmed. The group's spec may let the active member keep working without coordinators. That is safe here, because the fence rejects this member as soon as a successor has started.
    */
   private void assertHeld() {
-    boolean now = lease.isActive();
+    boolean confirmedNow = lease.isActive();
     lease.assertHeld();
-    if (confirmed != now) {
-      confirmed = now;
-      EventOutput.print(now ? "confirmed" : "unconfirmed", fields());
+    if (confirmed != confirmedNow) {
+      confirmed = confirmedNow;
+      EventOutput.print(confirmedNow ? "confirmed" : "unconfirmed", fields());
     }
   }
 
@@ -118,7 +118,7 @@ final class JobRunner {
         });
   }
 
-  private void refused(String by) {
+  private void printRefusal(String by) {
     EventOutput.print("refused", fields() + " by=" + by);
   }
 
@@ -126,9 +126,9 @@ final class JobRunner {
     return "group=" + lease.group() + " member=" + member + " epoch=" + lease.epoch();
   }
 
-  private boolean stoppedWithin(Duration pause) {
+  private boolean stoppedWithin(Duration delay) {
     try {
-      return stopped.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+      return stopped.await(delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return true;

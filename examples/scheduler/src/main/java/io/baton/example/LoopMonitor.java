@@ -7,10 +7,10 @@ interface LoopMonitor {
   /**
    * Records one iteration of the loop. It is called on every iteration, so it must be fast.
    */
-  void moved();
+  void heartbeat();
 
   /**
    * Reports that the loop has terminated unexpectedly, so the lease must move to another node.
    */
-  void failed();
+  void onFailure();
 }

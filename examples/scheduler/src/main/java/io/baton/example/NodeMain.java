@@ -33,20 +33,20 @@ public final class NodeMain {
 
   private static void run(NodeOptions options, JobDatabase database) throws InterruptedException {
     CompletableFuture<Agent> started = new CompletableFuture<>();
-    LoopMonitor supervision = new ByTheAgent(started, options);
-    SchedulerRole role = new SchedulerRole(database, options.member(), supervision);
+    LoopMonitor monitor = new AgentLoopMonitor(started, options);
+    SchedulerRole role = new SchedulerRole(database, options.member(), monitor);
     Agent agent = options.agent().listener(role).start();
     started.complete(agent);
 
     // Until ready() is called the member is SYNCING, and so not a candidate. It could not run jobs
     // without the database.
-    awaitDatabase(database, supervision);
+    awaitDatabase(database, monitor);
     agent.ready();
     EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
-    standBy(role, supervision);
+    standBy(role, monitor);
   }
 
-  private static void awaitDatabase(JobDatabase database, LoopMonitor supervision)
+  private static void awaitDatabase(JobDatabase database, LoopMonitor monitor)
       throws InterruptedException {
     while (true) {
       try {
@@ -54,7 +54,7 @@ public final class NodeMain {
         return;
       } catch (SQLException e) {
         EventOutput.print("database-trouble", "error=\"" + e.getMessage() + '"');
-        supervision.moved();
+        monitor.heartbeat();
         TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
       }
     }
@@ -63,11 +63,11 @@ public final class NodeMain {
   /**
    * Sends heartbeats while the node is passive, because the job loop is not running then.
    */
-  private static void standBy(SchedulerRole role, LoopMonitor supervision)
+  private static void standBy(SchedulerRole role, LoopMonitor monitor)
       throws InterruptedException {
     while (true) {
       if (!role.isActive()) {
-        supervision.moved();
+        monitor.heartbeat();
       }
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
@@ -76,16 +76,16 @@ public final class NodeMain {
   /**
    * Forwards heartbeats to the agent, which marks the member UNHEALTHY if they stop. If the loop fails, the member resigns.
    */
-  private record ByTheAgent(CompletableFuture<Agent> agent, NodeOptions options)
+  private record AgentLoopMonitor(CompletableFuture<Agent> agent, NodeOptions options)
       implements LoopMonitor {
     @Override
-    public void moved() {
-      options.hangIfTold();
+    public void heartbeat() {
+      options.hangIfInjected();
       agent.join().progress(NodeOptions.LOOP);
     }
 
     @Override
-    public void failed() {
+    public void onFailure() {
       agent.join().resign();
     }
   }

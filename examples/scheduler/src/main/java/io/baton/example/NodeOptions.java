@@ -48,16 +48,16 @@ record NodeOptions(CommandLineArguments arguments) {
    */
   private static final Duration LOOP_MAX_AGE = Duration.ofSeconds(5);
 
-  private static final CheckSettings LOOKS = CheckSettings.DEFAULT.every(Duration.ofMillis(500));
+  private static final CheckSettings CHECK_SETTINGS = CheckSettings.DEFAULT.every(Duration.ofMillis(500));
 
   /**
    * Parses the common options, and the additional ones of this kind of node.
    * @throws IllegalArgumentException if an option is unknown, or has no value
    */
-  static NodeOptions parse(String[] line, Set<String> own) {
+  static NodeOptions parse(String[] args, Set<String> extraOptions) {
     Set<String> known = new TreeSet<>(NAMES);
-    known.addAll(own);
-    return new NodeOptions(CommandLineArguments.parse(line, known));
+    known.addAll(extraOptions);
+    return new NodeOptions(CommandLineArguments.parse(args, known));
   }
 
   String member() {
@@ -94,18 +94,18 @@ record NodeOptions(CommandLineArguments arguments) {
     if (peers != null) {
       builder.peers(peers);
     }
-    trouble().ifPresent(t -> builder.check("disk", t.check(), LOOKS).onResync(t::copy));
+    faults().ifPresent(t -> builder.check("disk", t.check(), CHECK_SETTINGS).onResync(t::copy));
     return builder;
   }
 
   /**
    * Blocks while a hang is injected. Loops call this on each iteration, before their heartbeat.
    */
-  void hangIfTold() {
-    trouble().ifPresent(InjectedFaults::hangIfTold);
+  void hangIfInjected() {
+    faults().ifPresent(InjectedFaults::hangIfInjected);
   }
 
-  private Optional<InjectedFaults> trouble() {
+  private Optional<InjectedFaults> faults() {
     return Optional.ofNullable(arguments.orNull("--trouble-dir"))
         .map(Path::of)
         .map(InjectedFaults::new);

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
 final class SchedulerRole implements RoleListener {
   private final JobDatabase database;
   private final String member;
-  private final LoopMonitor supervision;
+  private final LoopMonitor monitor;
 
   private volatile @Nullable JobRunner runner;
 
   /**
    * Creates a listener in the PASSIVE role.
-   * @param supervision monitors the job loop, and is called on the worker thread
+   * @param monitor monitors the job loop, and is called on the worker thread
    */
-  SchedulerRole(JobDatabase database, String member, LoopMonitor supervision) {
+  SchedulerRole(JobDatabase database, String member, LoopMonitor monitor) {
     this.database = database;
     this.member = member;
-    this.supervision = supervision;
+    this.monitor = monitor;
   }
 
   /**
@@ -35,7 +35,7 @@ final class SchedulerRole implements RoleListener {
   @Override
   public void onActive(Lease lease) throws SQLException {
     EventOutput.print("activating", fields(lease));
-    runner = JobRunner.start(database, lease, member, supervision);
+    runner = JobRunner.start(database, lease, member, monitor);
     EventOutput.print("active", fields(lease));
   }
 
@@ -45,10 +45,10 @@ final class SchedulerRole implements RoleListener {
   @Override
   public void onPassive(Lease lease, Cause cause) throws InterruptedException {
     EventOutput.print("passivating", fields(lease) + " cause=" + cause);
-    JobRunner ending = runner;
+    JobRunner stopping = runner;
     runner = null;
-    if (ending != null) {
-      ending.stop();
+    if (stopping != null) {
+      stopping.stop();
     }
     EventOutput.print("passive", fields(lease) + " cause=" + cause);
   }

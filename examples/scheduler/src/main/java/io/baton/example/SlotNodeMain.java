@@ -30,7 +30,7 @@ public final class SlotNodeMain {
     agent.ready();
     EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
     while (true) {
-      options.hangIfTold();
+      options.hangIfInjected();
       service.serve();
       agent.progress(NodeOptions.LOOP);
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

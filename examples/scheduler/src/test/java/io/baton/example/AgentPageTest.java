@@ -26,7 +26,7 @@ class AgentPageTest {
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   /** The class template into which a code snippet is inserted for compilation. */
-  private static final String AROUND =
+  private static final String SNIPPET_TEMPLATE =
       """
       import io.baton.agent.*;
 
@@ -44,27 +44,27 @@ class AgentPageTest {
   @TempDir private Path classes;
 
   @Test
-  void theWholeProgramCompiles() throws IOException {
-    assertCompiles("Scheduler", shown("public class Scheduler"));
+  void theCompleteProgramCompiles() throws IOException {
+    assertCompiles("Scheduler", findCodeBlock("public class Scheduler"));
   }
 
   @Test
-  void thePiecesOfAServiceCompile() throws IOException {
-    assertCompiles("Piece", AROUND.formatted("builder" + shown("new RoleListener()") + ";"));
-    assertCompiles("Piece", AROUND.formatted(shown("agent.runIfActive(")));
+  void theSnippetsCompile() throws IOException {
+    assertCompiles("Piece", SNIPPET_TEMPLATE.formatted("builder" + findCodeBlock("new RoleListener()") + ";"));
+    assertCompiles("Piece", SNIPPET_TEMPLATE.formatted(findCodeBlock("agent.runIfActive(")));
   }
 
   /** Returns the page's only Java code block that contains the given text. */
-  private static String shown(String words) throws IOException {
+  private static String findCodeBlock(String text) throws IOException {
     return JAVA.matcher(Files.readString(PAGE))
         .results()
         .map((MatchResult block) -> block.group(1))
-        .filter(block -> block.contains(words))
+        .filter(block -> block.contains(text))
         .reduce(
             (one, another) -> {
-              throw new AssertionError("more than one code block contains " + words);
+              throw new AssertionError("more than one code block contains " + text);
             })
-        .orElseThrow(() -> new AssertionError("no code block contains " + words));
+        .orElseThrow(() -> new AssertionError("no code block contains " + text));
   }
 
   private void assertCompiles(String name, String source) {
@@ -77,7 +77,7 @@ class AgentPageTest {
           }
         };
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    StringWriter said = new StringWriter();
+    StringWriter diagnostics = new StringWriter();
     List<String> options =
         List.of(
             "-proc:none",
@@ -85,8 +85,8 @@ class AgentPageTest {
             classes.toString(),
             "-classpath",
             System.getProperty("java.class.path"));
-    boolean compiled = compiler.getTask(said, null, null, options, null, List.of(file)).call();
+    boolean compiled = compiler.getTask(diagnostics, null, null, options, null, List.of(file)).call();
 
-    assertThat(compiled).as(said + "\n" + source).isTrue();
+    assertThat(compiled).as(diagnostics + "\n" + source).isTrue();
   }
 }

@@ -10,7 +10,7 @@ class CommandLineArgumentsTest {
   private static final Set<String> KNOWN = Set.of("--member", "--port");
 
   @Test
-  void namesAndValuesComeInPairs() {
+  void parsesPairsOfNamesAndValues() {
     CommandLineArguments arguments = parse("--member", "node-1", "--port", "9000");
 
     assertThat(arguments.required("--member")).isEqualTo("node-1");
@@ -18,14 +18,14 @@ class CommandLineArgumentsTest {
   }
 
   @Test
-  void absentOptionsHaveTheirFallback() {
+  void absentOptionsUseTheirDefaults() {
     assertThat(parse().number("--port", 9092)).isEqualTo(9092);
     assertThat(parse().orElse("--member", "node-1")).isEqualTo("node-1");
     assertThat(parse().orNull("--member")).isNull();
   }
 
   @Test
-  void complaintsNameTheOption() {
+  void errorsNameTheOption() {
     assertThatThrownBy(() -> parse("--colour", "red")).hasMessageContaining("--colour");
     assertThatThrownBy(() -> parse("--port")).hasMessageContaining("--port needs a value");
     assertThatThrownBy(() -> parse().required("--member")).hasMessageContaining("--member");
@@ -35,7 +35,7 @@ class CommandLineArgumentsTest {
         .hasMessageContaining("--port");
   }
 
-  private static CommandLineArguments parse(String... line) {
-    return CommandLineArguments.parse(line, KNOWN);
+  private static CommandLineArguments parse(String... args) {
+    return CommandLineArguments.parse(args, KNOWN);
   }
 }

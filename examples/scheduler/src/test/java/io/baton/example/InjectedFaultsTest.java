@@ -16,73 +16,73 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InjectedFaultsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir private Path dir;
-  private InjectedFaults trouble;
+  private InjectedFaults faults;
 
   @BeforeEach
   void start() {
-    trouble = new InjectedFaults(dir);
+    faults = new InjectedFaults(dir);
   }
 
   @Test
-  void nodeIsWellUntilItIsToldOtherwise() {
-    assertThatCode(trouble.check()::run).doesNotThrowAnyException();
+  void theHealthCheckPassesWithoutInjectedFaults() {
+    assertThatCode(faults.check()::run).doesNotThrowAnyException();
   }
 
   @Test
-  void illNodeFailsEachLookWithTheReasonItWasGiven() throws Exception {
+  void aPersistentFaultFailsEveryCheckWithItsReason() throws Exception {
     Files.writeString(dir.resolve("ill"), "the disk is full\n");
 
-    assertThatThrownBy(trouble.check()::run).hasMessage("the disk is full");
-    assertThatThrownBy(trouble.check()::run).hasMessage("the disk is full");
+    assertThatThrownBy(faults.check()::run).hasMessage("the disk is full");
+    assertThatThrownBy(faults.check()::run).hasMessage("the disk is full");
   }
 
   @Test
-  void nodeThatStumblesFailsOneLook() throws Exception {
+  void aTransientFaultFailsOneCheck() throws Exception {
     Files.createFile(dir.resolve("stumble"));
 
-    assertThatThrownBy(trouble.check()::run).isInstanceOf(IOException.class);
-    assertThatCode(trouble.check()::run).doesNotThrowAnyException();
+    assertThatThrownBy(faults.check()::run).isInstanceOf(IOException.class);
+    assertThatCode(faults.check()::run).doesNotThrowAnyException();
   }
 
   @Test
-  void hungLoopGoesOnWhenTheFileIsGone() throws Exception {
-    trouble.hangIfTold();
+  void aHungLoopResumesWhenTheFileIsDeleted() throws Exception {
+    faults.hangIfInjected();
     Files.createFile(dir.resolve("hung"));
 
-    Thread loop = new Thread(trouble::hangIfTold);
+    Thread loop = new Thread(faults::hangIfInjected);
     loop.start();
-    await().atMost(LIMIT).until(() -> loop.getState() == Thread.State.TIMED_WAITING);
+    await().atMost(TIMEOUT).until(() -> loop.getState() == Thread.State.TIMED_WAITING);
     Files.delete(dir.resolve("hung"));
 
-    await().atMost(LIMIT).until(() -> loop.getState() == Thread.State.TERMINATED);
+    await().atMost(TIMEOUT).until(() -> loop.getState() == Thread.State.TERMINATED);
   }
 
   @Test
-  void slowCopyStopsHalfway() throws Exception {
+  void aSlowCopyPausesHalfwayUntilTheFileIsDeleted() throws Exception {
     Files.createFile(dir.resolve("slow-copy"));
-    NotedProgress progress = new NotedProgress();
+    RecordingProgress progress = new RecordingProgress();
 
     CompletableFuture<Void> copy = CompletableFuture.runAsync(() -> copy(progress));
-    await().atMost(LIMIT).until(() -> progress.done == 0.5);
+    await().atMost(TIMEOUT).until(() -> progress.done == 0.5);
     assertThat(copy).isNotDone();
     Files.delete(dir.resolve("slow-copy"));
 
-    await().atMost(LIMIT).until(copy::isDone);
+    await().atMost(TIMEOUT).until(copy::isDone);
     assertThat(progress.done).isEqualTo(1.0);
   }
 
   private void copy(Resync.Progress progress) {
     try {
-      trouble.copy(progress);
+      faults.copy(progress);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static final class NotedProgress implements Resync.Progress {
+  private static final class RecordingProgress implements Resync.Progress {
     private volatile double done;
 
     @Override

@@ -13,7 +13,7 @@ class JobAuditTest {
   private Connection connection;
 
   @BeforeEach
-  void threeJobsWellDone() throws SQLException {
+  void runThreeJobs() throws SQLException {
     JobDatabase database = TestDatabase.create();
     TestDatabase.submit(database, 3);
     connection = database.connect();
@@ -28,71 +28,71 @@ class JobAuditTest {
   }
 
   @Test
-  void holdsWhereEveryJobRanOnceUnderGrowingEpochs() throws SQLException {
-    JobAudit proof = JobAudit.read(connection, 3);
+  void passesIfEveryJobRanOnceUnderIncreasingEpochs() throws SQLException {
+    JobAudit audit = JobAudit.read(connection, 3);
 
-    assertThat(proof.holds()).isTrue();
-    assertThat(proof.members()).isEqualTo(2);
-    assertThat(proof.reigns())
-        .containsExactly(new JobAudit.Reign(17, "node-a", 2), new JobAudit.Reign(20, "node-b", 1));
+    assertThat(audit.isSuccessful()).isTrue();
+    assertThat(audit.members()).isEqualTo(2);
+    assertThat(audit.epochSpans())
+        .containsExactly(new JobAudit.EpochSpan(17, "node-a", 2), new JobAudit.EpochSpan(20, "node-b", 1));
   }
 
   @Test
-  void seesAJobThatRanTwice() throws SQLException {
+  void detectsAJobThatRanTwice() throws SQLException {
     JobRepository.execute(connection, 3, 20, "node-b");
 
-    JobAudit proof = JobAudit.read(connection, 3);
+    JobAudit audit = JobAudit.read(connection, 3);
 
-    assertThat(proof.ranTwice()).isEqualTo(1);
-    assertThat(proof.holds()).isFalse();
+    assertThat(audit.ranTwice()).isEqualTo(1);
+    assertThat(audit.isSuccessful()).isFalse();
   }
 
   @Test
-  void seesAJobThatNobodyRan() throws SQLException {
+  void detectsAJobThatNeverRan() throws SQLException {
     JobRepository.submit(connection);
 
-    JobAudit proof = JobAudit.read(connection, 4);
+    JobAudit audit = JobAudit.read(connection, 4);
 
-    assertThat(proof.lost()).isEqualTo(1);
-    assertThat(proof.holds()).isFalse();
+    assertThat(audit.lost()).isEqualTo(1);
+    assertThat(audit.isSuccessful()).isFalse();
   }
 
   @Test
-  void seesAJobThatIsMarkedDoneThoughNobodyRanIt() throws SQLException {
+  void detectsAJobThatIsMarkedDoneButNeverRan() throws SQLException {
     sql("DELETE FROM runs WHERE job_id = 2");
 
     assertThat(JobAudit.read(connection, 3).lost()).isEqualTo(1);
   }
 
   @Test
-  void seesAJobThatVanished() throws SQLException {
+  void detectsADeletedJob() throws SQLException {
     sql("DELETE FROM jobs WHERE id = 2");
 
     assertThat(JobAudit.read(connection, 3).lost()).isEqualTo(1);
   }
 
   @Test
-  void seesAnEpochThatWentBack() throws SQLException {
+  void detectsADecreasingEpoch() throws SQLException {
     JobRepository.submit(connection);
     JobRepository.execute(connection, 4, 17, "node-a");
 
-    JobAudit proof = JobAudit.read(connection, 4);
+    JobAudit audit = JobAudit.read(connection, 4);
 
-    assertThat(proof.epochsGrow()).isFalse();
-    assertThat(proof.holds()).isFalse();
+    assertThat(audit.epochsIncrease()).isFalse();
+    assertThat(audit.isSuccessful()).isFalse();
   }
 
   @Test
-  void seesTwoMembersUnderOneEpoch() throws SQLException {
+  void detectsTwoMembersUnderOneEpoch() throws SQLException {
     JobRepository.submit(connection);
     JobRepository.execute(connection, 4, 20, "node-c");
 
-    assertThat(JobAudit.read(connection, 4).epochsGrow()).isFalse();
+    assertThat(JobAudit.read(connection, 4).epochsIncrease()).isFalse();
   }
 
   @Test
-  void provesNothingFromAnEmptyDatabase() throws SQLException {
-    assertThat(JobAudit.read(connection, 0).holds()).isFalse();
+  void failsIfThereAreNoJobsToAudit() throws SQLException {
+    assertThat(JobAudit.read(connection, 0).isSuccessful()).isFalse();
   }
 
   private void sql(String statement) throws SQLException {

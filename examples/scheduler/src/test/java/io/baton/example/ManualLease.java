@@ -34,7 +34,7 @@ final class ManualLease implements Lease {
   }
 
   /** Makes every later check of the lease throw an unexpected exception. */
-  void breakLooks() {
+  void failChecks() {
     broken = true;
   }
 

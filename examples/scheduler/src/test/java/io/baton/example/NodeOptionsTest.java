@@ -7,11 +7,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodeOptionsTest {
-  private static final Set<String> OWN = Set.of("--database-url");
+  private static final Set<String> EXTRA_OPTIONS = Set.of("--database-url");
 
   @Test
-  void optionsOfOneKindOfNodeAreNotThoseOfAnother() {
-    NodeOptions options = parse(OWN, "--member", "node-1", "--database-url", "jdbc:h2:mem:x");
+  void acceptsAnExtraOptionOnlyIfItIsDeclared() {
+    NodeOptions options = parse(EXTRA_OPTIONS, "--member", "node-1", "--database-url", "jdbc:h2:mem:x");
 
     assertThat(options.member()).isEqualTo("node-1");
     assertThat(options.group()).isEqualTo("jobs");
@@ -20,13 +20,13 @@ class NodeOptionsTest {
   }
 
   @Test
-  void weightHasToBeANumber() {
-    NodeOptions options = parse(OWN, "--member", "node-1", "--weight", "heavy");
+  void rejectsAWeightThatIsNotANumber() {
+    NodeOptions options = parse(EXTRA_OPTIONS, "--member", "node-1", "--weight", "heavy");
 
     assertThatThrownBy(options::agent).hasMessageContaining("--weight");
   }
 
-  private static NodeOptions parse(Set<String> own, String... line) {
-    return NodeOptions.parse(line, own);
+  private static NodeOptions parse(Set<String> extraOptions, String... args) {
+    return NodeOptions.parse(args, extraOptions);
   }
 }

@@ -5,21 +5,21 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A {@link LoopMonitor} that counts heartbeats and failures. */
 final class NotedSupervision implements LoopMonitor {
-  private final AtomicLong moves = new AtomicLong();
+  private final AtomicLong heartbeats = new AtomicLong();
   private final AtomicInteger failures = new AtomicInteger();
 
   @Override
-  public void moved() {
-    moves.incrementAndGet();
+  public void heartbeat() {
+    heartbeats.incrementAndGet();
   }
 
   @Override
-  public void failed() {
+  public void onFailure() {
     failures.incrementAndGet();
   }
 
-  long moves() {
-    return moves.get();
+  long heartbeats() {
+    return heartbeats.get();
   }
 
   int failures() {

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SchedulerRoleTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final ManualLease first = new ManualLease(17);
   private final ManualLease second = new ManualLease(18);
-  private final NotedSupervision supervision = new NotedSupervision();
+  private final NotedSupervision monitor = new NotedSupervision();
   private JobDatabase database;
   private SchedulerRole nodeA;
   private SchedulerRole nodeB;
@@ -27,8 +27,8 @@ class SchedulerRoleTest {
   @BeforeEach
   void start() throws SQLException {
     database = TestDatabase.create();
-    nodeA = new SchedulerRole(database, "node-a", supervision);
-    nodeB = new SchedulerRole(database, "node-b", supervision);
+    nodeA = new SchedulerRole(database, "node-a", monitor);
+    nodeB = new SchedulerRole(database, "node-b", monitor);
     reader = database.connect();
   }
 
@@ -40,13 +40,13 @@ class SchedulerRoleTest {
   }
 
   @Test
-  void activeRunsEachJobOnce() throws Exception {
+  void theActiveMemberRunsEachJobOnce() throws Exception {
     TestDatabase.submit(database, 50);
 
     nodeA.onActive(first);
 
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 50) == 0);
-    assertThat(JobAudit.read(reader, 50).holds()).isTrue();
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 50) == 0);
+    assertThat(JobAudit.read(reader, 50).isSuccessful()).isTrue();
   }
 
   @Test
@@ -57,51 +57,51 @@ class SchedulerRoleTest {
 
     nodeB.onActive(second);
 
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 5) == 0);
-    assertThat(JobAudit.read(reader, 5).reigns())
-        .containsExactly(new JobAudit.Reign(18, "node-b", 5));
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 5) == 0);
+    assertThat(JobAudit.read(reader, 5).epochSpans())
+        .containsExactly(new JobAudit.EpochSpan(18, "node-b", 5));
   }
 
   @Test
-  void jobsStopWhenTheLeaseHasEndedByTheClock() throws Exception {
+  void noJobRunsAfterTheLeaseHasExpired() throws Exception {
     first.end();
     TestDatabase.submit(database, 5);
 
     nodeA.onActive(first);
     nodeA.onPassive(first, Cause.DEADLINE);
 
-    assertThat(JobAudit.waiting(reader, 5)).isEqualTo(5);
+    assertThat(JobAudit.countPending(reader, 5)).isEqualTo(5);
   }
 
   @Test
-  void activeThatDoesNotKnowItsLeaseIsOverLosesNoJobAndRunsNoneTwice() throws Exception {
+  void aStaleActiveMemberNeitherLosesNorDuplicatesJobs() throws Exception {
     TestDatabase.submit(database, 200);
     nodeA.onActive(first);
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 200) < 200);
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 200) < 200);
 
     nodeB.onActive(second);
     TestDatabase.submit(database, 50);
 
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 250) == 0);
-    JobAudit proof = JobAudit.read(reader, 250);
-    assertThat(proof.holds()).isTrue();
-    assertThat(proof.reigns())
-        .extracting(JobAudit.Reign::member)
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 250) == 0);
+    JobAudit audit = JobAudit.read(reader, 250);
+    assertThat(audit.isSuccessful()).isTrue();
+    assertThat(audit.epochSpans())
+        .extracting(JobAudit.EpochSpan::member)
         .containsExactly("node-a", "node-b");
   }
 
   @Test
-  void jobsGoOnUnderALeaseThatIsHeldAndNotConfirmed() throws Exception {
+  void jobsContinueUnderALeaseThatIsHeldButUnconfirmed() throws Exception {
     nodeA.onActive(first);
 
     first.loseConfirmation();
     TestDatabase.submit(database, 5);
 
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 5) == 0);
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 5) == 0);
   }
 
   @Test
-  void unconfirmedActiveIsRefusedOnceAnotherHasBegun() throws Exception {
+  void anUnconfirmedActiveMemberIsFencedOnceItsSuccessorHasStarted() throws Exception {
     TestDatabase.submit(database, 200);
     nodeA.onActive(first);
     first.loseConfirmation();
@@ -109,16 +109,16 @@ class SchedulerRoleTest {
     nodeB.onActive(second);
     TestDatabase.submit(database, 50);
 
-    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 250) == 0);
-    assertThat(JobAudit.read(reader, 250).holds()).isTrue();
+    await().atMost(TIMEOUT).until(() -> JobAudit.countPending(reader, 250) == 0);
+    assertThat(JobAudit.read(reader, 250).isSuccessful()).isTrue();
   }
 
   @Test
-  void loopThatRunsJobsSaysThatItMoves() throws Exception {
+  void theJobLoopSendsHeartbeats() throws Exception {
     nodeA.onActive(first);
-    long before = supervision.moves();
+    long before = monitor.heartbeats();
 
-    await().atMost(LIMIT).until(() -> supervision.moves() > before + 1);
+    await().atMost(TIMEOUT).until(() -> monitor.heartbeats() > before + 1);
   }
 
   @Test
@@ -131,26 +131,26 @@ class SchedulerRoleTest {
   }
 
   @Test
-  void leaseIsGivenBackWhereTheWorkHasFailed() throws Exception {
+  void reportsAFailureIfTheJobLoopThrows() throws Exception {
     nodeA.onActive(first);
 
-    first.breakLooks();
+    first.failChecks();
 
-    await().atMost(LIMIT).until(() -> supervision.failures() == 1);
+    await().atMost(TIMEOUT).until(() -> monitor.failures() == 1);
     nodeA.onPassive(first, Cause.RESIGNED);
-    assertThat(supervision.failures()).isEqualTo(1);
+    assertThat(monitor.failures()).isEqualTo(1);
   }
 
   @Test
-  void leaseThatEndsIsNotGivenBack() throws Exception {
+  void reportsNoFailureAfterANormalDemotion() throws Exception {
     nodeA.onActive(first);
     nodeA.onPassive(first, Cause.SWITCHOVER);
 
-    assertThat(supervision.failures()).isZero();
+    assertThat(monitor.failures()).isZero();
   }
 
   @Test
-  void grantThatComesTooLateIsGivenBack() throws Exception {
+  void onActiveThrowsIfTheEpochIsAlreadySuperseded() throws Exception {
     nodeB.onActive(second);
 
     assertThatThrownBy(() -> nodeA.onActive(first)).isInstanceOf(FencedException.class);

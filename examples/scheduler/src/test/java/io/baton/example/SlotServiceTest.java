@@ -12,14 +12,14 @@ class SlotServiceTest {
   private final SlotService service = new SlotService("node-a");
 
   @Test
-  void everySlotThatWasGivenIsServed() {
+  void servesEveryAssignedSlot() {
     service.onAssigned(List.of(third, fifth));
 
     assertThat(service.serve()).isEqualTo(2);
   }
 
   @Test
-  void slotThatWasTakenIsNotServed() {
+  void doesNotServeARevokedSlot() {
     service.onAssigned(List.of(third, fifth));
     service.onRevoked(List.of(third), Cause.REVOKED);
 
@@ -27,7 +27,7 @@ class SlotServiceTest {
   }
 
   @Test
-  void slotIsNotServedWhoseLeaseHasEndedByTheClock() {
+  void doesNotServeASlotWhoseLeaseHasExpired() {
     service.onAssigned(List.of(third, fifth));
     fifth.end();
 

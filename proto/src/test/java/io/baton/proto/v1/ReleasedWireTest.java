@@ -27,22 +27,22 @@ import org.junit.jupiter.api.Test;
 class ReleasedWireTest {
   private static final Path SOURCES = Path.of("src/main/protobuf/baton/v1");
   private static final Path RELEASED = Path.of("src/recorded/released/wire.txt");
-  private static final Path NOW = Path.of("target/released/wire.txt");
+  private static final Path CURRENT = Path.of("target/released/wire.txt");
 
   private final Set<String> wire = new TreeSet<>();
 
   @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws Exception {
+  void everyReleasedRpcMessageFieldAndEnumValueIsUnchanged() throws Exception {
     for (FileDescriptor file : files()) {
       file.getServices().forEach(this::service);
       file.getMessageTypes().forEach(this::message);
       file.getEnumTypes().forEach(this::values);
     }
-    Files.createDirectories(NOW.getParent());
-    Files.write(NOW, wire);
+    Files.createDirectories(CURRENT.getParent());
+    Files.write(CURRENT, wire);
 
     assertThat(Files.readAllLines(RELEASED))
-        .filteredOn(promise -> !wire.contains(promise.substring(promise.indexOf(' ') + 1)))
+        .filteredOn(line -> !wire.contains(line.substring(line.indexOf(' ') + 1)))
         .as("removed or changed since the release at the start of the line")
         .isEmpty();
   }

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * and the proxies that route to its active member.
  */
 public final class RoutingCluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * The group name in the shipped HAProxy configuration. The member ids below match that
@@ -51,21 +51,21 @@ public final class RoutingCluster implements AutoCloseable {
 
   private static final List<String> MEMBERS = List.of("node-a", "node-b");
 
-  private final Path directory = TemporaryDirectories.temporary("baton-addresses.");
+  private final Path directory = TemporaryDirectories.create("baton-addresses.");
   private final ClusterPlan plan = ClusterPlan.of(3);
   private final LocalCluster cluster;
   private final Map<String, SupervisorProcess> nodes = new LinkedHashMap<>();
-  private final Map<String, Integer> services = new LinkedHashMap<>();
-  private final Map<String, Integer> roles = new LinkedHashMap<>();
-  private final List<ChildProcess> ways = new ArrayList<>();
+  private final Map<String, Integer> servicePorts = new LinkedHashMap<>();
+  private final Map<String, Integer> rolePorts = new LinkedHashMap<>();
+  private final List<ChildProcess> routingProcesses = new ArrayList<>();
 
   private RoutingCluster(IntFunction<List<String>> service) throws InterruptedException {
     cluster = LocalCluster.started(plan, directory);
     createGroup();
     List<Integer> ports = FreePorts.free(2 * MEMBERS.size());
     for (int i = 0; i < MEMBERS.size(); i++) {
-      services.put(MEMBERS.get(i), ports.get(2 * i));
-      roles.put(MEMBERS.get(i), ports.get(2 * i + 1));
+      servicePorts.put(MEMBERS.get(i), ports.get(2 * i));
+      rolePorts.put(MEMBERS.get(i), ports.get(2 * i + 1));
       nodes.put(MEMBERS.get(i), start(MEMBERS.get(i), service));
     }
   }
@@ -81,7 +81,7 @@ public final class RoutingCluster implements AutoCloseable {
   }
 
   private void createGroup() throws InterruptedException {
-    var admin = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE);
+    var admin = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT);
     var unused =
         admin.createGroup(
             CreateGroupRequest.newBuilder()
@@ -97,17 +97,17 @@ public final class RoutingCluster implements AutoCloseable {
         .setSequence(1)
         .setBaseRevision(
             cluster
-                .admin(cluster.awaitLeader(PATIENCE), PATIENCE)
+                .admin(cluster.awaitLeader(TIMEOUT), TIMEOUT)
                 .hello(HelloRequest.getDefaultInstance())
                 .getRevision())
         .build();
   }
 
   private SupervisorProcess start(String member, IntFunction<List<String>> service) {
-    int port = Objects.requireNonNull(services.get(member));
+    int port = Objects.requireNonNull(servicePorts.get(member));
     List<String> options = new ArrayList<>(List.of(GROUP, "--endpoints", endpoints()));
     options.addAll(List.of("--member", member, "--address", "127.0.0.1:" + port));
-    options.addAll(List.of("--http", "127.0.0.1:" + roles.get(member)));
+    options.addAll(List.of("--http", "127.0.0.1:" + rolePorts.get(member)));
     options.addAll(service.apply(port));
     return SupervisorProcess.start(
         plan.home(),
@@ -127,20 +127,20 @@ public final class RoutingCluster implements AutoCloseable {
    * Starts routing to the active member with the given method, and returns the port for clients.
    * The routing processes are killed when this cluster is closed.
    */
-  public int lead(RoutingMethod way) throws InterruptedException {
+  public int startRouting(RoutingMethod method) throws InterruptedException {
     int port = FreePorts.free(1).get(0);
-    if (way == RoutingMethod.PROXY) {
-      ways.add(baton(way, "proxy", GROUP, "--listen", "127.0.0.1:" + port));
+    if (method == RoutingMethod.PROXY) {
+      routingProcesses.add(startBaton(method, "proxy", GROUP, "--listen", "127.0.0.1:" + port));
     } else {
-      Path socket = directory.resolve(way.name());
-      ways.add(
-          begin(way + ", HAProxy", List.of(haproxy(), "-db", "-f", configure(way, port, socket))));
-      Await.until("HAProxy's socket", PATIENCE, () -> Files.exists(socket));
-      if (way == RoutingMethod.PUSHED) {
-        ways.add(baton(way, "lb", "haproxy", GROUP, "--socket", socket.toString()));
+      Path socket = directory.resolve(method.name());
+      routingProcesses.add(
+          startProcess(method + ", HAProxy", List.of(haproxy(), "-db", "-f", configure(method, port, socket))));
+      Await.until("HAProxy's socket", TIMEOUT, () -> Files.exists(socket));
+      if (method == RoutingMethod.PUSHED) {
+        routingProcesses.add(startBaton(method, "lb", "haproxy", GROUP, "--socket", socket.toString()));
       }
     }
-    Await.until("the port of " + way, PATIENCE, () -> isOpen(port));
+    Await.until("the port of " + method, TIMEOUT, () -> isOpen(port));
     return port;
   }
 
@@ -152,7 +152,7 @@ public final class RoutingCluster implements AutoCloseable {
    * Writes a copy of the shipped HAProxy configuration with this cluster's ports, and returns its
    * path.
    */
-  private String configure(RoutingMethod way, int port, Path socket) {
+  private String configure(RoutingMethod method, int port, Path socket) {
     try {
       String text = Files.readString(plan.home().resolve("examples/haproxy.cfg"));
       text = text.replace("bind :8080", "bind 127.0.0.1:" + port);
@@ -164,11 +164,11 @@ public final class RoutingCluster implements AutoCloseable {
                 "server "
                     + member
                     + " 127.0.0.1:"
-                    + services.get(member)
+                    + servicePorts.get(member)
                     + " check port "
-                    + roles.get(member));
+                    + rolePorts.get(member));
       }
-      Path file = directory.resolve(way.name() + ".cfg");
+      Path file = directory.resolve(method.name() + ".cfg");
       Files.writeString(file, text);
       return file.toString();
     } catch (IOException e) {
@@ -176,17 +176,17 @@ public final class RoutingCluster implements AutoCloseable {
     }
   }
 
-  private ChildProcess baton(RoutingMethod way, String... arguments) {
-    List<String> line = new ArrayList<>(List.of(plan.home().resolve("bin/baton").toString()));
-    line.addAll(List.of(arguments));
-    line.addAll(List.of("--endpoints", endpoints()));
-    return begin(way + ", baton", line);
+  private ChildProcess startBaton(RoutingMethod method, String... arguments) {
+    List<String> commandLine = new ArrayList<>(List.of(plan.home().resolve("bin/baton").toString()));
+    commandLine.addAll(List.of(arguments));
+    commandLine.addAll(List.of("--endpoints", endpoints()));
+    return startProcess(method + ", baton", commandLine);
   }
 
-  private ChildProcess begin(String name, List<String> line) {
+  private ChildProcess startProcess(String name, List<String> commandLine) {
     return ChildProcess.start(
         name,
-        new ProcessBuilder(line)
+        new ProcessBuilder(commandLine)
             .redirectErrorStream(true)
             .redirectOutput(
                 ProcessBuilder.Redirect.appendTo(directory.resolve("ways.log").toFile())));
@@ -209,14 +209,14 @@ public final class RoutingCluster implements AutoCloseable {
   public String settle() throws InterruptedException {
     Await.until(
         "a standby",
-        PATIENCE,
+        TIMEOUT,
         () ->
             statuses()
                 .anyMatch(
                     status ->
                         status.getMembersList().stream().filter(RoutingCluster::isCandidate).count()
                             == MEMBERS.size()));
-    return Await.value("an active member", PATIENCE, this::active);
+    return Await.value("an active member", TIMEOUT, this::active);
   }
 
   private static boolean isCandidate(Member member) {
@@ -226,9 +226,9 @@ public final class RoutingCluster implements AutoCloseable {
 
   /** Requests a switchover to the other member. */
   public void switchover() throws InterruptedException {
-    SwitchoverRequest order =
+    SwitchoverRequest request =
         SwitchoverRequest.newBuilder().setId(request()).setGroup(GROUP).build();
-    var unused = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE).switchover(order);
+    var unused = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT).switchover(request);
   }
 
   /** Kills the service's processes on the given node, but not its supervisor or guard. */
@@ -251,7 +251,7 @@ public final class RoutingCluster implements AutoCloseable {
     try {
       Await.until(
           "another member to become active",
-          PATIENCE,
+          TIMEOUT,
           () -> !active().orElse(active).equals(active));
     } finally {
       SupervisorProcess.signal("CONT", node);
@@ -281,7 +281,7 @@ public final class RoutingCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    ways.forEach(ChildProcess::kill9);
+    routingProcesses.forEach(ChildProcess::kill9);
     nodes.values().forEach(SupervisorProcess::close);
     cluster.close();
   }

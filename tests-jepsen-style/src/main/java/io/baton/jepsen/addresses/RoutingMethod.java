@@ -23,11 +23,11 @@ public enum RoutingMethod {
   }
 
   /** Returns the reason why this method cannot be tested on this machine, or empty if it can. */
-  public Optional<String> obstacle() {
-    boolean there =
+  public Optional<String> skipReason() {
+    boolean available =
         this == PROXY
             || Stream.of("/usr/sbin/haproxy", "/usr/local/sbin/haproxy", "/usr/bin/haproxy")
                 .anyMatch(path -> Files.isExecutable(Path.of(path)));
-    return there ? Optional.empty() : Optional.of("HAProxy is not installed: apt install haproxy");
+    return available ? Optional.empty() : Optional.of("HAProxy is not installed: apt install haproxy");
   }
 }

@@ -24,7 +24,7 @@ public final class SwitchableServiceMain {
   private SwitchableServiceMain() {}
 
   /** Returns the {@code baton run} arguments that run this service on the given port. */
-  public static List<String> supervised(int port) {
+  public static List<String> runArguments(int port) {
     String url = "http://127.0.0.1:" + port;
     return List.of(
         "--warm",
@@ -54,19 +54,19 @@ public final class SwitchableServiceMain {
         HttpServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])),
             BACKLOG);
-    server.createContext("/", exchange -> end(exchange, active ? OK : UNAVAILABLE));
-    server.createContext("/on", exchange -> turn(exchange, true));
-    server.createContext("/off", exchange -> turn(exchange, false));
+    server.createContext("/", exchange -> respond(exchange, active ? OK : UNAVAILABLE));
+    server.createContext("/on", exchange -> setActive(exchange, true));
+    server.createContext("/off", exchange -> setActive(exchange, false));
     server.setExecutor(Executors.newFixedThreadPool(4));
     server.start();
   }
 
-  private static void turn(HttpExchange exchange, boolean on) throws IOException {
+  private static void setActive(HttpExchange exchange, boolean on) throws IOException {
     active = on;
-    end(exchange, NO_CONTENT);
+    respond(exchange, NO_CONTENT);
   }
 
-  private static void end(HttpExchange exchange, int status) throws IOException {
+  private static void respond(HttpExchange exchange, int status) throws IOException {
     exchange.getResponseHeaders().set("Connection", "close");
     exchange.sendResponseHeaders(status, -1);
     exchange.close();

@@ -20,23 +20,23 @@ import java.util.concurrent.TimeUnit;
  * earlier responses.
  */
 public final class TimedRequests implements AutoCloseable {
-  private static final int A_SECOND = 500;
+  private static final int REQUESTS_PER_SECOND = 500;
   private static final byte[] REQUEST =
       "GET / HTTP/1.1\r\nHost: service\r\nConnection: close\r\n\r\n"
           .getBytes(StandardCharsets.US_ASCII);
-  private static final String GOOD = "HTTP/1.1 200 ";
+  private static final String OK_STATUS_LINE = "HTTP/1.1 200 ";
 
   private final InetSocketAddress address;
-  private final ScheduledExecutorService clock = new ScheduledThreadPoolExecutor(1);
-  private final Phaser open = new Phaser(1);
-  private final Queue<Response> answers = new ConcurrentLinkedQueue<>();
+  private final ScheduledExecutorService scheduler = new ScheduledThreadPoolExecutor(1);
+  private final Phaser inFlight = new Phaser(1);
+  private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
 
   /**
    * The outcome of one request.
    *
    * @param sentNanos the {@link System#nanoTime} at which the request was sent
    */
-  private record Response(long sentNanos, long nanos, boolean good) {}
+  private record Response(long sentNanos, long latencyNanos, boolean succeeded) {}
 
   /**
    * The summary of all requests.
@@ -50,13 +50,13 @@ public final class TimedRequests implements AutoCloseable {
   public TimedRequests(int port) {
     address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     var unused =
-        clock.scheduleAtFixedRate(
-            this::send, 0, TimeUnit.SECONDS.toNanos(1) / A_SECOND, TimeUnit.NANOSECONDS);
+        scheduler.scheduleAtFixedRate(
+            this::send, 0, TimeUnit.SECONDS.toNanos(1) / REQUESTS_PER_SECOND, TimeUnit.NANOSECONDS);
   }
 
   private void send() {
     long sent = System.nanoTime();
-    int unused = open.register();
+    int unused = inFlight.register();
     try {
       AsynchronousSocketChannel channel = AsynchronousSocketChannel.open();
       channel.connect(address, this, new Exchange(channel, sent));
@@ -65,16 +65,16 @@ public final class TimedRequests implements AutoCloseable {
     }
   }
 
-  private void end(long sent, boolean good) {
-    answers.add(new Response(sent, System.nanoTime() - sent, good));
-    int unused = open.arriveAndDeregister();
+  private void end(long sent, boolean succeeded) {
+    responses.add(new Response(sent, System.nanoTime() - sent, succeeded));
+    int unused = inFlight.arriveAndDeregister();
   }
 
   /** Sends one request, and reads the response until the server closes the connection. */
   private final class Exchange implements CompletionHandler<Void, Object> {
     private final AsynchronousSocketChannel channel;
     private final long sent;
-    private final ByteBuffer answer = ByteBuffer.allocate(1_024);
+    private final ByteBuffer response = ByteBuffer.allocate(1_024);
     private final ByteBuffer request = ByteBuffer.wrap(REQUEST);
 
     Exchange(AsynchronousSocketChannel channel, long sent) {
@@ -84,11 +84,11 @@ public final class TimedRequests implements AutoCloseable {
 
     @Override
     public void completed(Void connected, Object unused) {
-      channel.write(request, this, new Moved());
+      channel.write(request, this, new TransferHandler());
     }
 
     @Override
-    public void failed(Throwable why, Object unused) {
+    public void failed(Throwable cause, Object unused) {
       finish();
     }
 
@@ -98,25 +98,25 @@ public final class TimedRequests implements AutoCloseable {
       } catch (IOException e) {
         // The connection is finished in either case.
       }
-      String text = StandardCharsets.US_ASCII.decode(answer.flip()).toString();
-      end(sent, text.startsWith(GOOD));
+      String text = StandardCharsets.US_ASCII.decode(response.flip()).toString();
+      end(sent, text.startsWith(OK_STATUS_LINE));
     }
 
     /** Continues the exchange after each completed read or write. */
-    private final class Moved implements CompletionHandler<Integer, Object> {
+    private final class TransferHandler implements CompletionHandler<Integer, Object> {
       @Override
       public void completed(Integer bytes, Object unused) {
         if (request.hasRemaining()) {
           channel.write(request, this, this);
-        } else if (bytes < 0 || !answer.hasRemaining()) {
+        } else if (bytes < 0 || !response.hasRemaining()) {
           finish();
         } else {
-          channel.read(answer, this, this);
+          channel.read(response, this, this);
         }
       }
 
       @Override
-      public void failed(Throwable why, Object unused) {
+      public void failed(Throwable cause, Object unused) {
         finish();
       }
     }
@@ -125,20 +125,20 @@ public final class TimedRequests implements AutoCloseable {
   /** Stops sending, waits for all requests in flight, and returns the summary. */
   public Totals end() {
     close();
-    int unused = open.arriveAndAwaitAdvance();
-    List<Response> all = List.copyOf(answers);
-    List<Response> failed = all.stream().filter(answer -> !answer.good()).toList();
+    int unused = inFlight.arriveAndAwaitAdvance();
+    List<Response> all = List.copyOf(responses);
+    List<Response> failed = all.stream().filter(response -> !response.succeeded()).toList();
     long first = failed.stream().mapToLong(Response::sentNanos).min().orElse(0);
     long last = failed.stream().mapToLong(Response::sentNanos).max().orElse(0);
-    double slowest = all.stream().filter(Response::good).mapToLong(Response::nanos).max().orElse(0);
+    double slowest = all.stream().filter(Response::succeeded).mapToLong(Response::latencyNanos).max().orElse(0);
     return new Totals(all.size(), failed.size(), (last - first) / 1e6, slowest / 1e6);
   }
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    scheduler.shutdownNow();
     try {
-      boolean unused = clock.awaitTermination(1, TimeUnit.SECONDS);
+      boolean unused = scheduler.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -18,50 +18,50 @@ import java.util.function.BiConsumer;
  * subcommands.
  */
 public final class BatonCliBenchmark {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int STARTS = 3;
 
   private final String command;
   private final BatonNodes nodes;
-  private final BiConsumer<BenchmarkMetric, Double> figures;
+  private final BiConsumer<BenchmarkMetric, Double> results;
 
   public BatonCliBenchmark(
-      Path home, BatonNodes nodes, BiConsumer<BenchmarkMetric, Double> figures) {
+      Path home, BatonNodes nodes, BiConsumer<BenchmarkMetric, Double> results) {
     this.command = home.resolve("bin/baton").toString();
     this.nodes = nodes;
-    this.figures = figures;
+    this.results = results;
   }
 
   public void run() throws InterruptedException {
-    figures.accept(BenchmarkMetric.DEV, devSeconds());
-    figures.accept(BenchmarkMetric.VERSION, CommandCost.cpuSeconds(line("version")));
+    results.accept(BenchmarkMetric.DEV, devSeconds());
+    results.accept(BenchmarkMetric.VERSION, CommandCost.cpuSeconds(commandLine("version")));
     String endpoints = String.join(",", nodes.cluster().harnessEndpoints());
-    figures.accept(
-        BenchmarkMetric.STATUS, CommandCost.cpuSeconds(line("status", "--endpoints", endpoints)));
+    results.accept(
+        BenchmarkMetric.STATUS, CommandCost.cpuSeconds(commandLine("status", "--endpoints", endpoints)));
   }
 
   private double devSeconds() throws InterruptedException {
     List<Double> seconds = new ArrayList<>();
     for (int i = 0; i < STARTS; i++) {
-      String address = "127.0.0.1:" + FreePorts.neighbours(3);
+      String address = "127.0.0.1:" + FreePorts.consecutive(3);
       ManagedChannel channel = GrpcCalls.channel(address);
-      long begun = System.nanoTime();
-      ChildProcess server = CommandCost.start(line("server", "--dev", "--api", address));
+      long startNanos = System.nanoTime();
+      ChildProcess server = CommandCost.start(commandLine("server", "--dev", "--api", address));
       try {
         AdminServiceBlockingStub admin = AdminServiceGrpc.newBlockingStub(channel);
-        Await.until("a development server", PATIENCE, () -> BatonNodes.takesWrites(admin));
-        seconds.add((System.nanoTime() - begun) / 1e9);
+        Await.until("a development server", TIMEOUT, () -> BatonNodes.takesWrites(admin));
+        seconds.add((System.nanoTime() - startNanos) / 1e9);
       } finally {
         channel.shutdownNow();
         int unused = server.stop();
       }
     }
-    return BenchmarkResults.share(0.5, seconds);
+    return BenchmarkResults.quantile(0.5, seconds);
   }
 
-  private List<String> line(String... arguments) {
-    List<String> line = new ArrayList<>(List.of(command));
-    line.addAll(List.of(arguments));
-    return line;
+  private List<String> commandLine(String... arguments) {
+    List<String> commandLine = new ArrayList<>(List.of(command));
+    commandLine.addAll(List.of(arguments));
+    return commandLine;
   }
 }

@@ -11,42 +11,42 @@ final class BenchmarkResults {
   private final Map<BenchmarkMetric, Map<String, List<Double>>> all =
       new EnumMap<>(BenchmarkMetric.class);
 
-  void add(BenchmarkMetric row, String contender, double figure) {
-    all.computeIfAbsent(row, unused -> new LinkedHashMap<>())
-        .computeIfAbsent(contender, unused -> new ArrayList<>())
-        .add(figure);
+  void add(BenchmarkMetric metric, String system, double value) {
+    all.computeIfAbsent(metric, unused -> new LinkedHashMap<>())
+        .computeIfAbsent(system, unused -> new ArrayList<>())
+        .add(value);
   }
 
   /**
    * Returns the values in the order of measurement, or an empty list if the metric was not
    * measured.
    */
-  List<Double> of(BenchmarkMetric row, String contender) {
-    return all.getOrDefault(row, Map.of()).getOrDefault(contender, List.of());
+  List<Double> of(BenchmarkMetric metric, String system) {
+    return all.getOrDefault(metric, Map.of()).getOrDefault(system, List.of());
   }
 
-  double median(BenchmarkMetric row, String contender) {
-    return share(0.5, of(row, contender));
+  double median(BenchmarkMetric metric, String system) {
+    return quantile(0.5, of(metric, system));
   }
 
   /** Returns the median that Baton's median is compared with, or NaN if it was not measured. */
-  double rival(BenchmarkMetric row) {
-    double etcd = median(row, "etcd");
-    double keeper = median(row, "ZooKeeper");
+  double referenceValue(BenchmarkMetric metric) {
+    double etcd = median(metric, "etcd");
+    double zooKeeper = median(metric, "ZooKeeper");
     double best =
-        row.better == BenchmarkMetric.Better.LESS ? Math.min(etcd, keeper) : Math.max(etcd, keeper);
-    return switch (row.rival) {
+        metric.better == BenchmarkMetric.Better.LESS ? Math.min(etcd, zooKeeper) : Math.max(etcd, zooKeeper);
+    return switch (metric.reference) {
       case ETCD -> etcd;
-      case ZOOKEEPER -> keeper;
+      case ZOOKEEPER -> zooKeeper;
       case BEST -> best;
       case NOBODY -> 1;
     };
   }
 
   /** Returns the given quantile of the values, or NaN if there are none. */
-  static double share(double share, List<Double> values) {
+  static double quantile(double quantile, List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
-    int place = (int) Math.ceil(share * sorted.size()) - 1;
-    return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, place));
+    int index = (int) Math.ceil(quantile * sorted.size()) - 1;
+    return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, index));
   }
 }

@@ -13,92 +13,92 @@ import java.util.function.Consumer;
  * sessions, the loss of a server, and a restart after kill -9.
  *
  * <p>"Cold" refers to the servers only. The benchmark's own code is warmed up beforehand by {@link
- * #rehearse}.
+ * #warmUp}.
  */
 public final class BenchmarkSequence {
-  static final int MANY = 64;
-  static final int MORE = 256;
-  private static final Duration START = Duration.ofMinutes(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final int MEDIUM_CONCURRENCY = 64;
+  static final int HIGH_CONCURRENCY = 256;
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int WATCHERS = 1_000;
   private static final int MEMBERS = 200;
-  private static final int TIMES = 10;
+  private static final int REPETITIONS = 10;
   private static final long PAUSE_MILLIS = 100;
   private static final int LONG_HISTORY = 1_000_000;
 
-  private final BenchmarkResults figures;
+  private final BenchmarkResults results;
   private final PeersOptions options;
   private final ThroughputSeries series;
   private final Consumer<String> progress;
   private int written;
 
   BenchmarkSequence(
-      BenchmarkResults figures,
+      BenchmarkResults results,
       ThroughputSeries series,
       PeersOptions options,
       Consumer<String> progress) {
     this.progress = progress;
-    this.figures = figures;
+    this.results = results;
     this.series = series;
     this.options = options;
   }
 
   /** Warms up the benchmark's own code against a cluster whose results are discarded. */
-  static void rehearse(SystemUnderTest contender, PeersOptions options) throws Exception {
-    BenchmarkSequence course =
+  static void warmUp(SystemUnderTest system, PeersOptions options) throws Exception {
+    BenchmarkSequence sequence =
         new BenchmarkSequence(
-            new BenchmarkResults(), new ThroughputSeries(), options.withSeconds(1), figure -> {});
-    double unused = course.startSeconds(contender);
-    course.ask(contender, true, MEMBERS);
-    contender.join(MEMBERS).close();
-    try (SessionSet crowd = contender.crowd(MEMBERS);
-        SessionRenewer renewals = new SessionRenewer(crowd)) {
-      BulkJoin.all(crowd);
+            new BenchmarkResults(), new ThroughputSeries(), options.withSeconds(1), value -> {});
+    double unused = sequence.startSeconds(system);
+    sequence.runWorkloads(system, true, MEMBERS);
+    system.join(MEMBERS).close();
+    try (SessionSet sessions = system.createSessions(MEMBERS);
+        SessionRenewer renewer = new SessionRenewer(sessions)) {
+      BulkJoin.joinAll(sessions);
       TimeUnit.SECONDS.sleep(1);
-      renewals.check();
+      renewer.checkNoStall();
     }
   }
 
   /** Measures the startup time, and the client workloads on cold and on warm servers. */
-  public void runLoads(SystemUnderTest contender) throws InterruptedException {
-    String name = contender.name();
+  public void runLoads(SystemUnderTest system) throws InterruptedException {
+    String name = system.name();
     written = 0;
-    note(BenchmarkMetric.START, name, startSeconds(contender));
-    ask(contender, true, WATCHERS);
-    try (LoadClients clients = contender.connect(MANY, PATIENCE)) {
-      series.add(name, write(clients, MANY, options.warming()));
+    recordResult(BenchmarkMetric.START, name, startSeconds(system));
+    runWorkloads(system, true, WATCHERS);
+    try (LoadClients clients = system.connect(MEDIUM_CONCURRENCY, TIMEOUT)) {
+      series.add(name, write(clients, MEDIUM_CONCURRENCY, options.warmUp()));
     }
-    ask(contender, false, WATCHERS);
+    runWorkloads(system, false, WATCHERS);
   }
 
-  void run(SystemUnderTest contender) throws InterruptedException {
-    String name = contender.name();
-    runLoads(contender);
-    rest(contender);
-    new FailoverBenchmark(contender, options, (row, figure) -> note(row, name, figure)).run();
-    new SessionBenchmark(contender, options, (row, figure) -> note(row, name, figure)).run();
-    restart(contender);
-    contender.measureAlone((row, figure) -> note(row, name, figure));
+  void run(SystemUnderTest system) throws InterruptedException {
+    String name = system.name();
+    runLoads(system);
+    measureIdle(system);
+    new FailoverBenchmark(system, options, (metric, value) -> recordResult(metric, name, value)).run();
+    new SessionBenchmark(system, options, (metric, value) -> recordResult(metric, name, value)).run();
+    restart(system);
+    system.measureSpecificMetrics((metric, value) -> recordResult(metric, name, value));
   }
 
   /** Records a result and prints it immediately, because a round takes minutes. */
-  void note(BenchmarkMetric row, String contender, double figure) {
-    figures.add(row, contender, figure);
+  void recordResult(BenchmarkMetric metric, String system, double value) {
+    results.add(metric, system, value);
     progress.accept(
-        "%s: %s %s, %s".formatted(contender, ResultsTable.text(figure), row.unit, row.title));
+        "%s: %s %s, %s".formatted(system, ResultsTable.text(value), metric.unit, metric.title));
   }
 
-  private double startSeconds(SystemUnderTest contender) throws InterruptedException {
-    long begun = System.nanoTime();
-    contender.start();
-    Await.until(contender.name() + "'s first write", START, contender::takesWrites);
-    return (System.nanoTime() - begun) / 1e9;
+  private double startSeconds(SystemUnderTest system) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    system.start();
+    Await.until(system.name() + "'s first write", START_TIMEOUT, system::acceptsWrites);
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 
   private Latencies write(LoadClients clients, int outstanding, Duration time)
       throws InterruptedException {
     Latencies latencies = ClosedLoopLoad.run(clients::write, outstanding, time);
-    written += latencies.answers().size();
+    written += latencies.samples().size();
     return latencies;
   }
 
@@ -106,90 +106,90 @@ public final class BenchmarkSequence {
    * Runs the client workloads. The infrequent operations run first, because they are also the first
    * that a real cluster serves.
    */
-  private void ask(SystemUnderTest contender, boolean cold, int watchers)
+  private void runWorkloads(SystemUnderTest system, boolean cold, int watchers)
       throws InterruptedException {
-    String name = contender.name();
-    note(
+    String name = system.name();
+    recordResult(
         cold ? BenchmarkMetric.HANDOVER_COLD : BenchmarkMetric.HANDOVER,
         name,
-        handoverMillis(contender));
-    note(
+        handoverMillis(system));
+    recordResult(
         cold ? BenchmarkMetric.EVENT_COLD : BenchmarkMetric.EVENT,
         name,
-        eventMillis(contender, watchers));
-    try (LoadClients clients = contender.connect(MORE, PATIENCE)) {
-      note(
+        eventMillis(system, watchers));
+    try (LoadClients clients = system.connect(HIGH_CONCURRENCY, TIMEOUT)) {
+      recordResult(
           cold ? BenchmarkMetric.COMMAND_COLD : BenchmarkMetric.COMMAND,
           name,
           write(clients, 1, options.time()).medianMillis());
-      note(
+      recordResult(
           cold ? BenchmarkMetric.COMMANDS_64_COLD : BenchmarkMetric.COMMANDS_64,
           name,
-          write(clients, MANY, options.time()).perSecond());
-      note(
+          write(clients, MEDIUM_CONCURRENCY, options.time()).perSecond());
+      recordResult(
           cold ? BenchmarkMetric.COMMANDS_256_COLD : BenchmarkMetric.COMMANDS_256,
           name,
-          write(clients, MORE, options.time()).perSecond());
-      note(
+          write(clients, HIGH_CONCURRENCY, options.time()).perSecond());
+      recordResult(
           cold ? BenchmarkMetric.READS_COLD : BenchmarkMetric.READS,
           name,
-          ClosedLoopLoad.run(clients::read, MORE, options.time()).perSecond());
+          ClosedLoopLoad.run(clients::read, HIGH_CONCURRENCY, options.time()).perSecond());
     }
   }
 
-  private static double handoverMillis(SystemUnderTest contender) throws InterruptedException {
-    try (ElectionPair role = contender.contest()) {
+  private static double handoverMillis(SystemUnderTest system) throws InterruptedException {
+    try (ElectionPair election = system.startElectionPair()) {
       List<Double> millis = new ArrayList<>();
-      for (int i = 0; i < TIMES; i++) {
+      for (int i = 0; i < REPETITIONS; i++) {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        millis.add(role.handOver() / 1e6);
+        millis.add(election.handOver() / 1e6);
       }
-      return BenchmarkResults.share(0.5, millis);
+      return BenchmarkResults.quantile(0.5, millis);
     }
   }
 
-  private static double eventMillis(SystemUnderTest contender, int watchers)
+  private static double eventMillis(SystemUnderTest system, int watchers)
       throws InterruptedException {
-    try (WatcherSet audience = contender.gather(watchers)) {
+    try (WatcherSet watcherSet = system.connectWatchers(watchers)) {
       List<Double> millis = new ArrayList<>();
-      for (int i = 0; i < TIMES; i++) {
+      for (int i = 0; i < REPETITIONS; i++) {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        audience.change().forEach(nanos -> millis.add(nanos / 1e6));
+        watcherSet.change().forEach(nanos -> millis.add(nanos / 1e6));
       }
-      return BenchmarkResults.share(0.99, millis);
+      return BenchmarkResults.quantile(0.99, millis);
     }
   }
 
-  private void rest(SystemUnderTest contender) throws InterruptedException {
-    String name = contender.name();
-    IdleBenchmark.Used alone = IdleBenchmark.of(contender, options.rest());
-    note(BenchmarkMetric.IDLE_CPU, name, alone.cpuSeconds());
-    note(BenchmarkMetric.IDLE_MEMORY, name, alone.megabytes());
-    long begun = System.nanoTime();
-    try (IdleMembers members = contender.join(MEMBERS)) {
-      note(BenchmarkMetric.JOINS, name, MEMBERS / ((System.nanoTime() - begun) / 1e9));
-      IdleBenchmark.Used used = IdleBenchmark.of(contender, options.rest());
-      note(BenchmarkMetric.IDLE_CPU_200, name, used.cpuSeconds());
-      note(BenchmarkMetric.IDLE_MEMORY_200, name, used.megabytes());
-      if (members.lost() > 0) {
+  private void measureIdle(SystemUnderTest system) throws InterruptedException {
+    String name = system.name();
+    IdleBenchmark.Usage withoutClients = IdleBenchmark.measure(system, options.idleTime());
+    recordResult(BenchmarkMetric.IDLE_CPU, name, withoutClients.cpuSeconds());
+    recordResult(BenchmarkMetric.IDLE_MEMORY, name, withoutClients.megabytes());
+    long startNanos = System.nanoTime();
+    try (IdleMembers members = system.join(MEMBERS)) {
+      recordResult(BenchmarkMetric.JOINS, name, MEMBERS / ((System.nanoTime() - startNanos) / 1e9));
+      IdleBenchmark.Usage used = IdleBenchmark.measure(system, options.idleTime());
+      recordResult(BenchmarkMetric.IDLE_CPU_200, name, used.cpuSeconds());
+      recordResult(BenchmarkMetric.IDLE_MEMORY_200, name, used.megabytes());
+      if (members.lostSessions() > 0) {
         throw new IllegalStateException(name + " lost idle members");
       }
     }
   }
 
-  private void restart(SystemUnderTest contender) throws InterruptedException {
-    String name = contender.name();
-    contender.kill();
-    note(BenchmarkMetric.RESTART, name, startSeconds(contender));
+  private void restart(SystemUnderTest system) throws InterruptedException {
+    String name = system.name();
+    system.kill();
+    recordResult(BenchmarkMetric.RESTART, name, startSeconds(system));
     // Ratis alone writes one log entry per command, so a million commands would take ten minutes.
-    if (options.large() && contender.grants()) {
-      try (LoadClients clients = contender.connect(MORE, PATIENCE)) {
+    if (options.large() && system.hasFailover()) {
+      try (LoadClients clients = system.connect(HIGH_CONCURRENCY, TIMEOUT)) {
         while (written < LONG_HISTORY) {
-          Latencies unused = write(clients, MORE, options.time());
+          Latencies unused = write(clients, HIGH_CONCURRENCY, options.time());
         }
       }
-      contender.kill();
-      note(BenchmarkMetric.RESTART_LONG, name, startSeconds(contender));
+      system.kill();
+      recordResult(BenchmarkMetric.RESTART_LONG, name, startSeconds(system));
     }
   }
 }

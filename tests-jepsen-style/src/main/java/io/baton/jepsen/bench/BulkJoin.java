@@ -6,26 +6,26 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Opens many sessions with limited concurrency, as happens when a fleet of services starts. */
 public final class BulkJoin {
-  private static final int AT_ONCE = 256;
+  private static final int MAX_IN_FLIGHT = 256;
 
   private BulkJoin() {}
 
   /** Opens all sessions of the set, and blocks until they are open. */
-  public static void all(SessionSet crowd) throws InterruptedException {
-    Semaphore room = new Semaphore(AT_ONCE);
+  public static void joinAll(SessionSet sessions) throws InterruptedException {
+    Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
     AtomicReference<Throwable> failed = new AtomicReference<>();
-    for (int i = 0; i < crowd.size() && failed.get() == null; i++) {
-      room.acquire();
+    for (int i = 0; i < sessions.size() && failed.get() == null; i++) {
+      permits.acquire();
       var unused =
-          crowd
+          sessions
               .join(i)
               .whenComplete(
-                  (answer, failure) -> {
+                  (response, failure) -> {
                     failed.compareAndSet(null, failure);
-                    room.release();
+                    permits.release();
                   });
     }
-    room.acquire(AT_ONCE);
+    permits.acquire(MAX_IN_FLIGHT);
     if (failed.get() != null) {
       throw new CompletionException(failed.get());
     }

@@ -26,12 +26,12 @@ import org.apache.curator.retry.RetryForever;
  */
 public final class CandidateMain {
   /**
-   * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_SECONDS} is the
+   * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_TTL_SECONDS} is the
    * minimum for etcd with its defaults.
    */
-  private static final int KEEPER_MILLIS = 4_000;
+  private static final int ZOOKEEPER_TIMEOUT_MILLIS = 4_000;
 
-  private static final long ETCD_SECONDS = 2;
+  private static final long ETCD_TTL_SECONDS = 2;
 
   private CandidateMain() {}
 
@@ -41,20 +41,20 @@ public final class CandidateMain {
    */
   public static void main(String[] arguments) throws Exception {
     List<String> addresses = List.of(arguments[1].split(","));
-    String role = arguments[2];
+    String election = arguments[2];
     switch (arguments[0]) {
-      case "etcd" -> etcd(addresses, role);
-      case "ZooKeeper" -> keeper(arguments[1], role);
-      default -> baton(addresses, role, arguments[3]);
+      case "etcd" -> runEtcd(addresses, election);
+      case "ZooKeeper" -> runZooKeeper(arguments[1], election);
+      default -> runBaton(addresses, election, arguments[3]);
     }
     Thread.currentThread().join();
   }
 
-  private static void elected() {
+  private static void reportElected() {
     System.out.println(System.nanoTime());
   }
 
-  private static void baton(List<String> addresses, String group, String member) {
+  private static void runBaton(List<String> addresses, String group, String member) {
     Agent unused =
         Agent.builder()
             .endpoints(addresses.toArray(new String[0]))
@@ -65,7 +65,7 @@ public final class CandidateMain {
                 new RoleListener() {
                   @Override
                   public void onActive(Lease lease) {
-                    elected();
+                    reportElected();
                   }
 
                   @Override
@@ -74,30 +74,30 @@ public final class CandidateMain {
             .start();
   }
 
-  private static void etcd(List<String> addresses, String role) {
+  private static void runEtcd(List<String> addresses, String election) {
     ManagedChannel channel = GrpcCalls.channel(addresses.get(0));
-    long lease = new EtcdSession(channel, ETCD_SECONDS).open().join();
+    long lease = new EtcdSession(channel, ETCD_TTL_SECONDS).open().join();
     var unused =
         ElectionGrpc.newBlockingStub(channel)
             .campaign(
                 CampaignRequest.newBuilder()
-                    .setName(EtcdNodes.bytes(role))
+                    .setName(EtcdNodes.bytes(election))
                     .setLease(lease)
                     .build());
-    elected();
+    reportElected();
   }
 
-  private static void keeper(String addresses, String role) throws Exception {
+  private static void runZooKeeper(String addresses, String election) throws Exception {
     CuratorFramework client =
         CuratorFrameworkFactory.newClient(
-            addresses, KEEPER_MILLIS, KEEPER_MILLIS, new RetryForever(100));
+            addresses, ZOOKEEPER_TIMEOUT_MILLIS, ZOOKEEPER_TIMEOUT_MILLIS, new RetryForever(100));
     client.start();
-    LeaderLatch latch = new LeaderLatch(client, "/" + role);
+    LeaderLatch latch = new LeaderLatch(client, "/" + election);
     latch.addListener(
         new LeaderLatchListener() {
           @Override
           public void isLeader() {
-            elected();
+            reportElected();
           }
 
           @Override

@@ -16,9 +16,9 @@ final class CandidateProcess {
   /**
    * Starts the process.
    *
-   * @param role the arguments returned by {@link SystemUnderTest#role}
+   * @param electionArguments the arguments returned by {@link SystemUnderTest#createElection}
    */
-  CandidateProcess(List<String> role, String name) {
+  CandidateProcess(List<String> electionArguments, String name) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -29,7 +29,7 @@ final class CandidateProcess {
                 "-cp",
                 System.getProperty("java.class.path"),
                 CandidateMain.class.getName()));
-    command.addAll(role);
+    command.addAll(electionArguments);
     command.add(name);
     process =
         ChildProcess.start(
@@ -40,7 +40,7 @@ final class CandidateProcess {
   /**
    * Blocks until the candidate is elected, and returns the {@link System#nanoTime} of its election.
    */
-  long awaitRole() {
+  long awaitElected() {
     try {
       String line = output.readLine();
       if (line == null) {

@@ -16,12 +16,12 @@ import java.util.function.IntFunction;
  * a short delay, and is not counted.
  */
 final class ClosedLoopLoad {
-  private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+  private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
   private final IntFunction<CompletableFuture<?>> request;
-  private final Queue<Latencies.Sample> answers = new ConcurrentLinkedQueue<>();
-  private final long begunNanos = System.nanoTime();
-  private volatile boolean ended;
+  private final Queue<Latencies.Sample> responses = new ConcurrentLinkedQueue<>();
+  private final long startNanos = System.nanoTime();
+  private volatile boolean stopped;
 
   private ClosedLoopLoad(IntFunction<CompletableFuture<?>> request) {
     this.request = request;
@@ -38,33 +38,33 @@ final class ClosedLoopLoad {
     for (int i = 0; i < clients; i++) {
       CompletableFuture<Void> end = new CompletableFuture<>();
       ends.add(end);
-      loop.ask(i, end);
+      loop.send(i, end);
     }
     TimeUnit.NANOSECONDS.sleep(time.toNanos());
-    loop.ended = true;
-    List<Latencies.Sample> answered = List.copyOf(loop.answers);
-    double seconds = (System.nanoTime() - loop.begunNanos) / 1e9;
+    loop.stopped = true;
+    List<Latencies.Sample> completed = List.copyOf(loop.responses);
+    double seconds = (System.nanoTime() - loop.startNanos) / 1e9;
     ends.forEach(CompletableFuture::join);
-    return new Latencies(answered, seconds);
+    return new Latencies(completed, seconds);
   }
 
-  private void ask(int client, CompletableFuture<Void> end) {
+  private void send(int client, CompletableFuture<Void> end) {
     long sent = System.nanoTime();
     var unused =
         request
             .apply(client)
             .whenComplete(
-                (answer, failure) -> {
+                (response, failure) -> {
                   if (failure == null) {
                     long now = System.nanoTime();
-                    answers.add(new Latencies.Sample(now - begunNanos, now - sent));
+                    responses.add(new Latencies.Sample(now - startNanos, now - sent));
                   }
-                  if (ended) {
+                  if (stopped) {
                     end.complete(null);
                   } else if (failure == null) {
-                    ask(client, end);
+                    send(client, end);
                   } else {
-                    SOON.execute(() -> ask(client, end));
+                    RETRY_DELAY.execute(() -> send(client, end));
                   }
                 });
   }

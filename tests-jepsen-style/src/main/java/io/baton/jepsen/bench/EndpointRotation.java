@@ -13,33 +13,33 @@ import java.util.function.IntUnaryOperator;
  */
 public final class EndpointRotation {
   private final int nodes;
-  private final Duration attempt;
-  private final AtomicIntegerArray turns;
+  private final Duration attemptTimeout;
+  private final AtomicIntegerArray positions;
 
   /**
    * Creates a rotation.
    *
-   * @param first returns the initial node for a client number
+   * @param initialNode returns the initial node for a client number
    */
-  public EndpointRotation(int clients, int nodes, IntUnaryOperator first, Duration attempt) {
+  public EndpointRotation(int clients, int nodes, IntUnaryOperator initialNode, Duration attemptTimeout) {
     this.nodes = nodes;
-    this.attempt = attempt;
-    this.turns = new AtomicIntegerArray(clients);
+    this.attemptTimeout = attemptTimeout;
+    this.positions = new AtomicIntegerArray(clients);
     for (int i = 0; i < clients; i++) {
-      turns.set(i, first.applyAsInt(i));
+      positions.set(i, initialNode.applyAsInt(i));
     }
   }
 
   /** Sends a request to the client's current node. */
-  public <T> CompletableFuture<T> ask(int client, IntFunction<CompletableFuture<T>> question) {
-    int turn = turns.get(client);
-    return question
-        .apply(turn % nodes)
-        .orTimeout(attempt.toMillis(), TimeUnit.MILLISECONDS)
+  public <T> CompletableFuture<T> send(int client, IntFunction<CompletableFuture<T>> request) {
+    int position = positions.get(client);
+    return request
+        .apply(position % nodes)
+        .orTimeout(attemptTimeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete(
-            (answer, failure) -> {
+            (response, failure) -> {
               if (failure != null) {
-                turns.compareAndSet(client, turn, turn + 1);
+                positions.compareAndSet(client, position, position + 1);
               }
             });
   }

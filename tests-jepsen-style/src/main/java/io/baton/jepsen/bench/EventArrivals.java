@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 
 /** Records when each watcher is first notified of one change. Thread-safe. */
 public final class EventArrivals {
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
-  private final long begunNanos = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private final AtomicLongArray heard;
   private final CountDownLatch missing;
 
@@ -21,7 +21,7 @@ public final class EventArrivals {
   }
 
   public void heard(int watcher) {
-    if (heard.compareAndSet(watcher, 0, System.nanoTime() - begunNanos)) {
+    if (heard.compareAndSet(watcher, 0, System.nanoTime() - startNanos)) {
       missing.countDown();
     }
   }
@@ -30,7 +30,7 @@ public final class EventArrivals {
    * Blocks until all watchers have been notified, and returns the latency of each in nanoseconds.
    */
   public List<Long> await() throws InterruptedException {
-    if (!missing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!missing.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException(
           missing.getCount() + " watchers were not notified of the change");
     }

@@ -17,61 +17,61 @@ final class FailoverBenchmark {
   private static final int MEMBERS = 200;
 
   /** Longer than a candidate needs to start. */
-  private static final Duration JOINING = Duration.ofSeconds(5);
+  private static final Duration CANDIDATE_START_TIME = Duration.ofSeconds(5);
 
   /** The time that a client waits for a response before it tries another node. */
-  private static final Duration ATTEMPT = Duration.ofMillis(500);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
 
-  private static final Duration BEFORE = Duration.ofSeconds(2);
-  private static final Duration LOAD = Duration.ofSeconds(8);
-  private static final Duration RECOVERY = Duration.ofMinutes(1);
+  private static final Duration OUTAGE_DELAY = Duration.ofSeconds(2);
+  private static final Duration LOAD_DURATION = Duration.ofSeconds(8);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(1);
 
-  private final SystemUnderTest contender;
+  private final SystemUnderTest system;
   private final PeersOptions options;
-  private final BiConsumer<BenchmarkMetric, Double> figures;
+  private final BiConsumer<BenchmarkMetric, Double> results;
 
   FailoverBenchmark(
-      SystemUnderTest contender,
+      SystemUnderTest system,
       PeersOptions options,
-      BiConsumer<BenchmarkMetric, Double> figures) {
-    this.contender = contender;
+      BiConsumer<BenchmarkMetric, Double> results) {
+    this.system = system;
     this.options = options;
-    this.figures = figures;
+    this.results = results;
   }
 
   void run() throws InterruptedException {
-    if (contender.grants()) {
+    if (system.hasFailover()) {
       failOver();
     }
-    try (IdleMembers members = contender.join(MEMBERS)) {
-      int killed = contender.leader();
-      figures.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> contender.kill(killed)));
-      contender.start();
-      Await.until("the killed node to serve again", RECOVERY, () -> contender.serves(killed));
+    try (IdleMembers members = system.join(MEMBERS)) {
+      int killed = system.leader();
+      results.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> system.kill(killed)));
+      system.start();
+      Await.until("the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
 
-      int frozen = contender.leader();
-      CompletableFuture<ProcessSuspension> hold = new CompletableFuture<>();
-      figures.accept(
-          BenchmarkMetric.PAUSE_FROZEN, pauseSeconds(() -> hold.complete(contender.hold(frozen))));
-      hold.join().release();
-      Await.until("the frozen node to serve again", RECOVERY, () -> contender.serves(frozen));
-      if (contender.grants()) {
-        figures.accept(BenchmarkMetric.LOST, (double) members.lost());
+      int frozen = system.leader();
+      CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
+      results.accept(
+          BenchmarkMetric.PAUSE_FROZEN, pauseSeconds(() -> suspension.complete(system.freeze(frozen))));
+      suspension.join().release();
+      Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
+      if (system.hasFailover()) {
+        results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());
       }
     }
   }
 
   private void failOver() throws InterruptedException {
-    List<String> role = contender.role();
-    CandidateProcess active = new CandidateProcess(role, "c0");
-    long unused = active.awaitRole();
+    List<String> electionArguments = system.createElection();
+    CandidateProcess active = new CandidateProcess(electionArguments, "c0");
+    long unused = active.awaitElected();
     for (int i = 1; i <= options.failovers(); i++) {
-      CandidateProcess next = new CandidateProcess(role, "c" + i);
-      TimeUnit.NANOSECONDS.sleep(JOINING.toNanos());
-      long begun = System.nanoTime();
+      CandidateProcess next = new CandidateProcess(electionArguments, "c" + i);
+      TimeUnit.NANOSECONDS.sleep(CANDIDATE_START_TIME.toNanos());
+      long startNanos = System.nanoTime();
       active.kill();
       active = next;
-      figures.accept(BenchmarkMetric.FAILOVER, (active.awaitRole() - begun) / 1e9);
+      results.accept(BenchmarkMetric.FAILOVER, (active.awaitElected() - startNanos) / 1e9);
     }
     active.kill();
   }
@@ -81,12 +81,12 @@ final class FailoverBenchmark {
    * response.
    */
   private double pauseSeconds(Runnable outage) throws InterruptedException {
-    try (LoadClients clients = contender.connect(CLIENTS, ATTEMPT)) {
-      CompletableFuture<Void> struck =
+    try (LoadClients clients = system.connect(CLIENTS, ATTEMPT_TIMEOUT)) {
+      CompletableFuture<Void> injected =
           CompletableFuture.runAsync(
-              outage, CompletableFuture.delayedExecutor(BEFORE.toMillis(), TimeUnit.MILLISECONDS));
-      double pause = ClosedLoopLoad.run(clients::write, CLIENTS, LOAD).longestPauseSeconds();
-      struck.join();
+              outage, CompletableFuture.delayedExecutor(OUTAGE_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+      double pause = ClosedLoopLoad.run(clients::write, CLIENTS, LOAD_DURATION).longestPauseSeconds();
+      injected.join();
       return pause;
     }
   }

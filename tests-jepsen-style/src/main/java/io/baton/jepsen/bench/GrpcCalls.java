@@ -21,22 +21,22 @@ public final class GrpcCalls {
         .open(NettyChannelBuilder.forTarget(address).directExecutor());
   }
 
-  public static <T> CompletableFuture<T> answer(ListenableFuture<T> call) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+  public static <T> CompletableFuture<T> response(ListenableFuture<T> call) {
+    CompletableFuture<T> response = new CompletableFuture<>();
     Futures.addCallback(
         call,
         new FutureCallback<T>() {
           @Override
           public void onSuccess(@Nullable T value) {
-            answer.complete(Objects.requireNonNull(value));
+            response.complete(Objects.requireNonNull(value));
           }
 
           @Override
-          public void onFailure(Throwable why) {
-            answer.completeExceptionally(why);
+          public void onFailure(Throwable cause) {
+            response.completeExceptionally(cause);
           }
         },
         MoreExecutors.directExecutor());
-    return answer;
+    return response;
   }
 }

@@ -15,23 +15,23 @@ final class IdleBenchmark {
    *
    * @param cpuSeconds the CPU time per ten seconds
    */
-  record Used(double cpuSeconds, double megabytes) {}
+  record Usage(double cpuSeconds, double megabytes) {}
 
   /** Waits one second for earlier activity to finish, and then measures for the given time. */
-  static Used of(SystemUnderTest contender, Duration time) throws InterruptedException {
+  static Usage measure(SystemUnderTest system, Duration time) throws InterruptedException {
     TimeUnit.SECONDS.sleep(1);
-    long before = cpuMillis(contender);
+    long before = cpuMillis(system);
     TimeUnit.NANOSECONDS.sleep(time.toNanos());
-    double used = (cpuMillis(contender) - before) / 1e3;
-    return new Used(used * TEN_SECONDS / time.toSeconds(), megabytes(contender));
+    double used = (cpuMillis(system) - before) / 1e3;
+    return new Usage(used * TEN_SECONDS / time.toSeconds(), megabytes(system));
   }
 
-  private static long cpuMillis(SystemUnderTest contender) {
-    return contender.pids().stream().mapToLong(pid -> ProcessUsage.of(pid).cpuMillis()).sum();
+  private static long cpuMillis(SystemUnderTest system) {
+    return system.pids().stream().mapToLong(pid -> ProcessUsage.of(pid).cpuMillis()).sum();
   }
 
-  private static double megabytes(SystemUnderTest contender) {
-    return contender.pids().stream()
+  private static double megabytes(SystemUnderTest system) {
+    return system.pids().stream()
         .mapToLong(pid -> ProcessUsage.of(pid).residentMegabytes())
         .sum();
   }

@@ -5,7 +5,7 @@ public interface IdleMembers extends AutoCloseable {
   /**
    * Returns the number of sessions that the cluster has expired although their members are alive.
    */
-  int lost() throws InterruptedException;
+  int lostSessions() throws InterruptedException;
 
   @Override
   void close();

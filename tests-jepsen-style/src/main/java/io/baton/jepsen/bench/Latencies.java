@@ -6,43 +6,43 @@ import java.util.concurrent.TimeUnit;
 /**
  * The responses to one period of load.
  *
- * @param answers the responses, in order of arrival
+ * @param samples the responses, in order of arrival
  * @param seconds the duration of the load
  */
-record Latencies(List<Sample> answers, double seconds) {
+record Latencies(List<Sample> samples, double seconds) {
   /** One response: its arrival time relative to the start of the load, and its latency. */
-  record Sample(long atNanos, long tookNanos) {}
+  record Sample(long atNanos, long latencyNanos) {}
 
   Latencies {
-    answers = List.copyOf(answers);
+    samples = List.copyOf(samples);
   }
 
   double perSecond() {
-    return answers.size() / seconds;
+    return samples.size() / seconds;
   }
 
   /** Returns the median latency in milliseconds. */
   double medianMillis() {
-    return BenchmarkResults.share(
-        0.5, answers.stream().map(answer -> answer.tookNanos() / 1e6).toList());
+    return BenchmarkResults.quantile(
+        0.5, samples.stream().map(sample -> sample.latencyNanos() / 1e6).toList());
   }
 
   /** Returns the longest time without a response. */
   double longestPauseSeconds() {
     long last = 0;
     long longest = 0;
-    for (Sample answer : answers) {
-      longest = Math.max(longest, answer.atNanos() - last);
-      last = Math.max(last, answer.atNanos());
+    for (Sample sample : samples) {
+      longest = Math.max(longest, sample.atNanos() - last);
+      last = Math.max(last, sample.atNanos());
     }
     return Math.max(longest / 1e9, seconds - last / 1e9);
   }
 
   /** Returns the number of responses in each full second. */
-  List<Integer> eachSecond() {
+  List<Integer> countsPerSecond() {
     int[] counts = new int[(int) seconds];
-    for (Sample answer : answers) {
-      long second = TimeUnit.NANOSECONDS.toSeconds(answer.atNanos());
+    for (Sample sample : samples) {
+      long second = TimeUnit.NANOSECONDS.toSeconds(sample.atNanos());
       if (second < counts.length) {
         counts[(int) second]++;
       }

@@ -28,54 +28,54 @@ public final class LocksMain {
   private static final int CLIENTS = 100;
   private static final int NAMES = 10_000;
   private static final Duration WARM_UP = Duration.ofSeconds(25);
-  private static final Duration CROWDED = Duration.ofSeconds(15);
-  private static final Duration ALONE = Duration.ofSeconds(5);
+  private static final Duration CONCURRENT_DURATION = Duration.ofSeconds(15);
+  private static final Duration SINGLE_CLIENT_DURATION = Duration.ofSeconds(5);
 
   private LocksMain() {}
 
   /** Prints a table row for each system as soon as it has been measured. */
   public static void main(String[] arguments) throws Exception {
     Path home = Path.of(System.getProperty("baton.home", "."));
-    Map<String, Callable<LockService>> contenders = new LinkedHashMap<>();
-    contenders.put("Baton", () -> new BatonLocks(home, CLIENTS));
-    contenders.put("ShedLock on PostgreSQL", ShedLockLocks::new);
-    contenders.put("Curator's InterProcessMutex", () -> new ZooKeeperLocks(CLIENTS));
-    contenders.put("two writes to Ratis alone", () -> new RatisLocks(CLIENTS));
+    Map<String, Callable<LockService>> systems = new LinkedHashMap<>();
+    systems.put("Baton", () -> new BatonLocks(home, CLIENTS));
+    systems.put("ShedLock on PostgreSQL", ShedLockLocks::new);
+    systems.put("Curator's InterProcessMutex", () -> new ZooKeeperLocks(CLIENTS));
+    systems.put("two writes to Ratis alone", () -> new RatisLocks(CLIENTS));
     System.out.println(
         """
         | acquire and release | per second, 100 clients | p50 · p99, 100 clients | p50 · p99, one client |
         | --- | --- | --- | --- |\
         """);
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
-      for (var contender : contenders.entrySet()) {
-        try (LockService locks = contender.getValue().call()) {
-          measure(contender.getKey(), locks);
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
+      for (var system : systems.entrySet()) {
+        try (LockService locks = system.getValue().call()) {
+          measure(system.getKey(), locks);
         }
       }
-      System.out.printf("%nThe highest scheduling delay was %.0f ms.%n", canary.worstMillis());
+      System.out.printf("%nThe highest scheduling delay was %.0f ms.%n", delayProbe.maxDelayMillis());
     }
     System.exit(0);
   }
 
   private static void measure(String name, LockService locks) throws Exception {
     var unused = load(locks, CLIENTS, WARM_UP);
-    List<Double> crowded = load(locks, CLIENTS, CROWDED);
-    List<Double> alone = load(locks, 1, ALONE);
+    List<Double> concurrent = load(locks, CLIENTS, CONCURRENT_DURATION);
+    List<Double> singleClient = load(locks, 1, SINGLE_CLIENT_DURATION);
     System.out.printf(
         Locale.ROOT,
         "| %s | %,d | %s | %s |%n",
         name,
-        crowded.size() / CROWDED.toSeconds(),
-        spread(crowded),
-        spread(alone));
+        concurrent.size() / CONCURRENT_DURATION.toSeconds(),
+        formatQuantiles(concurrent),
+        formatQuantiles(singleClient));
   }
 
-  private static String spread(List<Double> millis) {
+  private static String formatQuantiles(List<Double> millis) {
     return String.format(
         Locale.ROOT,
         "%.1f · %.1f ms",
-        BenchmarkResults.share(0.5, millis),
-        BenchmarkResults.share(0.99, millis));
+        BenchmarkResults.quantile(0.5, millis),
+        BenchmarkResults.quantile(0.99, millis));
   }
 
   /**
@@ -86,13 +86,13 @@ public final class LocksMain {
     long end = System.nanoTime() + time.toNanos();
     ExecutorService threads = Executors.newFixedThreadPool(clients);
     try {
-      List<Future<List<Double>>> each =
+      List<Future<List<Double>>> futures =
           IntStream.range(0, clients)
               .mapToObj(client -> threads.submit(() -> work(locks, client, end)))
               .toList();
       List<Double> all = new ArrayList<>();
-      for (Future<List<Double>> one : each) {
-        all.addAll(one.get());
+      for (Future<List<Double>> future : futures) {
+        all.addAll(future.get());
       }
       return all;
     } finally {
@@ -102,12 +102,12 @@ public final class LocksMain {
 
   private static List<Double> work(LockService locks, int client, long endNanos) throws Exception {
     List<Double> millis = new ArrayList<>();
-    for (long begun = System.nanoTime(); begun - endNanos < 0; begun = System.nanoTime()) {
+    for (long startNanos = System.nanoTime(); startNanos - endNanos < 0; startNanos = System.nanoTime()) {
       Optional<AutoCloseable> lock =
           locks.tryLock(client, "Report_" + ThreadLocalRandom.current().nextInt(NAMES));
       if (lock.isPresent()) {
         lock.get().close();
-        millis.add((System.nanoTime() - begun) / 1e6);
+        millis.add((System.nanoTime() - startNanos) / 1e6);
       }
     }
     return millis;

@@ -19,7 +19,7 @@ import java.util.Objects;
  * prints a table of the results.
  */
 public final class PeersMain {
-  private static final int USAGE = 2;
+  private static final int EXIT_USAGE = 2;
 
   private PeersMain() {}
 
@@ -30,46 +30,46 @@ public final class PeersMain {
       options =
           PeersOptions.parse(
               Arrays.asList(arguments), Path.of(System.getProperty("baton.home", ".")));
-    } catch (IllegalArgumentException wrong) {
-      System.err.println("bench peers: " + wrong.getMessage() + " (try --help)");
-      System.exit(USAGE);
+    } catch (IllegalArgumentException e) {
+      System.err.println("bench peers: " + e.getMessage() + " (try --help)");
+      System.exit(EXIT_USAGE);
       return;
     }
-    BenchmarkResults figures = new BenchmarkResults();
+    BenchmarkResults results = new BenchmarkResults();
     ThroughputSeries series = new ThroughputSeries();
     List<String> names = new ArrayList<>(options.names());
-    names.removeIf(name -> !options.takesPart(name));
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
+    names.removeIf(name -> !options.isIncluded(name));
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (String name : names) {
-        try (SystemUnderTest contender = contender(name, options)) {
-          BenchmarkSequence.rehearse(contender, options);
+        try (SystemUnderTest system = system(name, options)) {
+          BenchmarkSequence.warmUp(system, options);
         }
       }
       for (int round = 1; round <= options.rounds(); round++) {
-        BenchmarkSequence course =
+        BenchmarkSequence sequence =
             new BenchmarkSequence(
-                figures, series, round == 1 ? options : options.later(), System.out::println);
+                results, series, round == 1 ? options : options.forLaterRounds(), System.out::println);
         for (String name : names) {
-          try (SystemUnderTest contender = contender(name, options)) {
-            course.run(contender);
+          try (SystemUnderTest system = system(name, options)) {
+            sequence.run(system);
           }
         }
         List<String> columns = new ArrayList<>(names);
         if (names.contains("Baton")) {
-          BatonWithTls.run(course, Objects.requireNonNull(options.homes().get("Baton")));
+          BatonWithTls.run(sequence, Objects.requireNonNull(options.homes().get("Baton")));
           columns.add(1, BatonWithTls.NAME);
         }
-        ResultsTable table = new ResultsTable(figures, columns);
+        ResultsTable table = new ResultsTable(results, columns);
         System.out.printf(
             "%nRound %d of %d; the highest scheduling delay was %.0f ms%n%n%s",
-            round, options.rounds(), canary.worstMillis(), table);
-        write(options, new ResultsPage(figures, series, names, table));
+            round, options.rounds(), delayProbe.maxDelayMillis(), table);
+        write(options, new ResultsPage(results, series, names, table));
       }
     }
     System.exit(0);
   }
 
-  private static SystemUnderTest contender(String name, PeersOptions options) {
+  private static SystemUnderTest system(String name, PeersOptions options) {
     return switch (name) {
       case "etcd" -> new EtcdNodes();
       case "ZooKeeper" -> new ZooKeeperNodes();

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     always measured
  * @param rounds the number of times that each system is started from scratch
  * @param time the duration of each workload
- * @param warming the duration of the load between the cold and the warm measurements
- * @param rest the duration of each idle measurement
+ * @param warmUp the duration of the load between the cold and the warm measurements
+ * @param idleTime the duration of each idle measurement
  * @param failovers the number of times that the elected candidate is killed
  * @param large whether to run the measurements that take minutes: 20,000 sessions, and a long
  *     history
@@ -34,15 +34,15 @@ record PeersOptions(
     Set<String> only,
     int rounds,
     Duration time,
-    Duration warming,
-    Duration rest,
+    Duration warmUp,
+    Duration idleTime,
     int failovers,
     boolean large,
     @Nullable Path page) {
-  private static final String JUDGED = "Baton";
+  private static final String PRIMARY_NAME = "Baton";
   private static final int SECONDS = 5;
-  private static final int WARMING_SECONDS = 30;
-  private static final int REST_SECONDS = 10;
+  private static final int WARM_UP_SECONDS = 30;
+  private static final int IDLE_SECONDS = 10;
   private static final int FAILOVERS = 2;
   private static final int ROUNDS = 3;
 
@@ -60,27 +60,27 @@ record PeersOptions(
   static PeersOptions parse(List<String> arguments, Path home) {
     PeersOptions options =
         new PeersOptions(
-            Map.of(JUDGED, home),
+            Map.of(PRIMARY_NAME, home),
             Set.of(),
             ROUNDS,
             seconds(SECONDS),
-            seconds(WARMING_SECONDS),
-            seconds(REST_SECONDS),
+            seconds(WARM_UP_SECONDS),
+            seconds(IDLE_SECONDS),
             FAILOVERS,
             true,
             null);
     Map<String, Path> homes = new LinkedHashMap<>(options.homes());
-    List<String> left = new ArrayList<>(arguments);
-    while (!left.isEmpty()) {
-      String option = left.remove(0);
+    List<String> remaining = new ArrayList<>(arguments);
+    while (!remaining.isEmpty()) {
+      String option = remaining.remove(0);
       options =
           switch (option) {
             case "--quick" -> options.quick();
-            case "--only" -> options.withOnly(Set.of(value(option, left).split(",")));
-            case "--rounds" -> options.withRounds(count(option, left));
-            case "--page" -> options.withPage(Path.of(value(option, left)));
+            case "--only" -> options.withOnly(Set.of(value(option, remaining).split(",")));
+            case "--rounds" -> options.withRounds(count(option, remaining));
+            case "--page" -> options.withPage(Path.of(value(option, remaining)));
             case "--home" -> {
-              String value = value(option, left);
+              String value = value(option, remaining);
               String name = value.substring(0, Math.max(0, value.indexOf('=')));
               homes.put("Baton " + name, distribution(value.substring(name.length() + 1)));
               yield options;
@@ -88,7 +88,7 @@ record PeersOptions(
             default -> throw new IllegalArgumentException("unknown option " + option);
           };
     }
-    return options.withHomes(homes).checked();
+    return options.withHomes(homes).validate();
   }
 
   /** Returns the names of all available systems, in the order in which they are measured. */
@@ -102,13 +102,13 @@ record PeersOptions(
    * Returns whether the system is measured. An additional Baton version is always measured, even if
    * {@code --only} omits it.
    */
-  boolean takesPart(String name) {
+  boolean isIncluded(String name) {
     return only.isEmpty()
         || only.contains(name)
-        || (homes.containsKey(name) && !name.equals(JUDGED));
+        || (homes.containsKey(name) && !name.equals(PRIMARY_NAME));
   }
 
-  private PeersOptions checked() {
+  private PeersOptions validate() {
     for (String name : only) {
       if (!names().contains(name)) {
         throw new IllegalArgumentException(
@@ -118,15 +118,15 @@ record PeersOptions(
     return this;
   }
 
-  private static String value(String option, List<String> left) {
-    if (left.isEmpty()) {
+  private static String value(String option, List<String> remaining) {
+    if (remaining.isEmpty()) {
       throw new IllegalArgumentException(option + " needs a value");
     }
-    return left.remove(0);
+    return remaining.remove(0);
   }
 
-  private static int count(String option, List<String> left) {
-    String value = value(option, left);
+  private static int count(String option, List<String> remaining) {
+    String value = value(option, remaining);
     if (!value.matches("[1-9][0-9]{0,2}")) {
       throw new IllegalArgumentException(
           option + ": '" + value + "' is not a number from 1 to 999");
@@ -148,35 +148,35 @@ record PeersOptions(
 
   private PeersOptions quick() {
     return new PeersOptions(
-        homes, only, 1, seconds(2), seconds(8), seconds(REST_SECONDS / 3), 1, false, page);
+        homes, only, 1, seconds(2), seconds(8), seconds(IDLE_SECONDS / 3), 1, false, page);
   }
 
   /**
    * Returns the options for rounds after the first, which skip the measurements that take minutes.
    */
-  PeersOptions later() {
-    return new PeersOptions(homes, only, rounds, time, warming, rest, failovers, false, page);
+  PeersOptions forLaterRounds() {
+    return new PeersOptions(homes, only, rounds, time, warmUp, idleTime, failovers, false, page);
   }
 
   private PeersOptions withHomes(Map<String, Path> others) {
-    return new PeersOptions(others, only, rounds, time, warming, rest, failovers, large, page);
+    return new PeersOptions(others, only, rounds, time, warmUp, idleTime, failovers, large, page);
   }
 
   private PeersOptions withOnly(Set<String> names) {
-    return new PeersOptions(homes, names, rounds, time, warming, rest, failovers, large, page);
+    return new PeersOptions(homes, names, rounds, time, warmUp, idleTime, failovers, large, page);
   }
 
   private PeersOptions withRounds(int other) {
-    return new PeersOptions(homes, only, other, time, warming, rest, failovers, large, page);
+    return new PeersOptions(homes, only, other, time, warmUp, idleTime, failovers, large, page);
   }
 
   private PeersOptions withPage(Path file) {
-    return new PeersOptions(homes, only, rounds, time, warming, rest, failovers, large, file);
+    return new PeersOptions(homes, only, rounds, time, warmUp, idleTime, failovers, large, file);
   }
 
   /** Returns a copy in which each workload and the warm-up last the given number of seconds. */
   PeersOptions withSeconds(int each) {
     return new PeersOptions(
-        homes, only, rounds, seconds(each), seconds(each), rest, failovers, large, page);
+        homes, only, rounds, seconds(each), seconds(each), idleTime, failovers, large, page);
   }
 }

@@ -12,22 +12,22 @@ import java.util.stream.Stream;
  * because all of it comes from this program.
  */
 record ResultsPage(
-    BenchmarkResults figures,
+    BenchmarkResults results,
     ThroughputSeries series,
-    List<String> contenders,
+    List<String> systems,
     ResultsTable table) {
   private static final List<String> COLOURS =
       List.of("#0b6e4f", "#c1440e", "#3a5fcd", "#8a6d00", "#7a3e9d");
-  private static final double LEAST = 1e-3;
+  private static final double MIN_VALUE = 1e-3;
   private static final int WIDTH = 640;
   private static final int HEIGHT = 200;
 
   ResultsPage(
-      BenchmarkResults figures,
+      BenchmarkResults results,
       ThroughputSeries series,
-      Collection<String> contenders,
+      Collection<String> systems,
       ResultsTable table) {
-    this(figures, series, List.copyOf(contenders), table);
+    this(results, series, List.copyOf(systems), table);
   }
 
   @Override
@@ -57,67 +57,67 @@ record ResultsPage(
   }
 
   private String legend() {
-    return contenders.stream()
+    return systems.stream()
         .map(name -> "<b style=\"color: %s\">●</b> %s".formatted(colour(name), name))
         .collect(Collectors.joining(" "));
   }
 
-  private String colour(String contender) {
-    return COLOURS.get(contenders.indexOf(contender) % COLOURS.size());
+  private String colour(String system) {
+    return COLOURS.get(systems.indexOf(system) % COLOURS.size());
   }
 
   // ------------------------------------------------------------------ dot plots
 
-  private String dots(BenchmarkMetric row) {
-    List<Double> all = contenders.stream().flatMap(c -> figures.of(row, c).stream()).toList();
+  private String dots(BenchmarkMetric metric) {
+    List<Double> all = systems.stream().flatMap(c -> results.of(metric, c).stream()).toList();
     if (all.isEmpty()) {
       return "";
     }
-    double least = log(BenchmarkResults.share(0, all) / 1.2);
-    double most = log(BenchmarkResults.share(1, all) * 1.2);
+    double min = log(BenchmarkResults.quantile(0, all) / 1.2);
+    double max = log(BenchmarkResults.quantile(1, all) * 1.2);
     StringBuilder marks = new StringBuilder();
-    for (String contender : contenders) {
-      int y = 14 + 18 * contenders.indexOf(contender);
-      for (double figure : figures.of(row, contender)) {
-        long x = Math.round((log(figure) - least) / (most - least) * (WIDTH - 100));
+    for (String system : systems) {
+      int y = 14 + 18 * systems.indexOf(system);
+      for (double value : results.of(metric, system)) {
+        long x = Math.round((log(value) - min) / (max - min) * (WIDTH - 100));
         marks.append(
             "<circle cx=\"%d\" cy=\"%d\" r=\"4\" fill=\"%s\"><title>%s</title></circle>"
-                .formatted(x, y, colour(contender), ResultsTable.text(figure)));
+                .formatted(x, y, colour(system), ResultsTable.text(value)));
       }
       marks.append(
           "<text x=\"%d\" y=\"%d\">%s %s</text>"
               .formatted(
-                  WIDTH - 90, y + 4, ResultsTable.text(figures.median(row, contender)), row.unit));
+                  WIDTH - 90, y + 4, ResultsTable.text(results.median(metric, system)), metric.unit));
     }
     return "<figure><figcaption>%s</figcaption>%s</figure>"
-        .formatted(row.title, svg(8 + 18 * contenders.size(), marks));
+        .formatted(metric.title, svg(8 + 18 * systems.size(), marks));
   }
 
-  private static double log(double figure) {
-    return Math.log(Math.max(figure, LEAST));
+  private static double log(double value) {
+    return Math.log(Math.max(value, MIN_VALUE));
   }
 
   // ------------------------------------------------------------------ curves
 
   private String throughput() {
-    double most = greatest(load -> load.eachSecond().stream().map(Integer::doubleValue).toList());
+    double max = maxOf(load -> load.countsPerSecond().stream().map(Integer::doubleValue).toList());
     return curves(
-        load -> load.eachSecond().stream().map(count -> count / most).toList(),
-        "%,.0f /s".formatted(most));
+        load -> load.countsPerSecond().stream().map(count -> count / max).toList(),
+        "%,.0f /s".formatted(max));
   }
 
   private String latencies() {
-    double most = greatest(ThroughputSeries.Load::millis);
-    double least = most / 10_000;
+    double max = maxOf(ThroughputSeries.Load::millis);
+    double min = max / 10_000;
     return curves(
         load ->
             load.millis().stream()
-                .map(millis -> Math.log(Math.max(millis, least) / least) / Math.log(most / least))
+                .map(millis -> Math.log(Math.max(millis, min) / min) / Math.log(max / min))
                 .toList(),
-        "%s ms".formatted(ResultsTable.text(most)));
+        "%s ms".formatted(ResultsTable.text(max)));
   }
 
-  private double greatest(Function<ThroughputSeries.Load, List<Double>> values) {
+  private double maxOf(Function<ThroughputSeries.Load, List<Double>> values) {
     return series.rounds().values().stream()
         .flatMap(List::stream)
         .flatMap(load -> values.apply(load).stream())
@@ -137,9 +137,9 @@ record ResultsPage(
     series
         .rounds()
         .forEach(
-            (contender, loads) ->
+            (system, loads) ->
                 loads.forEach(
-                    load -> curves.append(curve(heights.apply(load), colour(contender)))));
+                    load -> curves.append(curve(heights.apply(load), colour(system)))));
     return svg(HEIGHT, curves.append("<text x=\"0\" y=\"12\">%s</text>".formatted(top)));
   }
 

@@ -8,59 +8,59 @@ import java.util.stream.Collectors;
  * Renders the results as a Markdown table. Each cell has the median, and also the range if there
  * are several values.
  */
-record ResultsTable(BenchmarkResults figures, List<String> contenders) {
-  ResultsTable(BenchmarkResults figures, Collection<String> contenders) {
-    this(figures, List.copyOf(contenders));
+record ResultsTable(BenchmarkResults results, List<String> systems) {
+  ResultsTable(BenchmarkResults results, Collection<String> systems) {
+    this(results, List.copyOf(systems));
   }
 
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("| workload | ");
-    text.append(String.join(" | ", contenders)).append(" | target |");
-    before().forEach(name -> text.append(" × ").append(name).append(" |"));
-    text.append("\n| --- |").append(" --- |".repeat(contenders.size() + 1 + before().size()));
+    text.append(String.join(" | ", systems)).append(" | target |");
+    baseline().forEach(name -> text.append(" × ").append(name).append(" |"));
+    text.append("\n| --- |").append(" --- |".repeat(systems.size() + 1 + baseline().size()));
     text.append('\n');
-    for (BenchmarkMetric row : BenchmarkMetric.values()) {
-      text.append("| ").append(row.title).append(", ").append(row.unit).append(" | ");
+    for (BenchmarkMetric metric : BenchmarkMetric.values()) {
+      text.append("| ").append(metric.title).append(", ").append(metric.unit).append(" | ");
       text.append(
-          contenders.stream().map(name -> figure(row, name)).collect(Collectors.joining(" | ")));
-      text.append(" | ").append(verdict(row)).append(" |");
-      before().forEach(name -> text.append(' ').append(change(row, name)).append(" |"));
+          systems.stream().map(name -> measurement(metric, name)).collect(Collectors.joining(" | ")));
+      text.append(" | ").append(verdict(metric)).append(" |");
+      baseline().forEach(name -> text.append(' ').append(change(metric, name)).append(" |"));
       text.append('\n');
     }
     return text.toString();
   }
 
   /** Returns the names of the additional Baton versions that were measured. */
-  private List<String> before() {
-    return contenders.stream().filter(name -> name.startsWith("Baton ")).toList();
+  private List<String> baseline() {
+    return systems.stream().filter(name -> name.startsWith("Baton ")).toList();
   }
 
   /** Formats Baton's result as a multiple of another version's result. */
-  private String change(BenchmarkMetric row, String before) {
-    double ratio = figures.median(row, "Baton") / figures.median(row, before);
+  private String change(BenchmarkMetric metric, String baseline) {
+    double ratio = results.median(metric, "Baton") / results.median(metric, baseline);
     return Double.isFinite(ratio) ? "%.2f".formatted(ratio) : "–";
   }
 
-  private String figure(BenchmarkMetric row, String contender) {
-    List<Double> all = figures.of(row, contender).stream().sorted().toList();
+  private String measurement(BenchmarkMetric metric, String system) {
+    List<Double> all = results.of(metric, system).stream().sorted().toList();
     if (all.isEmpty()) {
       return "–";
     }
-    String median = text(figures.median(row, contender));
+    String median = text(results.median(metric, system));
     return all.size() == 1
         ? median
         : "%s (%s–%s)".formatted(median, text(all.get(0)), text(all.get(all.size() - 1)));
   }
 
   /** Formats a value with at least three significant digits. */
-  static String text(double figure) {
-    return figure >= 100 ? "%,.0f".formatted(figure) : "%.3g".formatted(figure);
+  static String text(double measurement) {
+    return measurement >= 100 ? "%,.0f".formatted(measurement) : "%.3g".formatted(measurement);
   }
 
-  private String verdict(BenchmarkMetric row) {
-    String rival =
-        switch (row.rival) {
+  private String verdict(BenchmarkMetric metric) {
+    String reference =
+        switch (metric.reference) {
           case ETCD -> " × etcd";
           case ZOOKEEPER -> " × ZooKeeper";
           case BEST -> " × best peer";
@@ -68,15 +68,15 @@ record ResultsTable(BenchmarkResults figures, List<String> contenders) {
         };
     String target =
         "%s %.2g%s"
-            .formatted(row.better == BenchmarkMetric.Better.LESS ? "≤" : "≥", row.factor, rival);
-    double figure = figures.median(row, "Baton");
-    double rivals = figures.rival(row);
-    if (Double.isNaN(figure) || Double.isNaN(rivals)) {
+            .formatted(metric.better == BenchmarkMetric.Better.LESS ? "≤" : "≥", metric.factor, reference);
+    double measurement = results.median(metric, "Baton");
+    double referenceValue = results.referenceValue(metric);
+    if (Double.isNaN(measurement) || Double.isNaN(referenceValue)) {
       return target;
     }
-    String verdict = row.isMet(figure, rivals) ? "met" : "not met";
-    return rivals > 0
-        ? "%s: %.2f, %s".formatted(target, figure / rivals, verdict)
+    String verdict = metric.isMet(measurement, referenceValue) ? "met" : "not met";
+    return referenceValue > 0
+        ? "%s: %.2f, %s".formatted(target, measurement / referenceValue, verdict)
         : target + ": " + verdict;
   }
 }

@@ -57,8 +57,8 @@ public final class ServerProcesses implements AutoCloseable {
     processes[i].kill9();
   }
 
-  public ProcessSuspension hold(int i) {
-    return processes[i].hold();
+  public ProcessSuspension freeze(int i) {
+    return processes[i].freeze();
   }
 
   public void kill() {

@@ -10,52 +10,52 @@ import java.util.function.BiConsumer;
  * it takes to expire them.
  */
 final class SessionBenchmark {
-  private static final int MANY = 5_000;
-  private static final int MOST = 20_000;
+  private static final int SESSIONS = 5_000;
+  private static final int LARGE_SESSIONS = 20_000;
 
   /** The number of TTLs for which the sessions are kept alive. */
-  private static final int HELD = 5;
+  private static final int HOLD_TTLS = 5;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final SystemUnderTest contender;
+  private final SystemUnderTest system;
   private final PeersOptions options;
-  private final BiConsumer<BenchmarkMetric, Double> figures;
+  private final BiConsumer<BenchmarkMetric, Double> results;
 
   SessionBenchmark(
-      SystemUnderTest contender,
+      SystemUnderTest system,
       PeersOptions options,
-      BiConsumer<BenchmarkMetric, Double> figures) {
-    this.contender = contender;
+      BiConsumer<BenchmarkMetric, Double> results) {
+    this.system = system;
     this.options = options;
-    this.figures = figures;
+    this.results = results;
   }
 
   void run() throws InterruptedException {
-    try (SessionSet crowd = contender.crowd(MANY)) {
-      try (SessionRenewer renewals = new SessionRenewer(crowd)) {
-        BulkJoin.all(crowd);
-        IdleBenchmark.Used used = IdleBenchmark.of(contender, options.rest());
-        renewals.check();
-        figures.accept(BenchmarkMetric.IDLE_CPU_5000, used.cpuSeconds());
-        figures.accept(BenchmarkMetric.IDLE_MEMORY_5000, used.megabytes());
+    try (SessionSet sessions = system.createSessions(SESSIONS)) {
+      try (SessionRenewer renewer = new SessionRenewer(sessions)) {
+        BulkJoin.joinAll(sessions);
+        IdleBenchmark.Usage used = IdleBenchmark.measure(system, options.idleTime());
+        renewer.checkNoStall();
+        results.accept(BenchmarkMetric.IDLE_CPU_5000, used.cpuSeconds());
+        results.accept(BenchmarkMetric.IDLE_MEMORY_5000, used.megabytes());
       }
-      figures.accept(
+      results.accept(
           BenchmarkMetric.KEEPALIVES,
-          ClosedLoopLoad.run(crowd::renew, crowd.size(), options.time()).perSecond());
-      if (contender.grants()) {
-        figures.accept(BenchmarkMetric.EXPIRY, expirySeconds(crowd));
+          ClosedLoopLoad.run(sessions::renew, sessions.size(), options.time()).perSecond());
+      if (system.hasFailover()) {
+        results.accept(BenchmarkMetric.EXPIRY, expirySeconds(sessions));
       }
     }
-    if (options.large() && contender.grants() && contender.holds(MOST)) {
-      try (SessionSet crowd = contender.crowd(MOST)) {
-        try (SessionRenewer renewals = new SessionRenewer(crowd)) {
-          BulkJoin.all(crowd);
-          TimeUnit.MILLISECONDS.sleep(HELD * crowd.ttlMillis());
-          renewals.check();
-          figures.accept(BenchmarkMetric.LOST_OF_MOST, (double) (crowd.size() - crowd.left()));
+    if (options.large() && system.hasFailover() && system.canHoldSessions(LARGE_SESSIONS)) {
+      try (SessionSet sessions = system.createSessions(LARGE_SESSIONS)) {
+        try (SessionRenewer renewer = new SessionRenewer(sessions)) {
+          BulkJoin.joinAll(sessions);
+          TimeUnit.MILLISECONDS.sleep(HOLD_TTLS * sessions.ttlMillis());
+          renewer.checkNoStall();
+          results.accept(BenchmarkMetric.LOST_OF_MOST, (double) (sessions.size() - sessions.remaining()));
         }
-        double unused = expirySeconds(crowd);
+        double unused = expirySeconds(sessions);
       }
     }
   }
@@ -63,15 +63,15 @@ final class SessionBenchmark {
   /**
    * Returns how long after the TTL the last session expires, if all sessions stop renewing at once.
    */
-  private static double expirySeconds(SessionSet crowd) throws InterruptedException {
-    long silent = System.nanoTime();
-    Await.until("all sessions to expire", PATIENCE, () -> left(crowd) == 0);
-    return (System.nanoTime() - silent) / 1e9 - crowd.ttlMillis() / 1e3;
+  private static double expirySeconds(SessionSet sessions) throws InterruptedException {
+    long stoppedNanos = System.nanoTime();
+    Await.until("all sessions to expire", TIMEOUT, () -> remaining(sessions) == 0);
+    return (System.nanoTime() - stoppedNanos) / 1e9 - sessions.ttlMillis() / 1e3;
   }
 
-  private static int left(SessionSet crowd) {
+  private static int remaining(SessionSet sessions) {
     try {
-      return crowd.left();
+      return sessions.remaining();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

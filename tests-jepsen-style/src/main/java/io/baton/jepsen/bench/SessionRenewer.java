@@ -10,30 +10,30 @@ import java.util.concurrent.TimeUnit;
 public final class SessionRenewer implements AutoCloseable {
   private static final long PAUSE_MILLIS = 5;
 
-  private final SessionSet crowd;
+  private final SessionSet sessions;
   private final Thread thread = new Thread(this::run, "renewals");
-  private volatile boolean ended;
+  private volatile boolean stopped;
   private volatile long longestPauseNanos;
 
-  public SessionRenewer(SessionSet crowd) {
-    this.crowd = crowd;
+  public SessionRenewer(SessionSet sessions) {
+    this.sessions = sessions;
     thread.setDaemon(true);
     thread.start();
   }
 
   private void run() {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     long renewed = 0;
-    long interval = TimeUnit.MILLISECONDS.toNanos(crowd.intervalMillis());
+    long interval = TimeUnit.MILLISECONDS.toNanos(sessions.intervalMillis());
     try {
-      long last = begun;
-      while (!ended) {
+      long last = startNanos;
+      while (!stopped) {
         long now = System.nanoTime();
         longestPauseNanos = Math.max(longestPauseNanos, now - last);
         last = now;
-        long due = (long) ((double) (now - begun) / interval * crowd.size());
+        long due = (long) ((double) (now - startNanos) / interval * sessions.size());
         for (; renewed < due; renewed++) {
-          CompletableFuture<?> unused = crowd.renew((int) (renewed % crowd.size()));
+          CompletableFuture<?> unused = sessions.renew((int) (renewed % sessions.size()));
         }
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }
@@ -48,9 +48,9 @@ public final class SessionRenewer implements AutoCloseable {
    *
    * @throws IllegalStateException if this program itself paused for too long
    */
-  void check() {
+  void checkNoStall() {
     long pause = TimeUnit.NANOSECONDS.toMillis(longestPauseNanos);
-    if (pause + 2 * crowd.intervalMillis() > crowd.ttlMillis()) {
+    if (pause + 2 * sessions.intervalMillis() > sessions.ttlMillis()) {
       throw new IllegalStateException(
           "the benchmark itself stalled and sent no renewal for " + pause + " ms");
     }
@@ -59,7 +59,7 @@ public final class SessionRenewer implements AutoCloseable {
   /** Stops renewing, and blocks until the renewal thread has exited. */
   @Override
   public void close() {
-    ended = true;
+    stopped = true;
     try {
       thread.join();
     } catch (InterruptedException e) {

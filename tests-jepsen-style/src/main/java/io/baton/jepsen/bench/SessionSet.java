@@ -28,7 +28,7 @@ public interface SessionSet extends AutoCloseable {
   CompletableFuture<?> renew(int session);
 
   /** Returns the number of these sessions that the cluster reports as alive. */
-  int left() throws InterruptedException;
+  int remaining() throws InterruptedException;
 
   /** Closes the connections without closing the sessions. */
   @Override

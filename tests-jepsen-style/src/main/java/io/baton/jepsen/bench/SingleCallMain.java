@@ -36,8 +36,8 @@ public final class SingleCallMain {
    */
   public static double cpuSeconds(Path directory, String server)
       throws IOException, InterruptedException {
-    Path own = directory.resolve("one-call.jar");
-    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(own))) {
+    Path ownJar = directory.resolve("one-call.jar");
+    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(ownJar))) {
       for (Class<?> part : List.of(SingleCallMain.class, GrpcCalls.class)) {
         String name = part.getName().replace('.', '/') + ".class";
         jar.putNextEntry(new JarEntry(name));
@@ -49,7 +49,7 @@ public final class SingleCallMain {
             .filter(entry -> entry.endsWith(".jar"))
             .collect(Collectors.joining(":"));
     String archive = directory.resolve("one-call.jsa").toString();
-    List<String> line =
+    List<String> commandLine =
         new ArrayList<>(
             List.of(
                 ServerProcesses.java(),
@@ -58,11 +58,11 @@ public final class SingleCallMain {
                 "-XX:+UseSerialGC",
                 "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true",
                 "-cp",
-                own + ":" + libraries,
+                ownJar + ":" + libraries,
                 SingleCallMain.class.getName(),
                 server));
-    int unused = CommandCost.start(line).process().waitFor();
-    line.set(1, "-XX:SharedArchiveFile=" + archive);
-    return CommandCost.cpuSeconds(line);
+    int unused = CommandCost.start(commandLine).process().waitFor();
+    commandLine.set(1, "-XX:SharedArchiveFile=" + archive);
+    return CommandCost.cpuSeconds(commandLine);
   }
 }

@@ -23,39 +23,39 @@ public interface SystemUnderTest extends AutoCloseable {
   void kill(int node);
 
   /** Freezes the given node until the returned suspension is released. */
-  ProcessSuspension hold(int node);
+  ProcessSuspension freeze(int node);
 
   /** Returns the number of the leader node. */
   int leader() throws InterruptedException;
 
   /** Returns whether the node serves requests as part of the cluster. */
-  boolean serves(int node);
+  boolean isServing(int node);
 
   /** Returns the process ids of the running nodes. */
   List<Long> pids();
 
   /** Attempts a durable write on a new connection, and returns whether it was acknowledged. */
-  boolean takesWrites();
+  boolean acceptsWrites();
 
   /**
    * Connects the given number of clients, each with its own value to read and write.
    *
-   * @param attempt the time that a client waits for a response before it tries another node
+   * @param attemptTimeout the time that a client waits for a response before it tries another node
    */
-  LoadClients connect(int count, Duration attempt) throws InterruptedException;
+  LoadClients connect(int count, Duration attemptTimeout) throws InterruptedException;
 
   /** Connects the given number of watchers, which all watch the same value. */
-  WatcherSet gather(int watchers) throws InterruptedException;
+  WatcherSet connectWatchers(int watchers) throws InterruptedException;
 
   /**
    * Creates an election with the shortest session timeout that the system allows.
    *
    * @return the leading arguments for {@link CandidateMain}
    */
-  List<String> role() throws InterruptedException;
+  List<String> createElection() throws InterruptedException;
 
   /** Starts two candidates in one election, and blocks until one of them is elected. */
-  ElectionPair contest() throws InterruptedException;
+  ElectionPair startElectionPair() throws InterruptedException;
 
   /**
    * Joins the given number of members, each with its own session, and blocks until all have joined.
@@ -63,20 +63,20 @@ public interface SystemUnderTest extends AutoCloseable {
   IdleMembers join(int members) throws InterruptedException;
 
   /** Creates a set of idle sessions, none of which is open yet. */
-  SessionSet crowd(int size) throws InterruptedException;
+  SessionSet createSessions(int size) throws InterruptedException;
 
   /** Returns whether the system expires sessions and fails over by itself. */
-  default boolean grants() {
+  default boolean hasFailover() {
     return true;
   }
 
   /** Returns whether this program can keep the given number of sessions open at once. */
-  default boolean holds(int sessions) {
+  default boolean canHoldSessions(int sessions) {
     return true;
   }
 
   /** Measures the metrics that have no counterpart in the other systems. */
-  default void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
+  default void measureSpecificMetrics(BiConsumer<BenchmarkMetric, Double> results)
       throws InterruptedException {}
 
   /** Kills all nodes and deletes their data. */

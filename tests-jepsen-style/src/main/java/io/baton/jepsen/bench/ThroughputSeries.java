@@ -17,26 +17,26 @@ final class ThroughputSeries {
   /**
    * The series of one warm-up.
    *
-   * @param eachSecond the number of writes in each second
+   * @param countsPerSecond the number of writes in each second
    * @param millis the latency percentiles from 0 to 100, in milliseconds
    */
-  record Load(List<Integer> eachSecond, List<Double> millis) {
+  record Load(List<Integer> countsPerSecond, List<Double> millis) {
     Load {
-      eachSecond = List.copyOf(eachSecond);
+      countsPerSecond = List.copyOf(countsPerSecond);
       millis = List.copyOf(millis);
     }
   }
 
-  void add(String contender, Latencies load) {
+  void add(String system, Latencies load) {
     List<Double> sorted =
-        load.answers().stream().map(answer -> answer.tookNanos() / 1e6).sorted().toList();
+        load.samples().stream().map(sample -> sample.latencyNanos() / 1e6).sorted().toList();
     List<Double> millis =
         IntStream.rangeClosed(0, 100)
             .mapToObj(percent -> sorted.get((sorted.size() - 1) * percent / 100))
             .toList();
     rounds
-        .computeIfAbsent(contender, unused -> new ArrayList<>())
-        .add(new Load(load.eachSecond(), millis));
+        .computeIfAbsent(system, unused -> new ArrayList<>())
+        .add(new Load(load.countsPerSecond(), millis));
   }
 
   Map<String, List<Load>> rounds() {

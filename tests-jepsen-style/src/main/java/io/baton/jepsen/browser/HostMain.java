@@ -46,45 +46,45 @@ public final class HostMain {
     HostMain host = new HostMain(List.of(args));
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
-      host.obey(List.of(line.split("\t", -1)));
+      host.execute(List.of(line.split("\t", -1)));
     }
     Runtime.getRuntime().halt(0);
   }
 
-  private void obey(List<String> words) {
-    String member = words.get(1);
-    switch (words.get(0)) {
-      case "join", "share" -> agents.put(member, start(words));
-      case "unhealthy" -> say(member, Readiness.UNHEALTHY, words.get(2));
-      case "ready" -> say(member, Readiness.READY, "");
+  private void execute(List<String> fields) {
+    String member = fields.get(1);
+    switch (fields.get(0)) {
+      case "join", "share" -> agents.put(member, start(fields));
+      case "unhealthy" -> reportReadiness(member, Readiness.UNHEALTHY, fields.get(2));
+      case "ready" -> reportReadiness(member, Readiness.READY, "");
       case "leave" -> Objects.requireNonNull(agents.remove(member)).close();
-      default -> throw new IllegalArgumentException(words.toString());
+      default -> throw new IllegalArgumentException(fields.toString());
     }
   }
 
-  private void say(String member, Readiness readiness, String why) {
+  private void reportReadiness(String member, Readiness readiness, String reason) {
     Agent agent = Objects.requireNonNull(agents.get(member));
-    agent.groups().forEach(group -> agent.setReadiness(group, readiness, why));
+    agent.groups().forEach(group -> agent.setReadiness(group, readiness, reason));
   }
 
-  private Agent start(List<String> words) {
+  private Agent start(List<String> fields) {
     AgentBuilder agent =
         Agent.builder().endpoints(args.get(0)).host(args.get(1)).zone(args.get(2)).runtime(runtime);
-    for (String group : words.get(2).split(",", -1)) {
-      agent.group(group).member(words.get(1)).address(words.get(3)).readiness(Readiness.READY);
-      if (!words.get(4).isEmpty()) {
-        agent.metadata("note", words.get(4));
+    for (String group : fields.get(2).split(",", -1)) {
+      agent.group(group).member(fields.get(1)).address(fields.get(3)).readiness(Readiness.READY);
+      if (!fields.get(4).isEmpty()) {
+        agent.metadata("note", fields.get(4));
       }
-      if (words.get(0).equals("share")) {
-        agent.shards(new Idle());
+      if (fields.get(0).equals("share")) {
+        agent.shards(new NoOpListener());
       } else {
-        agent.listener(new Idle());
+        agent.listener(new NoOpListener());
       }
     }
     return agent.start();
   }
 
-  private static final class Idle implements RoleListener, ShardListener {
+  private static final class NoOpListener implements RoleListener, ShardListener {
     @Override
     public void onActive(Lease lease) {}
 

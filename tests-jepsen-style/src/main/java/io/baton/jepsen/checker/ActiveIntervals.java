@@ -20,13 +20,13 @@ public final class ActiveIntervals {
    * @param fromNanos the first time that the member found the lease valid
    * @param untilNanos the last time that the member found the lease valid
    */
-  public record Tenure(SlotName slot, String member, long epoch, long fromNanos, long untilNanos) {
-    private Tenure at(long nanos) {
-      return new Tenure(
+  public record Interval(SlotName slot, String member, long epoch, long fromNanos, long untilNanos) {
+    private Interval extendedTo(long nanos) {
+      return new Interval(
           slot, member, epoch, Math.min(fromNanos, nanos), Math.max(untilNanos, nanos));
     }
 
-    private String words() {
+    private String describe() {
       return member + " under epoch " + epoch;
     }
   }
@@ -35,22 +35,22 @@ public final class ActiveIntervals {
    * A period in which two members were active in one slot. It lasts from the first write under the
    * newer lease to the last write under the older lease.
    */
-  public record Overlap(Tenure older, Tenure newer) {
+  public record Overlap(Interval older, Interval newer) {
     /** Returns the length of the overlap in nanoseconds. */
     public long nanos() {
       return older.untilNanos() - newer.fromNanos();
     }
 
     /** Returns a description for the report. */
-    public String words() {
+    public String describe() {
       return "%s and %s were active for %s at the same time, for %.1f ms"
-          .formatted(older.words(), newer.words(), newer.slot(), nanos() / 1e6);
+          .formatted(older.describe(), newer.describe(), newer.slot(), nanos() / 1e6);
     }
   }
 
   private final long toleranceNanos;
-  private final Map<SlotName, TreeMap<Long, Tenure>> tenures = new HashMap<>();
-  private final List<String> shared = new ArrayList<>();
+  private final Map<SlotName, TreeMap<Long, Interval>> intervals = new HashMap<>();
+  private final List<String> sharedEpochs = new ArrayList<>();
   private long count;
 
   /**
@@ -63,16 +63,16 @@ public final class ActiveIntervals {
   }
 
   /** Records that the member considered its lease valid at the given time. */
-  public synchronized void believed(SlotName slot, String member, long epoch, long nanos) {
+  public synchronized void recordActive(SlotName slot, String member, long epoch, long nanos) {
     count++;
-    TreeMap<Long, Tenure> ofSlot = tenures.computeIfAbsent(slot, s -> new TreeMap<>());
-    Tenure tenure = ofSlot.get(epoch);
-    if (tenure == null) {
-      ofSlot.put(epoch, new Tenure(slot, member, epoch, nanos, nanos));
-    } else if (tenure.member().equals(member)) {
-      ofSlot.put(epoch, tenure.at(nanos));
+    TreeMap<Long, Interval> byEpoch = intervals.computeIfAbsent(slot, s -> new TreeMap<>());
+    Interval interval = byEpoch.get(epoch);
+    if (interval == null) {
+      byEpoch.put(epoch, new Interval(slot, member, epoch, nanos, nanos));
+    } else if (interval.member().equals(member)) {
+      byEpoch.put(epoch, interval.extendedTo(nanos));
     } else {
-      shared.add(tenure.words() + ": " + member + " used the same epoch");
+      sharedEpochs.add(interval.describe() + ": " + member + " used the same epoch");
     }
   }
 
@@ -82,31 +82,31 @@ public final class ActiveIntervals {
   }
 
   /** Returns the slot's intervals, ordered by epoch. */
-  public synchronized List<Tenure> tenures(SlotName slot) {
-    return List.copyOf(tenures.getOrDefault(slot, new TreeMap<>()).values());
+  public synchronized List<Interval> intervals(SlotName slot) {
+    return List.copyOf(intervals.getOrDefault(slot, new TreeMap<>()).values());
   }
 
   /** Returns all slots that have at least one interval. */
   public synchronized Set<SlotName> slots() {
-    return Set.copyOf(tenures.keySet());
+    return Set.copyOf(intervals.keySet());
   }
 
   /** Describes each case in which two members used the same epoch. */
-  public synchronized List<String> shared() {
-    return List.copyOf(shared);
+  public synchronized List<String> sharedEpochs() {
+    return List.copyOf(sharedEpochs);
   }
 
   /** Returns all overlaps. Those of one slot are ordered by the epoch of the newer lease. */
   public synchronized List<Overlap> overlaps() {
     List<Overlap> overlaps = new ArrayList<>();
-    for (TreeMap<Long, Tenure> ofSlot : tenures.values()) {
-      Tenure latest = null;
-      for (Tenure tenure : ofSlot.values()) {
-        if (latest != null && latest.untilNanos() - tenure.fromNanos() > toleranceNanos) {
-          overlaps.add(new Overlap(latest, tenure));
+    for (TreeMap<Long, Interval> byEpoch : intervals.values()) {
+      Interval latest = null;
+      for (Interval interval : byEpoch.values()) {
+        if (latest != null && latest.untilNanos() - interval.fromNanos() > toleranceNanos) {
+          overlaps.add(new Overlap(latest, interval));
         }
-        if (latest == null || tenure.untilNanos() - latest.untilNanos() > 0) {
-          latest = tenure;
+        if (latest == null || interval.untilNanos() - latest.untilNanos() > 0) {
+          latest = interval;
         }
       }
     }
@@ -116,12 +116,12 @@ public final class ActiveIntervals {
   /** Returns the longest time between two consecutive intervals of the slot. */
   public synchronized long longestGapNanos(SlotName slot) {
     long longest = 0;
-    Tenure before = null;
-    for (Tenure tenure : tenures.getOrDefault(slot, new TreeMap<>()).values()) {
-      if (before != null) {
-        longest = Math.max(longest, tenure.fromNanos() - before.untilNanos());
+    Interval previous = null;
+    for (Interval interval : intervals.getOrDefault(slot, new TreeMap<>()).values()) {
+      if (previous != null) {
+        longest = Math.max(longest, interval.fromNanos() - previous.untilNanos());
       }
-      before = tenure;
+      previous = interval;
     }
     return longest;
   }

@@ -17,7 +17,7 @@ public final class CleanStopChecker {
   private final Map<String, Integer> counts = new TreeMap<>();
 
   /** Processes the next event of the history. */
-  public void happened(ObservedEvent change) {
+  public void onEvent(ObservedEvent change) {
     switch (change.type()) {
       case "LEASE_RELEASE_REQUESTED" -> count("requested");
       case "LEASE_RELEASE_ABORTED" -> count("aborted");
@@ -34,8 +34,8 @@ public final class CleanStopChecker {
     }
   }
 
-  private void count(String what) {
-    counts.merge(what, 1, Integer::sum);
+  private void count(String name) {
+    counts.merge(name, 1, Integer::sum);
   }
 
   /** Returns the number of release requests, aborts, clean stops and forced stops, by name. */
@@ -49,17 +49,17 @@ public final class CleanStopChecker {
   }
 
   /** Describes each stop of these processes that was interrupted, but recorded as clean. */
-  public List<String> brokenIn(List<ProcessLifetime> lives) {
-    List<String> broken = new ArrayList<>();
-    for (ProcessLifetime life : lives) {
-      for (AgentEvent event : life.events()) {
+  public List<String> findViolations(List<ProcessLifetime> lifetimes) {
+    List<String> violations = new ArrayList<>();
+    for (ProcessLifetime lifetime : lifetimes) {
+      for (AgentEvent event : lifetime.events()) {
         if (!event.detail("interrupted").isEmpty() && clean.contains(event.epoch())) {
-          broken.add(
+          violations.add(
               "onPassive of %s was interrupted under epoch %d, but the history records a clean stop"
-                  .formatted(life.member(), event.epoch()));
+                  .formatted(lifetime.member(), event.epoch()));
         }
       }
     }
-    return broken;
+    return violations;
   }
 }

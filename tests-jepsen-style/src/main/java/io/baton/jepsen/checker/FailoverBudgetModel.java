@@ -31,45 +31,45 @@ final class FailoverBudgetModel {
           "UNHEALTHY");
 
   private final Map<String, GroupSpec> specs;
-  private final Map<String, Integer> counted = new HashMap<>();
-  private final Set<String> cooling = new HashSet<>();
+  private final Map<String, Integer> failoverCounts = new HashMap<>();
+  private final Set<String> coolingDown = new HashSet<>();
 
   /**
    * The revision at which a slot that a session lost was most recently granted, by group and
    * session.
    */
-  private final Map<String, Map<Long, Long>> begun = new HashMap<>();
+  private final Map<String, Map<Long, Long>> lastRegrantRevisions = new HashMap<>();
 
   FailoverBudgetModel(Map<String, GroupSpec> specs) {
     this.specs = specs;
   }
 
   /** Processes an event other than a grant. */
-  void happened(ObservedEvent change) {
+  void onEvent(ObservedEvent change) {
     String group = change.group();
     switch (change.type()) {
-      case "GROUP_ACKNOWLEDGED" -> counted.remove(group);
+      case "GROUP_ACKNOWLEDGED" -> failoverCounts.remove(group);
       case "WAIT_PASSED" -> {
         switch (change.waitKind()) {
-          case "FLAP" -> counted.computeIfPresent(group, (g, n) -> n > 1 ? n - 1 : null);
-          case "COOL_DOWN" -> cooling.remove(group);
+          case "FLAP" -> failoverCounts.computeIfPresent(group, (g, n) -> n > 1 ? n - 1 : null);
+          case "COOL_DOWN" -> coolingDown.remove(group);
           default -> {}
         }
       }
       case "GROUP_REMOVED" -> {
-        counted.remove(group);
-        cooling.remove(group);
-        begun.remove(group);
+        failoverCounts.remove(group);
+        coolingDown.remove(group);
+        lastRegrantRevisions.remove(group);
       }
       default -> {}
     }
   }
 
   /** Clears all state. */
-  void forget() {
-    counted.clear();
-    cooling.clear();
-    begun.clear();
+  void clear() {
+    failoverCounts.clear();
+    coolingDown.clear();
+    lastRegrantRevisions.clear();
   }
 
   /**
@@ -77,39 +77,39 @@ final class FailoverBudgetModel {
    *
    * @return true if the grant is a failover that exceeds the flap budget
    */
-  boolean granted(ObservedEvent grant, HandoverModel handovers) {
-    Optional<HandoverModel.Loss> loss = handovers.loss(grant);
-    if (!FAILURES.contains(grant.cause()) || handovers.goesOn(grant) || loss.isEmpty()) {
+  boolean onGrant(ObservedEvent grant, HandoverModel handovers) {
+    Optional<HandoverModel.LostLease> loss = handovers.loss(grant);
+    if (!FAILURES.contains(grant.cause()) || handovers.isApprovedOrResumed(grant) || loss.isEmpty()) {
       return false;
     }
     String group = grant.group();
-    boolean again = mayHaveCounted(group, loss.get());
-    begun.computeIfAbsent(group, g -> new HashMap<>()).put(loss.get().session(), grant.revision());
-    if (again) {
+    boolean alreadyCounted = mayHaveCounted(group, loss.get());
+    lastRegrantRevisions.computeIfAbsent(group, g -> new HashMap<>()).put(loss.get().session(), grant.revision());
+    if (alreadyCounted) {
       return false;
     }
-    boolean tooMany = isUsedUp(group) && !HandoverModel.isTaken(grant);
-    counted.merge(group, 1, Integer::sum);
+    boolean tooMany = isExhausted(group) && !HandoverModel.isTaken(grant);
+    failoverCounts.merge(group, 1, Integer::sum);
     if (!policy(group).hasCoolDownMillis() || policy(group).getCoolDownMillis() > 0) {
-      cooling.add(group);
+      coolingDown.add(group);
     }
     return tooMany;
   }
 
   /** Returns whether the group's flap budget allows no further failover. */
-  boolean isUsedUp(String group) {
+  boolean isExhausted(String group) {
     int budget = policy(group).getFlapBudget();
-    return budget > 0 && counted.getOrDefault(group, 0) >= budget;
+    return budget > 0 && failoverCounts.getOrDefault(group, 0) >= budget;
   }
 
   /** Returns whether the group is still in the cool-down that follows a failover. */
   boolean isCoolingDown(String group) {
-    return cooling.contains(group);
+    return coolingDown.contains(group);
   }
 
   /** Returns whether the loss of this lease may belong to a failover that was already counted. */
-  boolean mayHaveCounted(String group, HandoverModel.Loss lease) {
-    return lease.epoch() < begun.getOrDefault(group, Map.of()).getOrDefault(lease.session(), 0L);
+  boolean mayHaveCounted(String group, HandoverModel.LostLease lease) {
+    return lease.epoch() < lastRegrantRevisions.getOrDefault(group, Map.of()).getOrDefault(lease.session(), 0L);
   }
 
   private FailoverPolicy policy(String group) {

@@ -14,20 +14,20 @@ public final class FenceChecker {
   private record Newest(long epoch, long nanos) {}
 
   private final Map<SlotName, Newest> newest = new HashMap<>();
-  private final List<String> letThrough = new ArrayList<>();
-  private long late;
+  private final List<String> acceptedStaleWrites = new ArrayList<>();
+  private long staleWrites;
   private long longestNanos;
 
   /** Records a write attempt and its outcome. */
-  public synchronized void arrived(SlotName slot, long epoch, long nanos, boolean accepted) {
+  public synchronized void recordWrite(SlotName slot, long epoch, long nanos, boolean accepted) {
     Newest before = newest.get(slot);
     if (before == null || epoch > before.epoch) {
       newest.put(slot, new Newest(epoch, nanos));
     } else if (epoch < before.epoch) {
-      late++;
+      staleWrites++;
       longestNanos = Math.max(longestNanos, nanos - before.nanos);
       if (accepted) {
-        letThrough.add(
+        acceptedStaleWrites.add(
             "%s accepted a write under epoch %d after one under epoch %d"
                 .formatted(slot, epoch, before.epoch));
       }
@@ -35,19 +35,19 @@ public final class FenceChecker {
   }
 
   /** Describes each stale write that was accepted. */
-  public synchronized List<String> letThrough() {
-    return List.copyOf(letThrough);
+  public synchronized List<String> acceptedStaleWrites() {
+    return List.copyOf(acceptedStaleWrites);
   }
 
   /** Returns the number of stale writes, whether or not they were accepted. */
-  public synchronized long late() {
-    return late;
+  public synchronized long staleWrites() {
+    return staleWrites;
   }
 
   /** Describes how many stale writes arrived, and how late. */
-  public synchronized String words() {
-    return late == 0
+  public synchronized String describe() {
+    return staleWrites == 0
         ? "0"
-        : "%d, up to %.0f ms after the successor's first write".formatted(late, longestNanos / 1e6);
+        : "%d, up to %.0f ms after the successor's first write".formatted(staleWrites, longestNanos / 1e6);
   }
 }

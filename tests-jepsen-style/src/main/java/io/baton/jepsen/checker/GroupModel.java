@@ -26,7 +26,7 @@ public final class GroupModel implements SequentialModel<GroupModel.State, Group
     }
 
     /** Returns whether {@code seen} can be the revision of this state. */
-    boolean mayBe(long seen) {
+    boolean canHaveRevision(long seen) {
       return revision == 0 ? seen > floor : seen == revision;
     }
 
@@ -76,8 +76,8 @@ public final class GroupModel implements SequentialModel<GroupModel.State, Group
   }
 
   private static Optional<State> update(State state, GroupAction.Update update, boolean open) {
-    boolean named = update.ifRevision() == 0 || state.revision() == update.ifRevision();
-    boolean applies = state.exists() && named;
+    boolean revisionMatches = update.ifRevision() == 0 || state.revision() == update.ifRevision();
+    boolean applies = state.exists() && revisionMatches;
     if (open) {
       return Optional.of(applies ? state.written(update.ttlMillis(), 0) : state);
     }
@@ -93,7 +93,7 @@ public final class GroupModel implements SequentialModel<GroupModel.State, Group
     if (read.revision() == 0) {
       return state.exists() ? Optional.empty() : Optional.of(state);
     }
-    return state.ttlMillis() == read.ttlMillis() && state.mayBe(read.revision())
+    return state.ttlMillis() == read.ttlMillis() && state.canHaveRevision(read.revision())
         ? Optional.of(state.seenAt(read.revision()))
         : Optional.empty();
   }

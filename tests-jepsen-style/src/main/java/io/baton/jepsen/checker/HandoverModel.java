@@ -29,13 +29,13 @@ final class HandoverModel {
           "UNHEALTHY");
 
   /** A lease whose end has not appeared in the history yet. */
-  private record Held(long session, long epoch, boolean started) {}
+  private record HeldLease(long session, long epoch, boolean started) {}
 
   /**
    * The lost lease of the last active member, or else of the first member that tried to become
    * active.
    */
-  record Loss(long session, long epoch) {}
+  record LostLease(long session, long epoch) {}
 
   private final Set<SlotName> approved = new HashSet<>();
 
@@ -43,61 +43,61 @@ final class HandoverModel {
   private final Set<SlotName> known = new HashSet<>();
 
   /** Slots that an operator or the policy is moving to a new holder that is not active yet. */
-  private final Set<SlotName> underWay = new HashSet<>();
+  private final Set<SlotName> inProgress = new HashSet<>();
 
-  private final Map<SlotName, Held> held = new HashMap<>();
-  private final Map<SlotName, Loss> losses = new HashMap<>();
+  private final Map<SlotName, HeldLease> held = new HashMap<>();
+  private final Map<SlotName, LostLease> losses = new HashMap<>();
 
   /** Processes an event. For a grant, call this after all queries about that grant. */
-  void happened(ObservedEvent change) {
+  void onEvent(ObservedEvent change) {
     SlotName slot = change.name();
     switch (change.type()) {
       case "FAILOVER_APPROVED" -> approved.add(slot);
-      case ObservedEvent.GRANT -> granted(change);
+      case ObservedEvent.GRANT -> onGrant(change);
       case "LEASE_STARTED" -> {
         known.add(slot);
-        underWay.remove(slot);
+        inProgress.remove(slot);
         losses.remove(slot);
-        held.computeIfPresent(slot, (s, lease) -> new Held(lease.session, lease.epoch, true));
+        held.computeIfPresent(slot, (s, lease) -> new HeldLease(lease.session, lease.epoch, true));
       }
-      case "LEASE_ENDED" -> ended(slot);
-      case "GROUP_REMOVED" -> forget(name -> name.group().equals(change.group()));
+      case "LEASE_ENDED" -> onLeaseEnded(slot);
+      case "GROUP_REMOVED" -> clear(name -> name.group().equals(change.group()));
       default -> {}
     }
   }
 
-  private void granted(ObservedEvent grant) {
+  private void onGrant(ObservedEvent grant) {
     SlotName slot = grant.name();
-    held.put(slot, new Held(grant.session(), grant.epoch(), false));
+    held.put(slot, new HeldLease(grant.session(), grant.epoch(), false));
     known.add(slot);
     if (approved.contains(slot) || isTaken(grant)) {
-      underWay.add(slot);
+      inProgress.add(slot);
     }
   }
 
-  private void ended(SlotName slot) {
+  private void onLeaseEnded(SlotName slot) {
     approved.remove(slot);
-    Held lease = held.remove(slot);
+    HeldLease lease = held.remove(slot);
     if (lease == null) {
       losses.remove(slot);
     } else if (lease.started) {
-      losses.put(slot, new Loss(lease.session, lease.epoch));
+      losses.put(slot, new LostLease(lease.session, lease.epoch));
     } else {
-      losses.putIfAbsent(slot, new Loss(lease.session, lease.epoch));
+      losses.putIfAbsent(slot, new LostLease(lease.session, lease.epoch));
     }
   }
 
   /** Clears all state. */
-  void forget() {
-    forget(slot -> true);
+  void clear() {
+    clear(slot -> true);
   }
 
-  private void forget(Predicate<SlotName> which) {
-    approved.removeIf(which);
-    known.removeIf(which);
-    underWay.removeIf(which);
-    held.keySet().removeIf(which);
-    losses.keySet().removeIf(which);
+  private void clear(Predicate<SlotName> filter) {
+    approved.removeIf(filter);
+    known.removeIf(filter);
+    inProgress.removeIf(filter);
+    held.keySet().removeIf(filter);
+    losses.keySet().removeIf(filter);
   }
 
   /** Returns whether the previous lease was taken from its holder, rather than lost by it. */
@@ -116,13 +116,13 @@ final class HandoverModel {
   /**
    * Returns whether the grant follows an operator's approval or continues a handover in progress.
    */
-  boolean goesOn(ObservedEvent grant) {
+  boolean isApprovedOrResumed(ObservedEvent grant) {
     return isApproved(grant) || isResumed(grant);
   }
 
   /** Returns whether the grant continues a handover in progress with another member. */
   boolean isResumed(ObservedEvent grant) {
-    return underWay.contains(grant.name());
+    return inProgress.contains(grant.name());
   }
 
   /** Returns whether the history shows who held the slot before. */
@@ -131,14 +131,14 @@ final class HandoverModel {
   }
 
   /** Returns the lost lease that this grant replaces, or empty if the history does not show it. */
-  Optional<Loss> loss(ObservedEvent grant) {
+  Optional<LostLease> loss(ObservedEvent grant) {
     return Optional.ofNullable(losses.get(grant.name()));
   }
 
   /** Returns the lease that this revocation ends, or empty if the history does not show it. */
-  Optional<Loss> holder(ObservedEvent revocation) {
+  Optional<LostLease> holder(ObservedEvent revocation) {
     return Optional.ofNullable(held.get(revocation.name()))
-        .map(lease -> new Loss(lease.session, lease.epoch));
+        .map(lease -> new LostLease(lease.session, lease.epoch));
   }
 
   /**

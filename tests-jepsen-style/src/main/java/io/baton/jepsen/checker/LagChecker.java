@@ -16,22 +16,22 @@ final class LagChecker {
    * Returns how far the chosen member is behind the most advanced candidate, or 0 if the lag limit
    * does not apply to this grant.
    */
-  long granted(ObservedEvent grant, boolean ordered) {
-    Optional<ObservedEvent.Considered> chosen = grant.chosen().filter(c -> isBound(c, ordered));
+  long lagAtGrant(ObservedEvent grant, boolean byOperator) {
+    Optional<ObservedEvent.Candidate> chosen = grant.chosen().filter(c -> isLagLimited(c, byOperator));
     if (chosen.isEmpty()) {
       positions.remove(grant.name());
       return 0;
     }
     long position = chosen.get().position();
     positions.put(grant.name(), position);
-    return grant.candidates().stream().mapToLong(ObservedEvent.Considered::position).max().orElse(0)
+    return grant.candidates().stream().mapToLong(ObservedEvent.Candidate::position).max().orElse(0)
         - position;
   }
 
-  private static boolean isBound(ObservedEvent.Considered chosen, boolean ordered) {
+  private static boolean isLagLimited(ObservedEvent.Candidate chosen, boolean byOperator) {
     return switch (chosen.rule()) {
       case "LEAST_BAD" -> false;
-      case "TARGET" -> !ordered;
+      case "TARGET" -> !byOperator;
       default -> true;
     };
   }
@@ -40,13 +40,13 @@ final class LagChecker {
    * Returns how far the new holder was behind the previous one. The result is 0 or negative if it
    * was not behind.
    */
-  long started(ObservedEvent start) {
+  long lagAtStart(ObservedEvent start) {
     Long position = positions.remove(start.name());
     return position == null ? 0 : start.position() - position;
   }
 
   /** Clears all state. */
-  void forget() {
+  void clear() {
     positions.clear();
   }
 }

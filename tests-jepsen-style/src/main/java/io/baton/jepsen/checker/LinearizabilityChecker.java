@@ -37,14 +37,14 @@ public final class LinearizabilityChecker {
   /**
    * The result of a search.
    *
-   * @param farthest the longest valid order that was found, if the history is not linearizable
+   * @param longestOrder the longest valid order that was found, if the history is not linearizable
    * @param stuck the operation whose response cannot be explained after that order, or null if the
    *     history is linearizable
    */
   public record SearchResult<A>(
-      Conclusion answer, List<Operation<A>> farthest, @Nullable Operation<A> stuck) {
+      Conclusion conclusion, List<Operation<A>> longestOrder, @Nullable Operation<A> stuck) {
     public SearchResult {
-      farthest = List.copyOf(farthest);
+      longestOrder = List.copyOf(longestOrder);
     }
   }
 
@@ -53,27 +53,27 @@ public final class LinearizabilityChecker {
   /**
    * Checks the history of one object.
    *
-   * @param mostWays the number of visited states after which the search gives up
+   * @param maxStates the number of visited states after which the search gives up
    */
   public static <S, A> SearchResult<A> check(
-      SequentialModel<S, A> model, List<Operation<A>> history, int mostWays) {
-    return new Search<>(model, history, mostWays).run();
+      SequentialModel<S, A> model, List<Operation<A>> history, int maxStates) {
+    return new Search<>(model, history, maxStates).run();
   }
 
   /**
    * A node of the linked list from which operations are removed and into which they are put back.
    */
-  private static class Place<A> {
+  private static class ListNode<A> {
     @Nullable Entry<A> after;
   }
 
   /** A call or a response. */
-  private static final class Entry<A> extends Place<A> {
+  private static final class Entry<A> extends ListNode<A> {
     final int id;
     final Operation<A> operation;
     final boolean call;
-    @Nullable Entry<A> answer;
-    @Nullable Place<A> before;
+    @Nullable Entry<A> response;
+    @Nullable ListNode<A> before;
 
     Entry(int id, Operation<A> operation, boolean call) {
       this.id = id;
@@ -104,44 +104,44 @@ public final class LinearizabilityChecker {
     }
   }
 
-  private record Visited<S>(BitSet taken, S state) {}
+  private record Visited<S>(BitSet linearized, S state) {}
 
   private record BacktrackPoint<S, A>(Entry<A> call, S before) {}
 
   private static final class Search<S, A> {
     private final SequentialModel<S, A> model;
-    private final int mostWays;
-    private final Place<A> head;
-    private final Set<Visited<S>> tried = new HashSet<>();
+    private final int maxStates;
+    private final ListNode<A> head;
+    private final Set<Visited<S>> visited = new HashSet<>();
     private final Deque<BacktrackPoint<S, A>> steps = new ArrayDeque<>();
-    private final BitSet taken = new BitSet();
-    private int known;
-    private List<Operation<A>> farthest = List.of();
+    private final BitSet linearized = new BitSet();
+    private int remainingCompleted;
+    private List<Operation<A>> longestOrder = List.of();
     private @Nullable Operation<A> stuck;
     private S state;
 
-    Search(SequentialModel<S, A> model, List<Operation<A>> history, int mostWays) {
+    Search(SequentialModel<S, A> model, List<Operation<A>> history, int maxStates) {
       this.model = model;
-      this.mostWays = mostWays;
+      this.maxStates = maxStates;
       this.head = list(history);
       this.state = model.initial();
-      this.known = (int) history.stream().filter(o -> !o.isOpen()).count();
+      this.remainingCompleted = (int) history.stream().filter(o -> !o.isOpen()).count();
     }
 
-    private static <A> Place<A> list(List<Operation<A>> history) {
+    private static <A> ListNode<A> list(List<Operation<A>> history) {
       List<Entry<A>> entries = new ArrayList<>();
       for (int i = 0; i < history.size(); i++) {
         Entry<A> call = new Entry<>(i, history.get(i), true);
-        call.answer = new Entry<>(i, history.get(i), false);
+        call.response = new Entry<>(i, history.get(i), false);
         entries.add(call);
-        entries.add(call.answer);
+        entries.add(call.response);
       }
       // Calls sort before responses with the same time, so that such operations count as
       // concurrent.
       entries.sort(
           Comparator.comparingLong((Entry<A> e) -> e.nanos()).thenComparing(e -> e.call ? 0 : 1));
-      Place<A> head = new Place<>();
-      Place<A> last = head;
+      ListNode<A> head = new ListNode<>();
+      ListNode<A> last = head;
       for (Entry<A> entry : entries) {
         last.after = entry;
         entry.before = last;
@@ -152,18 +152,18 @@ public final class LinearizabilityChecker {
 
     SearchResult<A> run() {
       Entry<A> entry = head.after;
-      while (known > 0 && entry != null) {
-        if (tried.size() > mostWays) {
-          return new SearchResult<>(Conclusion.UNDECIDED, farthest, stuck);
+      while (remainingCompleted > 0 && entry != null) {
+        if (visited.size() > maxStates) {
+          return new SearchResult<>(Conclusion.UNDECIDED, longestOrder, stuck);
         }
         if (entry.call) {
-          entry = take(entry) ? head.after : entry.after;
+          entry = tryLinearize(entry) ? head.after : entry.after;
         } else {
-          noteStuck(entry);
+          recordDeadEnd(entry);
           if (steps.isEmpty()) {
-            return new SearchResult<>(Conclusion.BROKEN, farthest, stuck);
+            return new SearchResult<>(Conclusion.BROKEN, longestOrder, stuck);
           }
-          entry = putBack().after;
+          entry = backtrack().after;
         }
       }
       return new SearchResult<>(Conclusion.LINEARIZABLE, List.of(), null);
@@ -173,50 +173,50 @@ public final class LinearizabilityChecker {
      * Linearizes the operation if it is valid in the current state and leads to a state that was
      * not visited yet.
      */
-    private boolean take(Entry<A> call) {
+    private boolean tryLinearize(Entry<A> call) {
       Operation<A> operation = call.operation;
       Optional<S> next = model.step(state, operation.action(), operation.isOpen());
       if (next.isEmpty()) {
         return false;
       }
-      taken.set(call.id);
-      if (!tried.add(new Visited<>((BitSet) taken.clone(), next.get()))) {
-        taken.clear(call.id);
+      linearized.set(call.id);
+      if (!visited.add(new Visited<>((BitSet) linearized.clone(), next.get()))) {
+        linearized.clear(call.id);
         return false;
       }
       steps.push(new BacktrackPoint<>(call, state));
       state = next.get();
-      known -= operation.isOpen() ? 0 : 1;
+      remainingCompleted -= operation.isOpen() ? 0 : 1;
       call.unlink();
-      answerOf(call).unlink();
+      responseOf(call).unlink();
       return true;
     }
 
-    private Entry<A> putBack() {
+    private Entry<A> backtrack() {
       BacktrackPoint<S, A> step = steps.pop();
       Entry<A> call = step.call();
       state = step.before();
-      known += call.operation.isOpen() ? 0 : 1;
-      taken.clear(call.id);
-      answerOf(call).link();
+      remainingCompleted += call.operation.isOpen() ? 0 : 1;
+      linearized.clear(call.id);
+      responseOf(call).link();
       call.link();
       return call;
     }
 
-    private static <A> Entry<A> answerOf(Entry<A> call) {
-      Entry<A> answer = call.answer;
-      if (answer == null) {
+    private static <A> Entry<A> responseOf(Entry<A> call) {
+      Entry<A> response = call.response;
+      if (response == null) {
         throw new IllegalStateException("call has no matching response");
       }
-      return answer;
+      return response;
     }
 
-    private void noteStuck(Entry<A> answer) {
-      if (stuck == null || steps.size() > farthest.size()) {
+    private void recordDeadEnd(Entry<A> response) {
+      if (stuck == null || steps.size() > longestOrder.size()) {
         List<Operation<A>> order = new ArrayList<>();
         steps.descendingIterator().forEachRemaining(s -> order.add(s.call().operation));
-        farthest = order;
-        stuck = answer.operation;
+        longestOrder = order;
+        stuck = response.operation;
       }
     }
   }

@@ -24,7 +24,7 @@ public record ObservedEvent(
     long session,
     String cause,
     Map<String, String> details,
-    List<Considered> candidates,
+    List<Candidate> candidates,
     long position) {
   /**
    * A member that was considered for a grant.
@@ -32,9 +32,9 @@ public record ObservedEvent(
    * @param rule the rule that selected or excluded the member
    * @param position the member's replication position, or 0 if it was not reported
    */
-  public record Considered(String member, String rule, long position) {}
+  public record Candidate(String member, String rule, long position) {}
 
-  static final String FOUNDING = "CLUSTER_FOUNDED";
+  static final String BOOTSTRAP = "CLUSTER_FOUNDED";
   static final String GRANT = "LEASE_GRANTED";
 
   public ObservedEvent {
@@ -45,8 +45,8 @@ public record ObservedEvent(
   /**
    * Returns whether this is the cluster's bootstrap event, which is the first event of the history.
    */
-  boolean isFounding() {
-    return type.equals(FOUNDING);
+  boolean isBootstrap() {
+    return type.equals(BOOTSTRAP);
   }
 
   boolean isGrant() {
@@ -73,7 +73,7 @@ public record ObservedEvent(
   }
 
   /** For a grant, returns the candidate entry of the member that received it. */
-  Optional<Considered> chosen() {
+  Optional<Candidate> chosen() {
     return candidates.stream().filter(c -> c.member().equals(member)).findFirst();
   }
 }

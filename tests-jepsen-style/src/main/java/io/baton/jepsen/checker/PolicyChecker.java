@@ -31,7 +31,7 @@ public final class PolicyChecker {
   private static final String REVOCATION = "LEASE_REVOKED";
   private static final String REQUEST = "LEASE_RELEASE_REQUESTED";
   private static final String UNHEALTHY = "UNHEALTHY";
-  private static final Set<String> BY_ITSELF = Set.of("FAILBACK", "REBALANCED", UNHEALTHY);
+  private static final Set<String> AUTOMATIC_CAUSES = Set.of("FAILBACK", "REBALANCED", UNHEALTHY);
 
   private final Map<String, String> hosts;
   private final Map<String, GroupSpec> specs;
@@ -43,11 +43,11 @@ public final class PolicyChecker {
   private final HandoverModel handovers = new HandoverModel();
   private final FailoverBudgetModel failovers;
   private final LagChecker lags = new LagChecker();
-  private final List<String> wrong = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
   private final Map<String, Integer> causes = new TreeMap<>();
   private final Map<String, Integer> decisions = new TreeMap<>();
-  private long last;
-  private long judged;
+  private long lastRevision;
+  private long checkedCount;
 
   /**
    * Creates a checker with no history.
@@ -63,13 +63,13 @@ public final class PolicyChecker {
   }
 
   /** Returns the revision of the last event that was processed. */
-  public long last() {
-    return last;
+  public long lastRevision() {
+    return lastRevision;
   }
 
   /** Returns the number of grants and revocations that were checked. */
-  public long judged() {
-    return judged;
+  public long checkedCount() {
+    return checkedCount;
   }
 
   /** Returns the number of grants for each cause. */
@@ -86,16 +86,16 @@ public final class PolicyChecker {
   }
 
   /** Describes all violations found so far. */
-  public List<String> wrong() {
-    return List.copyOf(wrong);
+  public List<String> violations() {
+    return List.copyOf(violations);
   }
 
   /** Processes the next event. A gap in the revisions resets the checker's state. */
-  public void happened(ObservedEvent change) {
-    if (change.revision() != last + 1) {
-      forget();
+  public void onEvent(ObservedEvent change) {
+    if (change.revision() != lastRevision + 1) {
+      clear();
     }
-    last = change.revision();
+    lastRevision = change.revision();
     String group = change.group();
     String member = group + "/" + change.member();
     switch (change.type()) {
@@ -105,47 +105,47 @@ public final class PolicyChecker {
       case "HOST_UNDRAINED" -> drainedHosts.remove(change.host());
       case "GROUP_PAUSED", "CLUSTER_PAUSED" -> paused.add(group);
       case "GROUP_RESUMED", "CLUSTER_RESUMED" -> paused.remove(group);
-      case "FAILOVER_WITHHELD" -> decided(isObserved(group) ? "only observed" : "waited");
-      case "FAILOVER_APPROVED" -> decided("ordered");
+      case "FAILOVER_WITHHELD" -> countDecision(isObserved(group) ? "only observed" : "waited");
+      case "FAILOVER_APPROVED" -> countDecision("ordered");
       case "GROUP_FLAPPING" -> {
         flapping.add(group);
-        decided("stopped by a flap budget");
+        countDecision("stopped by a flap budget");
       }
       case "GROUP_ACKNOWLEDGED" -> {
         flapping.remove(group);
-        decided("acknowledged");
+        countDecision("acknowledged");
       }
-      case REQUEST -> revoked(change);
+      case REQUEST -> checkRevocation(change);
       case REVOCATION -> {
         // With a trigger, it concludes a release that was judged when it was requested.
         if (!change.details().containsKey("trigger")) {
-          revoked(change);
+          checkRevocation(change);
         }
       }
-      case ObservedEvent.GRANT -> granted(change);
-      case "LEASE_STARTED" -> lagging(change, lags.started(change), "the previous holder");
-      case "GROUP_REMOVED" -> removed(group);
+      case ObservedEvent.GRANT -> checkGrant(change);
+      case "LEASE_STARTED" -> checkLag(change, lags.lagAtStart(change), "the previous holder");
+      case "GROUP_REMOVED" -> onGroupRemoved(group);
       default -> {}
     }
-    failovers.happened(change);
-    handovers.happened(change);
+    failovers.onEvent(change);
+    handovers.onEvent(change);
   }
 
-  private void decided(String what) {
-    decisions.merge(what, 1, Integer::sum);
+  private void countDecision(String outcome) {
+    decisions.merge(outcome, 1, Integer::sum);
   }
 
-  private void forget() {
+  private void clear() {
     drained.clear();
     drainedHosts.clear();
     paused.clear();
     flapping.clear();
-    handovers.forget();
-    failovers.forget();
-    lags.forget();
+    handovers.clear();
+    failovers.clear();
+    lags.clear();
   }
 
-  private void removed(String group) {
+  private void onGroupRemoved(String group) {
     drained.removeIf(member -> member.startsWith(group + "/"));
     paused.remove(group);
     flapping.remove(group);
@@ -153,11 +153,11 @@ public final class PolicyChecker {
 
   // ------------------------------------------------------------------ revocations
 
-  private void revoked(ObservedEvent change) {
-    judged++;
-    String reason = BY_ITSELF.contains(change.cause()) ? reasonToStay(change) : "";
+  private void checkRevocation(ObservedEvent change) {
+    checkedCount++;
+    String reason = AUTOMATIC_CAUSES.contains(change.cause()) ? reasonToStay(change) : "";
     if (!reason.isEmpty()) {
-      wrong.add(words(change) + " was revoked (" + change.cause() + ") although " + reason);
+      violations.add(describe(change) + " was revoked (" + change.cause() + ") although " + reason);
     }
   }
 
@@ -173,7 +173,7 @@ public final class PolicyChecker {
       return "failover is not automatic";
     }
     if (change.cause().equals(UNHEALTHY)) {
-      return goesOn(change) ? "" : reasonToBear(group);
+      return mayContinueFailover(change) ? "" : reasonToKeepUnhealthy(group);
     }
     return failovers.isCoolingDown(group) ? "the group is in a cool-down" : "";
   }
@@ -182,14 +182,14 @@ public final class PolicyChecker {
    * Returns whether the revocation may belong to a failover that was already counted. Also returns
    * true if the history does not show the lease.
    */
-  private boolean goesOn(ObservedEvent revocation) {
-    Optional<HandoverModel.Loss> holder = handovers.holder(revocation);
+  private boolean mayContinueFailover(ObservedEvent revocation) {
+    Optional<HandoverModel.LostLease> holder = handovers.holder(revocation);
     return holder.isEmpty() || failovers.mayHaveCounted(revocation.group(), holder.get());
   }
 
   /** Returns why an unhealthy holder must keep its lease, or empty if there is no reason. */
-  private String reasonToBear(String group) {
-    if (failovers.isUsedUp(group)) {
+  private String reasonToKeepUnhealthy(String group) {
+    if (failovers.isExhausted(group)) {
       return "the flap budget is exhausted";
     }
     return failovers.isCoolingDown(group) ? "the group is in a cool-down" : "";
@@ -197,32 +197,32 @@ public final class PolicyChecker {
 
   // ------------------------------------------------------------------ grants
 
-  private void granted(ObservedEvent change) {
-    judged++;
+  private void checkGrant(ObservedEvent change) {
+    checkedCount++;
     causes.merge(change.cause(), 1, Integer::sum);
     boolean regained =
         change.cause().equals("HANDOVER_ABORTED") && change.member().equals(change.previous());
     if (!regained
         && (drained.contains(change.group() + "/" + change.member())
             || drainedHosts.contains(hosts.getOrDefault(change.member(), "")))) {
-      wrong.add(words(change) + " was granted although the member is drained");
+      violations.add(describe(change) + " was granted although the member is drained");
     }
     if (mode(change) != Mode.MODE_SHARDED && handovers.holdsAnother(change)) {
-      wrong.add(words(change) + " was granted although the member holds another slot");
+      violations.add(describe(change) + " was granted although the member holds another slot");
     }
     String reason = reasonToWait(change);
     if (!reason.isEmpty()) {
-      wrong.add(words(change) + " was granted (" + change.cause() + ") although " + reason);
+      violations.add(describe(change) + " was granted (" + change.cause() + ") although " + reason);
     }
-    if (failovers.granted(change, handovers)) {
-      wrong.add(
-          words(change)
+    if (failovers.onGrant(change, handovers)) {
+      violations.add(
+          describe(change)
               + " was granted ("
               + change.cause()
               + ") although the flap budget is exhausted");
     }
-    boolean ordered = handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
-    lagging(change, lags.granted(change, ordered), "another");
+    boolean byOperator = handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
+    checkLag(change, lags.lagAtGrant(change, byOperator), "another");
   }
 
   /**
@@ -236,7 +236,7 @@ public final class PolicyChecker {
     boolean lost = !grant.cause().equals("FREE_SLOT");
     if (mode(grant) == Mode.MODE_ALL_ACTIVE
         || HandoverModel.isTaken(grant)
-        || handovers.goesOn(grant)
+        || handovers.isApprovedOrResumed(grant)
         || (lost && !handovers.isKnown(grant))) {
       return "";
     }
@@ -256,12 +256,12 @@ public final class PolicyChecker {
    * Reports a violation if the lag exceeds the group's limit. In a sharded group, a grant lists
    * only the member that received it, and the most advanced member may hold no slot.
    */
-  private void lagging(ObservedEvent change, long behind, String whom) {
+  private void checkLag(ObservedEvent change, long behind, String reference) {
     Preference preference = spec(change.group()).getPreference();
     if (preference.hasMaxLag() && behind > preference.getMaxLag()) {
-      wrong.add(
+      violations.add(
           "%s was granted although the member is %d behind %s"
-              .formatted(words(change), behind, whom));
+              .formatted(describe(change), behind, reference));
     }
   }
 
@@ -291,7 +291,7 @@ public final class PolicyChecker {
     return paused.contains("") || paused.contains(change.group());
   }
 
-  private static String words(ObservedEvent change) {
+  private static String describe(ObservedEvent change) {
     return "at revision %d, the lease of %s for %s"
         .formatted(change.revision(), change.name(), change.member());
   }

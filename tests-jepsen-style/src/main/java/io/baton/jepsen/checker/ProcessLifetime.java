@@ -17,7 +17,7 @@ public record ProcessLifetime(
   }
 
   /** Returns a copy that contains only the events of one slot. */
-  ProcessLifetime of(int slot) {
+  ProcessLifetime forSlot(int slot) {
     return new ProcessLifetime(
         member, events.stream().filter(e -> e.slot() == slot).toList(), endNanos, freezeNanos);
   }

@@ -19,90 +19,90 @@ public final class RoleChecker {
    * A period in the active role. It starts with the call to onActive, and ends with the call to
    * onPassive, the death of the process, or a freeze that outlasts the lease.
    */
-  private record Tenure(String member, long epoch, long from, long until) {}
+  private record ActivePeriod(String member, long epoch, long from, long until) {}
 
-  private final List<String> broken = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
 
   private RoleChecker() {}
 
   /** Describes all violations. */
-  public static List<String> brokenIn(List<ProcessLifetime> lives) {
-    RoleChecker promises = new RoleChecker();
-    List<Tenure> tenures = new ArrayList<>();
-    lives.forEach(life -> promises.collect(life, tenures));
-    tenures.sort(Comparator.comparingLong(Tenure::from));
-    for (int i = 1; i < tenures.size(); i++) {
-      promises.compare(tenures.get(i - 1), tenures.get(i));
+  public static List<String> findViolations(List<ProcessLifetime> lifetimes) {
+    RoleChecker checker = new RoleChecker();
+    List<ActivePeriod> periods = new ArrayList<>();
+    lifetimes.forEach(lifetime -> checker.collect(lifetime, periods));
+    periods.sort(Comparator.comparingLong(ActivePeriod::from));
+    for (int i = 1; i < periods.size(); i++) {
+      checker.compare(periods.get(i - 1), periods.get(i));
     }
-    return promises.broken;
+    return checker.violations;
   }
 
   /** Describes all violations, checking each slot separately. */
-  public static List<String> brokenInSlots(List<ProcessLifetime> lives) {
+  public static List<String> findViolationsPerSlot(List<ProcessLifetime> lifetimes) {
     Set<Integer> slots = new TreeSet<>();
-    lives.forEach(life -> life.events().forEach(event -> slots.add(event.slot())));
-    List<String> broken = new ArrayList<>();
+    lifetimes.forEach(lifetime -> lifetime.events().forEach(event -> slots.add(event.slot())));
+    List<String> violations = new ArrayList<>();
     for (int slot : slots) {
-      List<ProcessLifetime> ofSlot = lives.stream().map(life -> life.of(slot)).toList();
-      brokenIn(ofSlot).forEach(wrong -> broken.add("slot " + slot + ": " + wrong));
+      List<ProcessLifetime> ofSlot = lifetimes.stream().map(lifetime -> lifetime.forSlot(slot)).toList();
+      findViolations(ofSlot).forEach(violation -> violations.add("slot " + slot + ": " + violation));
     }
-    return broken;
+    return violations;
   }
 
-  private void compare(Tenure before, Tenure after) {
+  private void compare(ActivePeriod before, ActivePeriod after) {
     if (after.from() < before.until()) {
-      broken.add(words(before) + " and " + words(after) + " were active at the same time");
+      violations.add(describe(before) + " and " + describe(after) + " were active at the same time");
     }
     if (after.epoch() <= before.epoch()) {
-      broken.add(words(after) + " became active after " + words(before));
+      violations.add(describe(after) + " became active after " + describe(before));
     }
   }
 
-  private void collect(ProcessLifetime life, List<Tenure> tenures) {
-    AgentEvent begun = null;
+  private void collect(ProcessLifetime lifetime, List<ActivePeriod> periods) {
+    AgentEvent activation = null;
     Kind last = Kind.PASSIVE;
-    for (AgentEvent event : life.events()) {
+    for (AgentEvent event : lifetime.events()) {
       switch (event.kind()) {
         case ACTIVATING -> {
-          expect(life, event, last == Kind.PASSIVE);
-          begun = event;
+          expect(lifetime, event, last == Kind.PASSIVE);
+          activation = event;
         }
-        case ACTIVE -> expect(life, event, last == Kind.ACTIVATING);
+        case ACTIVE -> expect(lifetime, event, last == Kind.ACTIVATING);
         case PASSIVATING -> {
           // onPassive is also called if onActive has failed.
-          expect(life, event, last == Kind.ACTIVE || last == Kind.ACTIVATING);
-          end(life, begun, event.nanos(), tenures);
-          begun = null;
+          expect(lifetime, event, last == Kind.ACTIVE || last == Kind.ACTIVATING);
+          endPeriod(lifetime, activation, event.nanos(), periods);
+          activation = null;
         }
-        case PASSIVE -> expect(life, event, last == Kind.PASSIVATING);
+        case PASSIVE -> expect(lifetime, event, last == Kind.PASSIVATING);
         default -> {
           continue;
         }
       }
       last = event.kind();
     }
-    end(life, begun, life.endNanos(), tenures);
+    endPeriod(lifetime, activation, lifetime.endNanos(), periods);
   }
 
-  private void expect(ProcessLifetime life, AgentEvent event, boolean inOrder) {
+  private void expect(ProcessLifetime lifetime, AgentEvent event, boolean inOrder) {
     if (!inOrder) {
-      broken.add(life.member() + " received " + event.kind() + " out of order");
+      violations.add(lifetime.member() + " received " + event.kind() + " out of order");
     }
   }
 
-  private static void end(
-      ProcessLifetime life, @Nullable AgentEvent begun, long nanos, List<Tenure> tenures) {
-    if (begun != null) {
+  private static void endPeriod(
+      ProcessLifetime lifetime, @Nullable AgentEvent activation, long nanos, List<ActivePeriod> periods) {
+    if (activation != null) {
       long until =
-          life.freezeNanos().stream()
-              .filter(frozen -> frozen >= begun.nanos() && frozen < nanos)
+          lifetime.freezeNanos().stream()
+              .filter(frozen -> frozen >= activation.nanos() && frozen < nanos)
               .min(Comparator.naturalOrder())
               .orElse(nanos);
-      tenures.add(new Tenure(life.member(), begun.epoch(), begun.nanos(), until));
+      periods.add(new ActivePeriod(lifetime.member(), activation.epoch(), activation.nanos(), until));
     }
   }
 
-  private static String words(Tenure tenure) {
-    return tenure.member() + " under epoch " + tenure.epoch();
+  private static String describe(ActivePeriod period) {
+    return period.member() + " under epoch " + period.epoch();
   }
 }

@@ -19,7 +19,7 @@ public final class WatchChecker {
    *
    * @param fingerprint a hash of the complete event
    */
-  public record Seen(ObservedEvent change, int fingerprint) {
+  public record ReceivedEvent(ObservedEvent change, int fingerprint) {
     /** Returns the event's revision. */
     public long revision() {
       return change.revision();
@@ -35,9 +35,9 @@ public final class WatchChecker {
     }
   }
 
-  private final ConcurrentSkipListMap<Long, Seen> events = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<Long, ReceivedEvent> events = new ConcurrentSkipListMap<>();
   private final ConcurrentHashMap<Long, String> acknowledged = new ConcurrentHashMap<>();
-  private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
   private final AtomicLong delivered = new AtomicLong();
 
   /**
@@ -47,14 +47,14 @@ public final class WatchChecker {
    *
    * @return the revision that the watcher expects next
    */
-  public long delivered(String watcher, long next, Seen event) {
+  public long delivered(String watcher, long next, ReceivedEvent event) {
     delivered.incrementAndGet();
-    if (next == 1 ? !event.change().isFounding() : event.revision() != next) {
-      wrong.add(watcher + " expected revision " + next + " but received " + event.revision());
+    if (next == 1 ? !event.change().isBootstrap() : event.revision() != next) {
+      violations.add(watcher + " expected revision " + next + " but received " + event.revision());
     }
-    Seen other = events.putIfAbsent(event.revision(), event);
+    ReceivedEvent other = events.putIfAbsent(event.revision(), event);
     if (other != null && !other.equals(event)) {
-      wrong.add(watcher + " received " + event + " but other watchers received " + other);
+      violations.add(watcher + " received " + event + " but other watchers received " + other);
     }
     return event.revision() + 1;
   }
@@ -66,7 +66,7 @@ public final class WatchChecker {
   public void acknowledged(String group, long revision) {
     String other = acknowledged.putIfAbsent(revision, group);
     if (other != null) {
-      wrong.add(
+      violations.add(
           "revision "
               + revision
               + " was acknowledged for changes to both "
@@ -94,14 +94,14 @@ public final class WatchChecker {
   }
 
   /** Returns the received events after the given revision, in order. The list may have gaps. */
-  public List<ObservedEvent> after(long revision) {
-    return events.tailMap(revision, false).values().stream().map(Seen::change).toList();
+  public List<ObservedEvent> eventsAfter(long revision) {
+    return events.tailMap(revision, false).values().stream().map(ReceivedEvent::change).toList();
   }
 
   /** Returns the delivery violations found since the last call. */
-  public List<String> drainWrong() {
+  public List<String> drainViolations() {
     List<String> all = new ArrayList<>();
-    for (String next = wrong.poll(); next != null; next = wrong.poll()) {
+    for (String next = violations.poll(); next != null; next = violations.poll()) {
       all.add(next);
     }
     return all;
@@ -111,9 +111,9 @@ public final class WatchChecker {
    * Describes each acknowledged change up to revision {@code newest} that is missing from the
    * history.
    */
-  public List<String> lost(long newest) {
+  public List<String> findLostChanges(long newest) {
     return acknowledged.entrySet().stream()
-        .filter(change -> change.getKey() <= newest && !isTold(change.getKey(), change.getValue()))
+        .filter(change -> change.getKey() <= newest && !isInHistory(change.getKey(), change.getValue()))
         .map(
             change ->
                 "the change to "
@@ -124,21 +124,21 @@ public final class WatchChecker {
         .collect(Collectors.toList());
   }
 
-  private boolean isTold(long revision, String group) {
-    Seen event = events.get(revision);
+  private boolean isInHistory(long revision, String group) {
+    ReceivedEvent event = events.get(revision);
     return event != null && event.group().equals(group);
   }
 
   /** Describes each grant whose epoch is not greater than all earlier epochs. */
-  public List<String> epochsThatFell() {
-    List<String> fell = new ArrayList<>();
+  public List<String> findEpochViolations() {
+    List<String> found = new ArrayList<>();
     long highest = 0;
-    for (Seen event : events.values()) {
+    for (ReceivedEvent event : events.values()) {
       if (event.epoch() > 0 && event.epoch() <= highest) {
-        fell.add(event.group() + " was granted epoch " + event.epoch() + " after " + highest);
+        found.add(event.group() + " was granted epoch " + event.epoch() + " after " + highest);
       }
       highest = Math.max(highest, event.epoch());
     }
-    return fell;
+    return found;
   }
 }

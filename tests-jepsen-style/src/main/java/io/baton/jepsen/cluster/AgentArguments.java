@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * @param writeMillis the interval between writes while the service considers itself active, or 0 to
  *     write only on activation and on command
  * @param stateDirectory the directory used for proof of death, or empty for none
- * @param leaveMillis the minimum time that the service takes to stop
- * @param troublePercent the percentage of callbacks that are slow or fail
+ * @param stopMillis the minimum time that the service takes to stop
+ * @param faultPercent the percentage of callbacks that are slow or fail
  * @param shardWeight the member's weight in a sharded group, or 0 if the group is not sharded
  * @param machine the host name to report to the cluster, or empty for none
  * @param zone the zone to report to the cluster, or empty for none
@@ -33,8 +33,8 @@ public record AgentArguments(
     long pauseMillis,
     long writeMillis,
     String stateDirectory,
-    long leaveMillis,
-    int troublePercent,
+    long stopMillis,
+    int faultPercent,
     int shardWeight,
     String machine,
     String zone,
@@ -83,7 +83,7 @@ public record AgentArguments(
         false);
   }
 
-  List<String> words() {
+  List<String> toArgs() {
     Map<String, Object> all = new TreeMap<>();
     all.put("endpoints", String.join(",", endpoints));
     all.put("group", group);
@@ -93,8 +93,8 @@ public record AgentArguments(
     all.put("pause-millis", pauseMillis);
     all.put("write-millis", writeMillis);
     all.put("state-directory", stateDirectory);
-    all.put("leave-millis", leaveMillis);
-    all.put("trouble-percent", troublePercent);
+    all.put("leave-millis", stopMillis);
+    all.put("trouble-percent", faultPercent);
     all.put("shard-weight", shardWeight);
     all.put("machine", machine);
     all.put("zone", zone);
@@ -108,8 +108,8 @@ public record AgentArguments(
 
   static AgentArguments parse(String[] args) {
     Map<String, String> all = new TreeMap<>();
-    for (String word : args) {
-      String[] pair = word.split("=", 2);
+    for (String arg : args) {
+      String[] pair = arg.split("=", 2);
       all.put(pair[0], pair[1]);
     }
     return new AgentArguments(

@@ -67,7 +67,7 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
   }
 
   /** Returns a copy whose time is converted to another clock. */
-  AgentEvent at(LongUnaryOperator clock) {
+  AgentEvent withClock(LongUnaryOperator clock) {
     return new AgentEvent(kind, atMillis, clock.applyAsLong(nanos), details);
   }
 
@@ -101,13 +101,13 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
       fields.put(pair.substring(0, equals), pair.substring(equals + 1));
     }
     return new AgentEvent(
-        Kind.valueOf(take(fields, "event").toUpperCase(Locale.ROOT)),
-        Long.parseLong(take(fields, "at")),
-        Long.parseLong(take(fields, "nanos")),
+        Kind.valueOf(removeField(fields, "event").toUpperCase(Locale.ROOT)),
+        Long.parseLong(removeField(fields, "at")),
+        Long.parseLong(removeField(fields, "nanos")),
         fields);
   }
 
-  private static String take(Map<String, String> fields, String name) {
+  private static String removeField(Map<String, String> fields, String name) {
     String value = fields.remove(name);
     if (value == null) {
       throw new IllegalArgumentException("event line has no field " + name);

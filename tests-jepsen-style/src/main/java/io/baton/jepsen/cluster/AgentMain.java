@@ -34,24 +34,24 @@ public final class AgentMain {
   private final EventPrinter events;
   private final RegisterClient register;
   private final FencedService service;
-  private final SimulatedHealth fitness;
+  private final SimulatedHealth health;
   private final AgentExtension extension;
 
   private AgentMain(
       AgentArguments arguments,
       EventPrinter events,
-      BiFunction<AgentArguments, RegisterClient, AgentExtension> extend) {
+      BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory) {
     this.arguments = arguments;
     this.events = events;
     this.register =
         new RegisterClient(
             arguments.register(),
             FencedRegister.writer(arguments.host(), ProcessHandle.current().pid()));
-    this.extension = extend.apply(arguments, register);
-    this.fitness = new SimulatedHealth(events);
+    this.extension = extensionFactory.apply(arguments, register);
+    this.health = new SimulatedHealth(events);
     this.service =
         new FencedService(
-            events, register, extension, arguments.leaveMillis(), arguments.troublePercent());
+            events, register, extension, arguments.stopMillis(), arguments.faultPercent());
   }
 
   /** Runs until it receives {@code close} or standard input is closed. */
@@ -59,32 +59,32 @@ public final class AgentMain {
     run(args, (arguments, register) -> AgentExtension.NONE);
   }
 
-  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extend)
+  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Standard output is reserved for events, so redirect anything that libraries print.
     System.setOut(System.err);
-    new AgentMain(AgentArguments.parse(args), events, extend).run();
+    new AgentMain(AgentArguments.parse(args), events, extensionFactory).run();
     System.exit(0);
   }
 
   private void run() throws IOException {
     try (Agent agent = builder().start()) {
       events.print(AgentEvent.Kind.STARTED, 0, Map.of());
-      daemon(
+      startDaemon(
           "pause-probe", new PauseProbe(arguments.pauseMillis(), service::held, register, events));
       if (arguments.writeMillis() > 0) {
-        daemon("writing", new WriteLoop(arguments.writeMillis(), service::newest, register));
+        startDaemon("writing", new WriteLoop(arguments.writeMillis(), service::newest, register));
       }
       if (arguments.replica()) {
-        daemon("replica", new SimulatedReplica(() -> service.held() != null, agent::position));
+        startDaemon("replica", new SimulatedReplica(() -> service.held() != null, agent::position));
       }
       if (arguments.checked()) {
-        daemon("loop", () -> fitness.goRound(agent));
+        startDaemon("loop", () -> health.runLoop(agent));
       }
       agent.ready();
       events.print(AgentEvent.Kind.READY, 0, Map.of());
-      obey(agent);
+      processCommands(agent);
     }
   }
 
@@ -102,7 +102,7 @@ public final class AgentMain {
           .weight(arguments.shardWeight());
     }
     if (arguments.checked()) {
-      fitness.watchedBy(builder);
+      health.register(builder);
     }
     if (!arguments.stateDirectory().isEmpty()) {
       builder.stateDirectory(Path.of(arguments.stateDirectory()));
@@ -122,44 +122,44 @@ public final class AgentMain {
     }
   }
 
-  static void daemon(String name, Runnable task) {
+  static void startDaemon(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void obey(Agent agent) throws IOException {
+  private void processCommands(Agent agent) throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null && !line.equals("close"); line = in.readLine()) {
       switch (line) {
         case "assert" -> {
-          Lease lease = lastGiven();
+          Lease lease = lastLease();
           String result = PauseProbe.assertActive(lease);
           events.print(AgentEvent.Kind.ASSERTED, lease, Map.of("result", result));
         }
         case "write" -> {
-          Lease lease = lastGiven();
+          Lease lease = lastLease();
           String result = register.write(lease) ? "accepted" : "refused";
           events.print(AgentEvent.Kind.WRITTEN, lease, Map.of("result", result));
         }
         case "resign" -> agent.resign();
-        case "ill" -> fitness.ill(true);
-        case "hang" -> fitness.hung(true);
+        case "ill" -> health.setFailing(true);
+        case "hang" -> health.setStalled(true);
         case "well" -> {
-          fitness.ill(false);
-          fitness.hung(false);
+          health.setFailing(false);
+          health.setStalled(false);
         }
         default -> {
           if (!extension.run(agent, line.split(" ", -1))) {
-            events.problem("unknown command " + line);
+            events.logProblem("unknown command " + line);
           }
         }
       }
     }
   }
 
-  private Lease lastGiven() {
+  private Lease lastLease() {
     return Objects.requireNonNull(service.last(), "the member was never active");
   }
 }

@@ -31,17 +31,17 @@ public final class AgentProcess implements AutoCloseable {
    */
   public record Plan(
       AgentArguments arguments,
-      ProcessLocation site,
+      ProcessLocation location,
       Path directory,
       LongUnaryOperator trueNanos,
       String classPath) {
     /** Creates a plan that uses this process's class path. */
     public Plan(
         AgentArguments arguments,
-        ProcessLocation site,
+        ProcessLocation location,
         Path directory,
         LongUnaryOperator trueNanos) {
-      this(arguments, site, directory, trueNanos, System.getProperty("java.class.path"));
+      this(arguments, location, directory, trueNanos, System.getProperty("java.class.path"));
     }
 
     /** Returns a plan for an agent on the loopback interface. */
@@ -52,7 +52,7 @@ public final class AgentProcess implements AutoCloseable {
 
     /** Returns a copy with another class path. */
     public Plan withClassPath(String other) {
-      return new Plan(arguments, site, directory, trueNanos, other);
+      return new Plan(arguments, location, directory, trueNanos, other);
     }
 
     String member() {
@@ -81,17 +81,17 @@ public final class AgentProcess implements AutoCloseable {
 
   /** Starts the process with {@link AgentMain} or a variant of it, without waiting for it. */
   public static AgentProcess start(Plan plan, Class<?> main) {
-    List<String> command = new ArrayList<>(plan.site().prefix());
+    List<String> command = new ArrayList<>(plan.location().prefix());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
     command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
-    command.addAll(plan.site().jvmOptions());
+    command.addAll(plan.location().jvmOptions());
     command.addAll(List.of("-cp", plan.classPath()));
     command.add(main.getName());
-    command.addAll(plan.arguments().words());
+    command.addAll(plan.arguments().toArgs());
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().putAll(plan.site().environment());
+    builder.environment().putAll(plan.location().environment());
     File log = log(plan).toFile();
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log));
     return new AgentProcess(plan, ChildProcess.start(plan.member(), builder));
@@ -132,21 +132,21 @@ public final class AgentProcess implements AutoCloseable {
    * @throws IllegalStateException if the timeout expires
    */
   public AgentEvent await(
-      String what, Duration patience, int position, Predicate<AgentEvent> wanted)
+      String description, Duration timeout, int position, Predicate<AgentEvent> matcher)
       throws InterruptedException {
     return Await.value(
-        member() + ": " + what,
-        patience,
-        () -> eventsAfter(position).stream().filter(wanted).findFirst());
+        member() + ": " + description,
+        timeout,
+        () -> eventsAfter(position).stream().filter(matcher).findFirst());
   }
 
   /**
    * Waits for an event of the given kind at index {@code position} or later, and returns the first
    * one.
    */
-  public AgentEvent await(AgentEvent.Kind kind, Duration patience, int position)
+  public AgentEvent await(AgentEvent.Kind kind, Duration timeout, int position)
       throws InterruptedException {
-    return await("the event " + kind, patience, position, event -> event.kind() == kind);
+    return await("the event " + kind, timeout, position, event -> event.kind() == kind);
   }
 
   /**
@@ -205,13 +205,13 @@ public final class AgentProcess implements AutoCloseable {
   }
 
   /** Freezes the process with SIGSTOP until the returned suspension is released. */
-  public ProcessSuspension hold() {
-    return process.hold();
+  public ProcessSuspension freeze() {
+    return process.freeze();
   }
 
   /** Returns whether the process is frozen. */
-  public boolean isHeld() {
-    return process.isHeld();
+  public boolean isFrozen() {
+    return process.isFrozen();
   }
 
   /** Releases all freezes and resumes the process with SIGCONT. */
@@ -238,14 +238,14 @@ public final class AgentProcess implements AutoCloseable {
   }
 
   /** Returns the exit code, or empty if the process is still running. */
-  public OptionalInt status() {
-    return process.status();
+  public OptionalInt exitCode() {
+    return process.exitCode();
   }
 
   private void read() {
     try (BufferedReader in = process.process().inputReader()) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        AgentEvent event = AgentEvent.parse(line).at(plan.trueNanos());
+        AgentEvent event = AgentEvent.parse(line).withClock(plan.trueNanos());
         synchronized (events) {
           events.add(event);
         }

@@ -8,26 +8,26 @@ import java.util.function.Supplier;
 
 /** Waits for a condition, with a deadline. */
 public final class Await {
-  private static final long PAUSE_MILLIS = 10;
+  private static final long POLL_INTERVAL_MILLIS = 10;
 
   private Await() {}
 
   /**
    * Polls the condition every 10 ms until it is true.
    *
-   * @param what the awaited condition, which completes the message "timed out after 10 ms waiting
+   * @param description the awaited condition, which completes the message "timed out after 10 ms waiting
    *     for: "
    * @throws IllegalStateException if the timeout expires
    */
-  public static void until(String what, Duration patience, BooleanSupplier condition)
+  public static void until(String description, Duration timeout, BooleanSupplier condition)
       throws InterruptedException {
-    value(what, patience, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    value(description, timeout, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
   /** Polls the source like {@link #until}, and returns the first value that is present. */
-  public static <T> T value(String what, Duration patience, Supplier<Optional<T>> source)
+  public static <T> T value(String description, Duration timeout, Supplier<Optional<T>> source)
       throws InterruptedException {
-    return value(what, patience, Duration.ofMillis(PAUSE_MILLIS), source);
+    return value(description, timeout, Duration.ofMillis(POLL_INTERVAL_MILLIS), source);
   }
 
   /**
@@ -35,9 +35,9 @@ public final class Await {
    * if the source is expensive.
    */
   public static <T> T value(
-      String what, Duration patience, Duration pause, Supplier<Optional<T>> source)
+      String description, Duration timeout, Duration interval, Supplier<Optional<T>> source)
       throws InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       Optional<T> value = source.get();
       if (value.isPresent()) {
@@ -45,9 +45,9 @@ public final class Await {
       }
       if (System.nanoTime() - deadline >= 0) {
         throw new IllegalStateException(
-            "timed out after " + patience.toMillis() + " ms waiting for: " + what);
+            "timed out after " + timeout.toMillis() + " ms waiting for: " + description);
       }
-      TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+      TimeUnit.NANOSECONDS.sleep(interval.toNanos());
     }
   }
 }

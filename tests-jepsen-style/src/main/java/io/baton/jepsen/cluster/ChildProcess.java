@@ -15,18 +15,18 @@ import java.util.concurrent.TimeUnit;
  * this JVM exits are killed. No other process is ever signalled. Thread-safe.
  */
 public final class ChildProcess {
-  private static final Set<Process> LIVING = ConcurrentHashMap.newKeySet();
-  private static final long REAP_SECONDS = 30;
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+  private static final long EXIT_TIMEOUT_SECONDS = 30;
 
   static {
     Runtime.getRuntime()
-        .addShutdownHook(new Thread(() -> LIVING.forEach(Process::destroyForcibly), "reaper"));
+        .addShutdownHook(new Thread(() -> RUNNING.forEach(Process::destroyForcibly), "reaper"));
   }
 
   private final String name;
   private final Process process;
-  private final Set<ProcessSuspension> holds = new HashSet<>();
-  private final List<ProcessThrottle> strobes = new ArrayList<>();
+  private final Set<ProcessSuspension> freezes = new HashSet<>();
+  private final List<ProcessThrottle> throttles = new ArrayList<>();
   private volatile long endNanos;
 
   private ChildProcess(String name, Process process) {
@@ -37,8 +37,8 @@ public final class ChildProcess {
   public static ChildProcess start(String name, ProcessBuilder command) {
     try {
       Process process = command.start();
-      LIVING.removeIf(ended -> !ended.isAlive());
-      LIVING.add(process);
+      RUNNING.removeIf(ended -> !ended.isAlive());
+      RUNNING.add(process);
       ChildProcess child = new ChildProcess(name, process);
       var unused = process.onExit().thenRun(() -> child.endNanos = System.nanoTime());
       return child;
@@ -61,7 +61,7 @@ public final class ChildProcess {
    */
   public void kill9() {
     process.destroyForcibly();
-    awaitEnd();
+    awaitExit();
   }
 
   /** Sends SIGTERM without waiting for the process to exit. */
@@ -72,17 +72,17 @@ public final class ChildProcess {
   /** Sends SIGTERM, waits for the process to exit, and returns its exit code. */
   public int stop() {
     terminate();
-    return awaitEnd();
+    return awaitExit();
   }
 
   /** Sends SIGINT, waits for the process to exit, and returns its exit code. */
   public int interrupt() {
     signal("INT");
-    return awaitEnd();
+    return awaitExit();
   }
 
   /** Returns the exit code, or empty if the process is still running. */
-  OptionalInt status() {
+  OptionalInt exitCode() {
     return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
   }
 
@@ -93,9 +93,9 @@ public final class ChildProcess {
   }
 
   /** Waits up to 30 s for the process to exit, and returns its exit code. */
-  int awaitEnd() {
+  int awaitExit() {
     try {
-      if (process.waitFor(REAP_SECONDS, TimeUnit.SECONDS)) {
+      if (process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         return process.exitValue();
       }
     } catch (InterruptedException e) {
@@ -110,45 +110,45 @@ public final class ChildProcess {
    *
    * @throws IllegalStateException if the process has exited
    */
-  public synchronized ProcessSuspension hold() {
+  public synchronized ProcessSuspension freeze() {
     if (!process.isAlive()) {
       throw new IllegalStateException(name + " is not running");
     }
-    if (holds.isEmpty()) {
-      strobes.forEach(ProcessThrottle::pause);
+    if (freezes.isEmpty()) {
+      throttles.forEach(ProcessThrottle::pause);
       signal("STOP");
     }
-    ProcessHold hold = new ProcessHold();
-    holds.add(hold);
-    return hold;
+    Freeze freeze = new Freeze();
+    freezes.add(freeze);
+    return freeze;
   }
 
-  synchronized boolean isHeld() {
-    return !holds.isEmpty() && process.isAlive();
+  synchronized boolean isFrozen() {
+    return !freezes.isEmpty() && process.isAlive();
   }
 
   /** Releases all freezes and resumes the process with SIGCONT. */
   public synchronized void releaseAll() {
-    if (!holds.isEmpty()) {
-      holds.clear();
-      goOn();
+    if (!freezes.isEmpty()) {
+      freezes.clear();
+      resume();
     }
   }
 
   /** Lets the process run only a tenth of the time until the returned suspension is released. */
   synchronized ProcessSuspension starve() {
-    ProcessThrottle strobe = ProcessThrottle.start(process.pid());
-    if (!holds.isEmpty()) {
-      strobe.pause();
+    ProcessThrottle throttle = ProcessThrottle.start(process.pid());
+    if (!freezes.isEmpty()) {
+      throttle.pause();
     }
-    strobes.add(strobe);
-    return new Starving(strobe);
+    throttles.add(throttle);
+    return new Throttling(throttle);
   }
 
-  private void goOn() {
+  private void resume() {
     if (process.isAlive()) {
       signal("CONT");
-      strobes.forEach(ProcessThrottle::resume);
+      throttles.forEach(ProcessThrottle::resume);
     }
   }
 
@@ -158,41 +158,41 @@ public final class ChildProcess {
     }
   }
 
-  private final class ProcessHold implements ProcessSuspension {
+  private final class Freeze implements ProcessSuspension {
     @Override
     public void release() {
       synchronized (ChildProcess.this) {
-        if (holds.remove(this) && holds.isEmpty()) {
-          goOn();
+        if (freezes.remove(this) && freezes.isEmpty()) {
+          resume();
         }
       }
     }
 
     @Override
-    public boolean during(Runnable action) {
+    public boolean runWhileFrozen(Runnable action) {
       synchronized (ChildProcess.this) {
-        boolean still = holds.contains(this) && process.isAlive();
-        if (still) {
+        boolean frozen = freezes.contains(this) && process.isAlive();
+        if (frozen) {
           action.run();
         }
-        return still;
+        return frozen;
       }
     }
   }
 
-  private final class Starving implements ProcessSuspension {
-    private final ProcessThrottle strobe;
+  private final class Throttling implements ProcessSuspension {
+    private final ProcessThrottle throttle;
 
-    Starving(ProcessThrottle strobe) {
-      this.strobe = strobe;
+    Throttling(ProcessThrottle throttle) {
+      this.throttle = throttle;
     }
 
     @Override
     public void release() {
       synchronized (ChildProcess.this) {
-        if (strobes.remove(strobe)) {
-          strobe.end();
-          if (holds.isEmpty() && process.isAlive()) {
+        if (throttles.remove(throttle)) {
+          throttle.stop();
+          if (freezes.isEmpty() && process.isAlive()) {
             signal("CONT");
           }
         }
@@ -201,7 +201,7 @@ public final class ChildProcess {
 
     /** Returns false, because a throttled process is never guaranteed to be stopped. */
     @Override
-    public boolean during(Runnable action) {
+    public boolean runWhileFrozen(Runnable action) {
       return false;
     }
   }

@@ -23,7 +23,7 @@ public record ClusterPlan(
    * Limits the heap, because many JVMs run at once. All other options are the defaults of {@code
    * bin/baton}.
    */
-  private static final List<String> SMALL = List.of("-Xmx256m");
+  private static final List<String> SMALL_HEAP = List.of("-Xmx256m");
 
   public ClusterPlan {
     flags = List.copyOf(flags);
@@ -44,7 +44,7 @@ public record ClusterPlan(
         coordinators,
         Path.of(home).toAbsolutePath(),
         List.of(),
-        SMALL,
+        SMALL_HEAP,
         CoordinatorPlacement.LOOPBACK);
   }
 

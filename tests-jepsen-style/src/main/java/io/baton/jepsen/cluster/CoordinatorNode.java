@@ -12,65 +12,65 @@ import java.nio.file.Path;
  */
 final class CoordinatorNode implements AutoCloseable {
   private final String id;
-  private final ProcessLocation site;
+  private final ProcessLocation location;
   private final Path dataDirectory;
   private final Path log;
   private volatile ManagedChannel channel;
 
-  CoordinatorNode(String id, ProcessLocation site, Path directory) {
+  CoordinatorNode(String id, ProcessLocation location, Path directory) {
     this.id = id;
-    this.site = site;
+    this.location = location;
     this.dataDirectory = directory.resolve(id);
     this.log = directory.resolve(id + ".log");
-    this.channel = connect(site);
+    this.channel = connect(location);
   }
 
   /**
    * Opens a channel that expects the advertised host name, because the coordinator's certificate is
    * issued for that name.
    */
-  private static ManagedChannel connect(ProcessLocation site) {
+  private static ManagedChannel connect(ProcessLocation location) {
     return new Dialer(Credentials.ofThisProcess())
         .open(
-            NettyChannelBuilder.forAddress(site.harnessHost(), site.apiPort())
-                .overrideAuthority(site.advertisedHost())
+            NettyChannelBuilder.forAddress(location.harnessHost(), location.apiPort())
+                .overrideAuthority(location.advertisedHost())
                 .maxInboundMessageSize(64 << 20));
   }
 
   /** Reopens the channel with this process's current credentials. */
   void reconnect() {
     channel.shutdownNow();
-    channel = connect(site);
+    channel = connect(location);
   }
 
   String id() {
     return id;
   }
 
-  ProcessLocation site() {
-    return site;
+  ProcessLocation location() {
+    return location;
   }
 
   /** Returns the API address that the other child processes use. */
   String apiAddress() {
-    return site.advertisedHost() + ":" + site.apiPort();
+    return location.advertisedHost() + ":" + location.apiPort();
   }
 
   /** Returns the API address that the harness uses. */
   String harnessAddress() {
-    return site.harnessHost() + ":" + site.apiPort();
+    return location.harnessHost() + ":" + location.apiPort();
   }
 
   String httpAddress() {
-    return site.harnessHost() + ":" + site.httpPort();
+    return location.harnessHost() + ":" + location.httpPort();
   }
 
   String raftAddress() {
-    return site.advertisedHost() + ":" + site.raftPort();
+    return location.advertisedHost() + ":" + location.raftPort();
   }
 
   String advertisedHttpAddress() {
-    return site.advertisedHost() + ":" + site.httpPort();
+    return location.advertisedHost() + ":" + location.httpPort();
   }
 
   /** Returns this coordinator's entry in the shared configuration file. */
@@ -78,14 +78,14 @@ final class CoordinatorNode implements AutoCloseable {
     return "  - id: "
         + id
         + "\n"
-        + endpoint("api", site.apiPort())
-        + endpoint("http", site.httpPort())
-        + endpoint("raft", site.raftPort());
+        + endpoint("api", location.apiPort())
+        + endpoint("http", location.httpPort())
+        + endpoint("raft", location.raftPort());
   }
 
   private String endpoint(String name, int port) {
     return "    %s: {bind: \"%s:%d\", advertise: \"%s:%d\"}\n"
-        .formatted(name, site.bindHost(), port, site.advertisedHost(), port);
+        .formatted(name, location.bindHost(), port, location.advertisedHost(), port);
   }
 
   Path dataDirectory() {

@@ -10,14 +10,14 @@ public interface CoordinatorPlacement {
   CoordinatorPlacement LOOPBACK = CoordinatorPlacement::onLoopback;
 
   /** Returns the locations of the given coordinators, in the same order. */
-  List<ProcessLocation> sites(List<String> ids);
+  List<ProcessLocation> locations(List<String> ids);
 
   private static List<ProcessLocation> onLoopback(List<String> ids) {
     List<Integer> ports = FreePorts.free(3 * ids.size());
-    List<ProcessLocation> sites = new ArrayList<>();
+    List<ProcessLocation> locations = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
-      sites.add(ProcessLocation.loopback(ports.subList(3 * i, 3 * i + 3)));
+      locations.add(ProcessLocation.loopback(ports.subList(3 * i, 3 * i + 3)));
     }
-    return sites;
+    return locations;
   }
 }

@@ -27,8 +27,8 @@ public final class CpuShare implements AutoCloseable {
    * unavailable.
    */
   public static Optional<CpuShare> of(int percent) {
-    boolean first = Files.exists(GROUPS.resolve("cpu/cpu.cfs_quota_us"));
-    Path parent = first ? GROUPS.resolve("cpu") : GROUPS;
+    boolean version1 = Files.exists(GROUPS.resolve("cpu/cpu.cfs_quota_us"));
+    Path parent = version1 ? GROUPS.resolve("cpu") : GROUPS;
     CpuShare share = new CpuShare(parent.resolve("baton-" + UUID.randomUUID()));
     int quota = PERIOD_MICROS / 100 * percent;
     try {
@@ -37,7 +37,7 @@ public final class CpuShare implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      if (first) {
+      if (version1) {
         share.write("cpu.cfs_period_us", "" + PERIOD_MICROS);
         share.write("cpu.cfs_quota_us", "" + quota);
         share.write("cpu.shares", "10240");
@@ -53,7 +53,7 @@ public final class CpuShare implements AutoCloseable {
   }
 
   /** Moves a process into the control group. Children that it starts later inherit the limit. */
-  public void hold(long pid) {
+  public void addProcess(long pid) {
     try {
       write("cgroup.procs", "" + pid);
     } catch (IOException e) {

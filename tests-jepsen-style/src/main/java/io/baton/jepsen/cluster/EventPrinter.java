@@ -34,7 +34,7 @@ final class EventPrinter {
   }
 
   /** Writes a problem to standard error, which goes to the process's log file. */
-  void problem(String text) {
+  void logProblem(String text) {
     System.err.println("problem: " + text);
   }
 }

@@ -32,7 +32,7 @@ public final class FencedRegister implements AutoCloseable {
    *
    * @param arrivedNanos the arrival time on this process's clock
    * @param slot the slot of the group that owns this register
-   * @param believedNanos when the writer found its lease valid, on the writer's clock, or 0 if it
+   * @param validAtNanos when the writer found its lease valid, on the writer's clock, or 0 if it
    *     did not check
    */
   public record Attempt(
@@ -40,11 +40,11 @@ public final class FencedRegister implements AutoCloseable {
       String writer,
       int slot,
       long epoch,
-      long believedNanos,
+      long validAtNanos,
       boolean accepted) {
     /** Returns the host part of the writer's name. */
     public String host() {
-      return writer.substring(0, writer.indexOf(BEFORE_PROCESS));
+      return writer.substring(0, writer.indexOf(PID_SEPARATOR));
     }
   }
 
@@ -53,12 +53,12 @@ public final class FencedRegister implements AutoCloseable {
     static final Newest NONE = new Newest(0, "");
   }
 
-  private static final char BEFORE_PROCESS = '#';
+  private static final char PID_SEPARATOR = '#';
 
   private final ServerSocket server;
   private final Consumer<Attempt> listener;
   private final List<Write> writes = new ArrayList<>();
-  private final List<String> broken = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
   private final Map<Integer, Newest> newest = new HashMap<>();
 
   private FencedRegister(ServerSocket server, Consumer<Attempt> listener) {
@@ -68,7 +68,7 @@ public final class FencedRegister implements AutoCloseable {
 
   /** Returns the writer name of a process. */
   static String writer(String host, long pid) {
-    return host + BEFORE_PROCESS + pid;
+    return host + PID_SEPARATOR + pid;
   }
 
   /** Listens on a free port of the loopback interface. */
@@ -85,7 +85,7 @@ public final class FencedRegister implements AutoCloseable {
     try {
       FencedRegister register =
           new FencedRegister(new ServerSocket(0, 50, InetAddress.getByName(host)), listener);
-      daemon("register", register::accept);
+      startDaemon("register", register::accept);
       return register;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -103,18 +103,18 @@ public final class FencedRegister implements AutoCloseable {
   }
 
   /** Describes each case in which two processes wrote under the same epoch. */
-  public synchronized List<String> broken() {
-    return List.copyOf(broken);
+  public synchronized List<String> violations() {
+    return List.copyOf(violations);
   }
 
   private synchronized boolean write(String line) {
-    String[] words = line.split(" ", 4);
-    int slot = Integer.parseInt(words[0]);
-    long epoch = Long.parseLong(words[1]);
-    String writer = words[2];
+    String[] fields = line.split(" ", 4);
+    int slot = Integer.parseInt(fields[0]);
+    long epoch = Long.parseLong(fields[1]);
+    String writer = fields[2];
     boolean accepted = fence(slot, epoch, writer);
     listener.accept(
-        new Attempt(System.nanoTime(), writer, slot, epoch, Long.parseLong(words[3]), accepted));
+        new Attempt(System.nanoTime(), writer, slot, epoch, Long.parseLong(fields[3]), accepted));
     return accepted;
   }
 
@@ -124,7 +124,7 @@ public final class FencedRegister implements AutoCloseable {
       return false;
     }
     if (epoch == before.epoch && !writer.equals(before.writer)) {
-      broken.add("epoch " + epoch + " was used by " + before.writer + " and " + writer);
+      violations.add("epoch " + epoch + " was used by " + before.writer + " and " + writer);
     }
     newest.put(slot, new Newest(epoch, writer));
     writes.add(new Write(System.nanoTime(), epoch, writer));
@@ -136,7 +136,7 @@ public final class FencedRegister implements AutoCloseable {
       try {
         Socket socket = server.accept();
         socket.setTcpNoDelay(true);
-        daemon("register-client", () -> serve(socket));
+        startDaemon("register-client", () -> serve(socket));
       } catch (IOException closed) {
         return;
       }
@@ -157,7 +157,7 @@ public final class FencedRegister implements AutoCloseable {
     }
   }
 
-  private static void daemon(String name, Runnable task) {
+  private static void startDaemon(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     thread.start();

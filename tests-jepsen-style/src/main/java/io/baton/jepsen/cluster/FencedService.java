@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * callbacks is slow or fails.
  */
 final class FencedService implements RoleListener, ShardListener {
-  private static final int LONGEST_MILLIS = 8_000;
+  private static final int MAX_DELAY_MILLIS = 8_000;
 
   private final EventPrinter events;
   private final RegisterClient register;
   private final AgentExtension extension;
-  private final long leaveMillis;
-  private final int troublePercent;
+  private final long stopMillis;
+  private final int faultPercent;
   private final Map<Integer, Lease> newest = new TreeMap<>();
   private final Map<Integer, Lease> held = new TreeMap<>();
   private volatile @Nullable Lease last;
@@ -33,13 +33,13 @@ final class FencedService implements RoleListener, ShardListener {
       EventPrinter events,
       RegisterClient register,
       AgentExtension extension,
-      long leaveMillis,
-      int troublePercent) {
+      long stopMillis,
+      int faultPercent) {
     this.events = events;
     this.register = register;
     this.extension = extension;
-    this.leaveMillis = leaveMillis;
-    this.troublePercent = troublePercent;
+    this.stopMillis = stopMillis;
+    this.faultPercent = faultPercent;
   }
 
   /** Returns the most recently granted lease, even if it has ended. */
@@ -59,13 +59,13 @@ final class FencedService implements RoleListener, ShardListener {
     return held.values().stream().findFirst().orElse(null);
   }
 
-  private synchronized void take(Lease lease) {
+  private synchronized void addLease(Lease lease) {
     newest.put(lease.slot(), lease);
     held.put(lease.slot(), lease);
     last = lease;
   }
 
-  private synchronized void drop(Lease lease) {
+  private synchronized void removeLease(Lease lease) {
     held.remove(lease.slot());
   }
 
@@ -78,14 +78,14 @@ final class FencedService implements RoleListener, ShardListener {
   public void onAssigned(List<Lease> leases) throws IOException, InterruptedException {
     for (Lease lease : leases) {
       events.print(AgentEvent.Kind.ACTIVATING, lease, Map.of());
-      take(lease);
+      addLease(lease);
     }
     Map<Integer, String> fences = new TreeMap<>();
     for (Lease lease : leases) {
       fences.put(lease.slot(), register.write(lease) ? "accepted" : "refused");
     }
-    if (isInTrouble()) {
-      dawdle();
+    if (shouldInjectFault()) {
+      sleepRandomly();
       if (ThreadLocalRandom.current().nextBoolean()) {
         throw new IOException("simulated activation failure");
       }
@@ -108,17 +108,17 @@ final class FencedService implements RoleListener, ShardListener {
 
   @Override
   public void onRevoked(List<Lease> leases, Cause cause) throws InterruptedException {
-    Map<String, String> why = Map.of("cause", cause.toString());
+    Map<String, String> details = Map.of("cause", cause.toString());
     for (Lease lease : leases) {
-      events.print(AgentEvent.Kind.PASSIVATING, lease, why);
-      drop(lease);
+      events.print(AgentEvent.Kind.PASSIVATING, lease, details);
+      removeLease(lease);
     }
-    Map<String, String> outcome = new TreeMap<>(why);
+    Map<String, String> outcome = new TreeMap<>(details);
     try {
-      TimeUnit.MILLISECONDS.sleep(leaveMillis);
+      TimeUnit.MILLISECONDS.sleep(stopMillis);
       extension.stop(leases);
-      if (isInTrouble()) {
-        dawdle();
+      if (shouldInjectFault()) {
+        sleepRandomly();
       }
     } catch (InterruptedException e) {
       outcome.put("interrupted", "true");
@@ -128,11 +128,11 @@ final class FencedService implements RoleListener, ShardListener {
     }
   }
 
-  private boolean isInTrouble() {
-    return ThreadLocalRandom.current().nextInt(100) < troublePercent;
+  private boolean shouldInjectFault() {
+    return ThreadLocalRandom.current().nextInt(100) < faultPercent;
   }
 
-  private static void dawdle() throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(LONGEST_MILLIS));
+  private static void sleepRandomly() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(MAX_DELAY_MILLIS));
   }
 }

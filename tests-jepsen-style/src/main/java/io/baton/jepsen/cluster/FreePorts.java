@@ -35,7 +35,7 @@ public final class FreePorts {
   }
 
   /** Returns the first of the given number of consecutive free ports. */
-  public static int neighbours(int count) {
+  public static int consecutive(int count) {
     for (int tries = 0; tries < 10_000; tries++) {
       int first = ThreadLocalRandom.current().nextInt(FIRST, LAST - count);
       if (IntStream.range(first, first + count).allMatch(FreePorts::isFree)) {

@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
  * thread controls a cluster.
  */
 public final class LocalCluster implements AutoCloseable {
-  private static final Duration START = Duration.ofSeconds(90);
-  private static final Duration GLANCE = Duration.ofMillis(500);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration LOCAL_STATUS_TIMEOUT = Duration.ofMillis(500);
 
   private final ClusterPlan plan;
   private final Path directory;
@@ -51,7 +51,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Chooses ports and writes the configuration, but starts no coordinator. */
   public static LocalCluster prepared(ClusterPlan plan) {
-    return prepared(plan, TemporaryDirectories.temporary("baton-cluster."));
+    return prepared(plan, TemporaryDirectories.create("baton-cluster."));
   }
 
   /** Prepares a cluster in the given directory, which is deleted when the cluster is closed. */
@@ -61,7 +61,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts every coordinator, and waits until all of them are serving. */
   public static LocalCluster started(ClusterPlan plan) throws InterruptedException {
-    return started(plan, TemporaryDirectories.temporary("baton-cluster."));
+    return started(plan, TemporaryDirectories.create("baton-cluster."));
   }
 
   /** Starts a cluster in the given directory, which is deleted when the cluster is closed. */
@@ -93,9 +93,9 @@ public final class LocalCluster implements AutoCloseable {
         IntStream.rangeClosed(nodes.size() + 1, nodes.size() + more)
             .mapToObj(i -> "n" + i)
             .toList();
-    List<ProcessLocation> sites = plan.placement().sites(ids);
+    List<ProcessLocation> locations = plan.placement().locations(ids);
     for (int i = 0; i < more; i++) {
-      nodes.add(new CoordinatorNode(ids.get(i), sites.get(i), directory));
+      nodes.add(new CoordinatorNode(ids.get(i), locations.get(i), directory));
     }
   }
 
@@ -116,8 +116,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Sets additional flags that this coordinator uses from its next start on. */
-  public void configure(int index, List<String> own) {
-    flags.put(index, own);
+  public void configure(int index, List<String> extraFlags) {
+    flags.put(index, extraFlags);
   }
 
   /** Reopens the harness's channels with this process's current credentials. */
@@ -131,7 +131,7 @@ public final class LocalCluster implements AutoCloseable {
       throw new IllegalStateException(id(index) + " is already running");
     }
     CoordinatorNode node = nodes.get(index);
-    List<String> command = new ArrayList<>(node.site().prefix());
+    List<String> command = new ArrayList<>(node.location().prefix());
     command.add(homes.getOrDefault(index, plan.home()).resolve("bin/baton").toString());
     command.addAll(List.of("server", "--config", config().toString()));
     command.addAll(List.of("--node.id=" + node.id(), "--node.data-dir=" + node.dataDirectory()));
@@ -140,9 +140,9 @@ public final class LocalCluster implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     List<String> options = new ArrayList<>(plan.jvmOptions());
     options.add("-Djava.io.tmpdir=" + temporaryDirectory());
-    options.addAll(node.site().jvmOptions());
+    options.addAll(node.location().jvmOptions());
     builder.environment().put("BATON_JAVA_OPTS", String.join(" ", options));
-    builder.environment().putAll(node.site().environment());
+    builder.environment().putAll(node.location().environment());
     builder
         .redirectErrorStream(true)
         .redirectInput(new File("/dev/null"))
@@ -156,13 +156,13 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Freezes the coordinator with SIGSTOP until the returned suspension is released. */
-  public ProcessSuspension hold(int index) {
-    return process(index).hold();
+  public ProcessSuspension freeze(int index) {
+    return process(index).freeze();
   }
 
   /** Returns whether the coordinator is frozen. */
-  public boolean isHeld(int index) {
-    return process(index).isHeld();
+  public boolean isFrozen(int index) {
+    return process(index).isFrozen();
   }
 
   /** Releases all freezes and resumes the coordinator with SIGCONT. */
@@ -191,7 +191,7 @@ public final class LocalCluster implements AutoCloseable {
    */
   public OptionalInt status(int index) {
     ChildProcess process = processes.get(index);
-    return process == null ? OptionalInt.empty() : process.status();
+    return process == null ? OptionalInt.empty() : process.exitCode();
   }
 
   /** Sends SIGTERM, waits for the process to exit, and returns its exit code. */
@@ -226,13 +226,13 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Waits up to 90 s until every started coordinator is serving and a leader is confirmed. */
   public void awaitServing() throws InterruptedException {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     for (int i = 0; i < nodes.size(); i++) {
       if (processes.containsKey(i)) {
-        awaitServing(i, START.minusNanos(System.nanoTime() - begun));
+        awaitServing(i, START_TIMEOUT.minusNanos(System.nanoTime() - startNanos));
       }
     }
-    awaitLeader(START.minusNanos(System.nanoTime() - begun));
+    awaitLeader(START_TIMEOUT.minusNanos(System.nanoTime() - startNanos));
   }
 
   /**
@@ -241,10 +241,10 @@ public final class LocalCluster implements AutoCloseable {
    * @throws IllegalStateException if the timeout expires or the process has exited; the message
    *     names the log file
    */
-  public void awaitServing(int index, Duration patience) throws InterruptedException {
+  public void awaitServing(int index, Duration timeout) throws InterruptedException {
     Await.until(
         id(index) + " to serve; its log is " + nodes.get(index).log(),
-        patience,
+        timeout,
         () -> {
           if (!isRunning(index)) {
             keepFiles();
@@ -272,19 +272,19 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Waits until the {@link #leader} serves a linearizable read, and returns its index. */
-  public int awaitLeader(Duration patience) throws InterruptedException {
+  public int awaitLeader(Duration timeout) throws InterruptedException {
     return Await.value(
         "a leader",
-        patience,
+        timeout,
         () -> {
           OptionalInt leader = leader();
-          return leader.isPresent() && confirms(leader.getAsInt())
+          return leader.isPresent() && confirmsLeadership(leader.getAsInt())
               ? Optional.of(leader.getAsInt())
               : Optional.empty();
         });
   }
 
-  private boolean confirms(int index) {
+  private boolean confirmsLeadership(int index) {
     try {
       admin(index, Duration.ofSeconds(2)).getStatus(GetStatusRequest.getDefaultInstance());
       return true;
@@ -300,8 +300,8 @@ public final class LocalCluster implements AutoCloseable {
   public Optional<GetStatusResponse> localStatus(int index) {
     try {
       return Optional.of(
-          admin(index, GLANCE).getStatus(GetStatusRequest.newBuilder().setLocal(true).build()));
-    } catch (StatusRuntimeException silent) {
+          admin(index, LOCAL_STATUS_TIMEOUT).getStatus(GetStatusRequest.newBuilder().setLocal(true).build()));
+    } catch (StatusRuntimeException unavailable) {
       return Optional.empty();
     }
   }
@@ -407,7 +407,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private void writeConfig() {
-    boolean exposed = nodes.stream().anyMatch(node -> !node.site().bindHost().startsWith("127."));
+    boolean exposed = nodes.stream().anyMatch(node -> !node.location().bindHost().startsWith("127."));
     StringBuilder text = new StringBuilder("cluster: trials\n");
     text.append("insecure: ").append(exposed).append("\ncoordinators:\n");
     nodes.forEach(node -> text.append(node.configuration()));

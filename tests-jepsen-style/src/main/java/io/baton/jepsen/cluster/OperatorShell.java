@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * path.
  */
 public record OperatorShell(Path home, Path directory, Map<String, String> environment) {
-  private static final long PATIENCE_MINUTES = 3;
+  private static final long TIMEOUT_MINUTES = 3;
 
   /** Returns a shell in the cluster's directory, which contains {@code baton.yaml}. */
   public static OperatorShell of(LocalCluster cluster) {
@@ -60,8 +60,8 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
    * Runs the first shell code block under the given heading of a page in the manual, and returns
    * its output.
    */
-  public String follow(String page, String heading) throws InterruptedException {
-    return type(lines(page, heading));
+  public String runFromManual(String page, String heading) throws InterruptedException {
+    return run(lines(page, heading));
   }
 
   /**
@@ -69,7 +69,7 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
    *
    * @throws IllegalStateException if a command fails or times out
    */
-  public String type(String lines) throws InterruptedException {
+  public String run(String lines) throws InterruptedException {
     Path output = directory.resolve("console.log");
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-ec", lines)
@@ -80,13 +80,13 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
     shell.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
     Process process = ChildProcess.start("console", shell).process();
     try {
-      boolean well =
-          process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
-      String said = Files.readString(output);
-      if (!well) {
-        throw new IllegalStateException(lines + "\nfailed:\n" + said);
+      boolean succeeded =
+          process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+      String text = Files.readString(output);
+      if (!succeeded) {
+        throw new IllegalStateException(lines + "\nfailed:\n" + text);
       }
-      return said;
+      return text;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

@@ -57,7 +57,7 @@ final class PauseProbe implements Runnable {
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     } catch (IOException registerGone) {
-      events.problem("cannot reach the register: " + registerGone.getMessage());
+      events.logProblem("cannot reach the register: " + registerGone.getMessage());
     }
   }
 

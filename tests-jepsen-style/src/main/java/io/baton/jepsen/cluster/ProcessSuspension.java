@@ -10,5 +10,5 @@ public interface ProcessSuspension {
   void release();
 
   /** Runs the action if the process is still frozen, and returns whether it ran. */
-  boolean during(Runnable action);
+  boolean runWhileFrozen(Runnable action);
 }

@@ -49,7 +49,7 @@ final class ProcessThrottle {
   }
 
   /** Stops the throttling. The target process is left either running or stopped. */
-  void end() {
+  void stop() {
     shell.destroyForcibly();
     try {
       shell.waitFor();

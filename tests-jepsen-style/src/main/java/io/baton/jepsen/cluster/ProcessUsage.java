@@ -22,7 +22,7 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
   /** Assumes that USER_HZ is 100, as it is on all common Linux platforms. */
   private static final long MILLIS_PER_JIFFY = 10;
 
-  private static final int KINDS_NAMED = 5;
+  private static final int MAX_THREAD_KINDS = 5;
 
   /**
    * Reads the usage of a process.
@@ -46,7 +46,7 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
   }
 
   /** Returns the total CPU time of this process's children that have exited. */
-  public static long endedChildrenMillis() {
+  public static long exitedChildrenCpuMillis() {
     try {
       List<String> fields = stat(Path.of("/proc/self"));
       return (Long.parseLong(fields.get(13)) + Long.parseLong(fields.get(14))) * MILLIS_PER_JIFFY;
@@ -78,7 +78,7 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
     }
     return kinds.entrySet().stream()
         .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-        .limit(KINDS_NAMED)
+        .limit(MAX_THREAD_KINDS)
         .map(kind -> kind.getValue() + " " + kind.getKey())
         .collect(Collectors.joining(", "));
   }

@@ -36,14 +36,14 @@ final class RegisterClient {
    * Writes to the lease's slot, and includes the local time at which the service found the lease
    * valid.
    */
-  synchronized boolean write(Lease lease, long believedNanos) throws IOException {
+  synchronized boolean write(Lease lease, long validAtNanos) throws IOException {
     Connection current = connection;
     if (current == null) {
       current = new Connection(new Socket(host, port));
       connection = current;
     }
     try {
-      return current.write(lease.slot() + " " + lease.epoch() + " " + writer + " " + believedNanos);
+      return current.write(lease.slot() + " " + lease.epoch() + " " + writer + " " + validAtNanos);
     } catch (IOException broken) {
       connection = null;
       current.socket.close();
@@ -67,11 +67,11 @@ final class RegisterClient {
 
     boolean write(String line) throws IOException {
       out.println(line);
-      String answer = in.readLine();
-      if (answer == null) {
+      String response = in.readLine();
+      if (response == null) {
         throw new EOFException("the register closed the connection");
       }
-      return answer.equals("accepted");
+      return response.equals("accepted");
     }
   }
 }

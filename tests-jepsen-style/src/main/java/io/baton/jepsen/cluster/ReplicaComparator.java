@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Compares the coordinators' states, which must be equal at the same applied index. */
 public final class ReplicaComparator {
-  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
   private ReplicaComparator() {}
 
@@ -23,28 +23,28 @@ public final class ReplicaComparator {
    * @return each coordinator's status at that index, including its state hash
    * @throws IllegalStateException if the timeout expires
    */
-  public static List<GetStatusResponse> atOneEntry(
-      LocalCluster cluster, Collection<Integer> nodes, Duration patience)
+  public static List<GetStatusResponse> atSameIndex(
+      LocalCluster cluster, Collection<Integer> nodes, Duration timeout)
       throws InterruptedException {
     return Await.value(
         "all coordinators to reach the same applied index",
-        patience,
-        () -> statuses(cluster, nodes).filter(ReplicaComparator::isOneIndex));
+        timeout,
+        () -> statuses(cluster, nodes).filter(ReplicaComparator::haveSameIndex));
   }
 
   /** Returns whether all state hashes are equal. */
-  public static boolean areEqual(List<GetStatusResponse> atOneEntry) {
-    return atOneEntry.stream().map(GetStatusResponse::getStateHash).distinct().count() == 1;
+  public static boolean areEqual(List<GetStatusResponse> atSameIndex) {
+    return atSameIndex.stream().map(GetStatusResponse::getStateHash).distinct().count() == 1;
   }
 
   /** Lists each coordinator with its state hash. */
-  public static String words(List<GetStatusResponse> atOneEntry) {
-    return atOneEntry.stream()
+  public static String describe(List<GetStatusResponse> atSameIndex) {
+    return atSameIndex.stream()
         .map(s -> s.getAnsweredBy() + " " + s.getStateHash().substring(0, 16))
         .collect(Collectors.joining(", "));
   }
 
-  private static boolean isOneIndex(List<GetStatusResponse> statuses) {
+  private static boolean haveSameIndex(List<GetStatusResponse> statuses) {
     return statuses.stream().map(GetStatusResponse::getAppliedIndex).distinct().count() == 1;
   }
 
@@ -58,14 +58,14 @@ public final class ReplicaComparator {
       try {
         GetStatusResponse status =
             cluster
-                .admin(node, CALL)
+                .admin(node, CALL_TIMEOUT)
                 .getStatus(
                     GetStatusRequest.newBuilder().setLocal(true).setWithStateHash(true).build());
         if (status.getLeaderId().isEmpty()) {
           return Optional.empty();
         }
         statuses.add(status);
-      } catch (StatusRuntimeException silent) {
+      } catch (StatusRuntimeException unavailable) {
         return Optional.empty();
       }
     }

@@ -11,41 +11,41 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class SchedulingDelayProbe implements AutoCloseable {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private final AtomicLong worstNanos = new AtomicLong();
+  private final AtomicLong maxDelayNanos = new AtomicLong();
   private volatile long due;
-  private final Thread thread = new Thread(this::watch, "canary");
+  private final Thread thread = new Thread(this::measure, "canary");
 
   private SchedulingDelayProbe() {}
 
   /** Starts the probe. */
   public static SchedulingDelayProbe start() {
-    SchedulingDelayProbe canary = new SchedulingDelayProbe();
-    canary.due = System.nanoTime() + STEP_NANOS;
-    canary.thread.setDaemon(true);
-    canary.thread.start();
-    return canary;
+    SchedulingDelayProbe probe = new SchedulingDelayProbe();
+    probe.due = System.nanoTime() + STEP_NANOS;
+    probe.thread.setDaemon(true);
+    probe.thread.start();
+    return probe;
   }
 
   /** Resets the maximum delay. */
-  public void begin() {
-    worstNanos.set(0);
+  public void reset() {
+    maxDelayNanos.set(0);
   }
 
   /**
-   * Returns the maximum delay since {@link #begin} in milliseconds, including a delay that is still
+   * Returns the maximum delay since {@link #reset} in milliseconds, including a delay that is still
    * in progress.
    */
-  public double worstMillis() {
-    long lasting = System.nanoTime() - due;
-    return Math.max(worstNanos.get(), lasting) / 1e6;
+  public double maxDelayMillis() {
+    long currentDelay = System.nanoTime() - due;
+    return Math.max(maxDelayNanos.get(), currentDelay) / 1e6;
   }
 
-  private void watch() {
+  private void measure() {
     try {
       while (true) {
         due = System.nanoTime() + STEP_NANOS;
         TimeUnit.NANOSECONDS.sleep(STEP_NANOS);
-        worstNanos.accumulateAndGet(System.nanoTime() - due, Math::max);
+        maxDelayNanos.accumulateAndGet(System.nanoTime() - due, Math::max);
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();

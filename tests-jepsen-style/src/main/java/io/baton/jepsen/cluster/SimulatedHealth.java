@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class SimulatedHealth {
   private static final String LOOP = "loop";
-  private static final int FALL = 2;
-  private static final CheckSettings OFTEN =
+  private static final int FAILURE_THRESHOLD = 2;
+  private static final CheckSettings CHECK_SETTINGS =
       CheckSettings.DEFAULT
           .every(Duration.ofMillis(500))
           .within(Duration.ofMillis(500))
-          .counts(1, FALL);
-  private static final Duration OLDEST = Duration.ofSeconds(3);
-  private static final long ROUND_MILLIS = 200;
+          .counts(1, FAILURE_THRESHOLD);
+  private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(3);
+  private static final long LOOP_INTERVAL_MILLIS = 200;
 
   private final EventPrinter events;
   private volatile boolean failing;
@@ -33,37 +33,37 @@ final class SimulatedHealth {
   }
 
   /** Registers the check and the loop with the agent's group. */
-  void watchedBy(AgentBuilder builder) {
-    builder.check("fit", this::check, OFTEN).progress(LOOP, OLDEST);
+  void register(AgentBuilder builder) {
+    builder.check("fit", this::check, CHECK_SETTINGS).progress(LOOP, PROGRESS_TIMEOUT);
   }
 
   private void check() {
     if (!failing) {
       failures.set(0);
     } else {
-      if (failures.incrementAndGet() == FALL) {
+      if (failures.incrementAndGet() == FAILURE_THRESHOLD) {
         events.print(AgentEvent.Kind.ILL, 0, Map.of());
       }
       throw new IllegalStateException("simulated health check failure");
     }
   }
 
-  void ill(boolean now) {
-    failing = now;
+  void setFailing(boolean value) {
+    failing = value;
   }
 
-  void hung(boolean now) {
-    stalled = now;
+  void setStalled(boolean value) {
+    stalled = value;
   }
 
   /** Runs the monitored loop, which reports progress unless it is stalled. */
-  void goRound(Agent agent) {
+  void runLoop(Agent agent) {
     try {
       while (true) {
         if (!stalled) {
           agent.progress(LOOP);
         }
-        TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(LOOP_INTERVAL_MILLIS);
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();

@@ -17,10 +17,10 @@ import java.util.function.LongConsumer;
  */
 final class SimulatedReplica implements Runnable {
   private static final Path UPTIME = Path.of("/proc/uptime");
-  private static final long EVERY_MILLIS = 200;
-  private static final int CLOSELY = 300;
-  private static final int SELDOM = 120;
-  private static final long LONGEST_STALL_MILLIS = 8_000;
+  private static final long INTERVAL_MILLIS = 200;
+  private static final int MAX_NORMAL_LAG = 300;
+  private static final int STALL_ONE_IN = 120;
+  private static final long MAX_STALL_MILLIS = 8_000;
 
   private final BooleanSupplier active;
   private final LongConsumer report;
@@ -38,11 +38,11 @@ final class SimulatedReplica implements Runnable {
       while (true) {
         long head = bootMillis();
         position =
-            Math.max(position, active.getAsBoolean() ? head : head - random.nextInt(CLOSELY));
+            Math.max(position, active.getAsBoolean() ? head : head - random.nextInt(MAX_NORMAL_LAG));
         report.accept(position);
-        boolean stalls = !active.getAsBoolean() && random.nextInt(SELDOM) == 0;
+        boolean stalls = !active.getAsBoolean() && random.nextInt(STALL_ONE_IN) == 0;
         TimeUnit.MILLISECONDS.sleep(
-            EVERY_MILLIS + (stalls ? random.nextLong(LONGEST_STALL_MILLIS) : 0));
+            INTERVAL_MILLIS + (stalls ? random.nextLong(MAX_STALL_MILLIS) : 0));
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();

@@ -41,13 +41,13 @@ public final class SlowAgentMain implements AgentExtension {
   }
 
   @Override
-  public boolean run(Agent agent, String[] words) {
-    switch (words[0]) {
+  public boolean run(Agent agent, String[] args) {
+    switch (args[0]) {
       case "fail" -> agent.fail(group, "requested by the test");
       case "slow-stop" ->
-          nextStop.set(new Plan(Long.parseLong(words[1]), words[2].equals("exclusive")));
+          nextStop.set(new Plan(Long.parseLong(args[1]), args[2].equals("exclusive")));
       case "slow-task" ->
-          AgentMain.daemon("slow-task", () -> runTask(agent, Long.parseLong(words[1])));
+          AgentMain.startDaemon("slow-task", () -> runTask(agent, Long.parseLong(args[1])));
       default -> {
         return false;
       }

@@ -47,12 +47,12 @@ public final class SmallDisk implements AutoCloseable {
             StandardOpenOption.WRITE,
             StandardOpenOption.APPEND)) {
       ByteBuffer zeros = ByteBuffer.allocate(STEP_BYTES);
-      while (free() > freeBytes) {
-        zeros.clear().limit((int) Math.min(STEP_BYTES, free() - freeBytes));
+      while (usableBytes() > freeBytes) {
+        zeros.clear().limit((int) Math.min(STEP_BYTES, usableBytes() - freeBytes));
         file.write(zeros);
       }
     } catch (IOException full) {
-      if (free() > freeBytes) {
+      if (usableBytes() > freeBytes) {
         throw new UncheckedIOException(full);
       }
     }
@@ -68,7 +68,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** Returns the free space in bytes. */
-  public long free() {
+  public long usableBytes() {
     try {
       return Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {

@@ -14,7 +14,7 @@ public final class TemporaryDirectories {
   private TemporaryDirectories() {}
 
   /** Creates a directory in the system's temporary directory. */
-  public static Path temporary(String prefix) {
+  public static Path create(String prefix) {
     try {
       return Files.createTempDirectory(prefix).toRealPath();
     } catch (IOException e) {
@@ -41,10 +41,10 @@ public final class TemporaryDirectories {
    * Copies the directory's files that have the given suffix, without descending into
    * subdirectories. Creates the target directory if necessary.
    */
-  public static void copy(Path directory, String ending, Path to) {
+  public static void copy(Path directory, String suffix, Path to) {
     try (Stream<Path> files = Files.list(directory)) {
       Files.createDirectories(to);
-      for (Path file : files.filter(f -> f.toString().endsWith(ending)).toList()) {
+      for (Path file : files.filter(f -> f.toString().endsWith(suffix)).toList()) {
         Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     } catch (IOException e) {

@@ -16,12 +16,12 @@ import java.util.function.Supplier;
  * coordinator, writes continue without that time, because only fencing is guaranteed in that state.
  */
 final class WriteLoop implements Runnable {
-  private final long everyMillis;
+  private final long intervalMillis;
   private final Supplier<List<Lease>> newest;
   private final RegisterClient register;
 
-  WriteLoop(long everyMillis, Supplier<List<Lease>> newest, RegisterClient register) {
-    this.everyMillis = everyMillis;
+  WriteLoop(long intervalMillis, Supplier<List<Lease>> newest, RegisterClient register) {
+    this.intervalMillis = intervalMillis;
     this.newest = newest;
     this.register = register;
   }
@@ -30,7 +30,7 @@ final class WriteLoop implements Runnable {
   public void run() {
     try {
       while (true) {
-        TimeUnit.MILLISECONDS.sleep(everyMillis);
+        TimeUnit.MILLISECONDS.sleep(intervalMillis);
         newest.get().forEach(this::write);
       }
     } catch (InterruptedException end) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** A database server on the loopback interface, run from the system's packages. */
 public final class DatabaseServer implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The user that runs the servers if this process is root, because they refuse to run as root. */
   private static final String NOBODY = "nobody";
@@ -37,11 +37,11 @@ public final class DatabaseServer implements AutoCloseable {
     H2("H2", "");
 
     private final String title;
-    private final String remedy;
+    private final String installCommand;
 
-    Kind(String title, String remedy) {
+    Kind(String title, String installCommand) {
       this.title = title;
-      this.remedy = remedy;
+      this.installCommand = installCommand;
     }
 
     @Override
@@ -52,14 +52,14 @@ public final class DatabaseServer implements AutoCloseable {
     /**
      * Returns the reason why this database cannot be started on this machine, or empty if it can.
      */
-    public Optional<String> obstacle() {
-      boolean there =
+    public Optional<String> skipReason() {
+      boolean available =
           switch (this) {
             case POSTGRESQL -> postgresql("initdb").isPresent();
-            case MARIADB -> program("mariadbd").isPresent();
+            case MARIADB -> findProgram("mariadbd").isPresent();
             case H2 -> true;
           };
-      return there ? Optional.empty() : Optional.of(title + " is not installed: " + remedy);
+      return available ? Optional.empty() : Optional.of(title + " is not installed: " + installCommand);
     }
   }
 
@@ -73,7 +73,7 @@ public final class DatabaseServer implements AutoCloseable {
 
   /** Starts a server, and blocks until it accepts connections. */
   public static DatabaseServer start(Kind kind) throws InterruptedException {
-    Path directory = TemporaryDirectories.temporary("baton-database.");
+    Path directory = TemporaryDirectories.create("baton-database.");
     int port = FreePorts.free(1).get(0);
     DatabaseServer server =
         switch (kind) {
@@ -81,7 +81,7 @@ public final class DatabaseServer implements AutoCloseable {
           case MARIADB -> mariadb(directory, port);
           case H2 -> h2(directory, port);
         };
-    Await.until(kind + " to accept connections", PATIENCE, server::answers);
+    Await.until(kind + " to accept connections", TIMEOUT, server::acceptsConnections);
     return server;
   }
 
@@ -104,10 +104,10 @@ public final class DatabaseServer implements AutoCloseable {
     // On SIGINT, PostgreSQL shuts down without waiting for connected clients.
     int unused = process.interrupt();
     process = ChildProcess.start(kind.toString(), command);
-    Await.until(kind + " to accept connections again", PATIENCE, this::answers);
+    Await.until(kind + " to accept connections again", TIMEOUT, this::acceptsConnections);
   }
 
-  private boolean answers() {
+  private boolean acceptsConnections() {
     try (Connection connection = connect()) {
       return connection.isValid(1);
     } catch (SQLException notYet) {
@@ -118,7 +118,7 @@ public final class DatabaseServer implements AutoCloseable {
   // ------------------------------------------------------------------ starting each database
 
   private static DatabaseServer postgresql(Path directory, int port) throws InterruptedException {
-    Path data = own(directory, "data");
+    Path data = dataDirectory(directory, "data");
     run(
         List.of(
             postgresql("initdb").orElseThrow().toString(),
@@ -145,10 +145,10 @@ public final class DatabaseServer implements AutoCloseable {
   }
 
   private static DatabaseServer mariadb(Path directory, int port) throws InterruptedException {
-    Path data = own(directory, "data");
+    Path data = dataDirectory(directory, "data");
     run(
         List.of(
-            program("mariadb-install-db").orElseThrow().toString(),
+            findProgram("mariadb-install-db").orElseThrow().toString(),
             "--no-defaults",
             "--datadir=" + data,
             "--auth-root-authentication-method=normal"),
@@ -156,7 +156,7 @@ public final class DatabaseServer implements AutoCloseable {
     ProcessBuilder command =
         builder(
             List.of(
-                program("mariadbd").orElseThrow().toString(),
+                findProgram("mariadbd").orElseThrow().toString(),
                 "--no-defaults",
                 "--datadir=" + data,
                 "--port=" + port,
@@ -191,13 +191,13 @@ public final class DatabaseServer implements AutoCloseable {
   }
 
   /** Creates a directory that the server's user can write to. */
-  private static Path own(Path directory, String name) throws InterruptedException {
+  private static Path dataDirectory(Path directory, String name) throws InterruptedException {
     try {
-      Path own = Files.createDirectory(directory.resolve(name));
+      Path dataDirectory = Files.createDirectory(directory.resolve(name));
       if (isRoot()) {
-        check(new ProcessBuilder("chown", "-R", NOBODY, directory.toString()));
+        runChecked(new ProcessBuilder("chown", "-R", NOBODY, directory.toString()));
       }
-      return own;
+      return dataDirectory;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -228,10 +228,10 @@ public final class DatabaseServer implements AutoCloseable {
   }
 
   private static void run(List<String> command, Path directory) throws InterruptedException {
-    check(builder(command, directory));
+    runChecked(builder(command, directory));
   }
 
-  private static void check(ProcessBuilder command) throws InterruptedException {
+  private static void runChecked(ProcessBuilder command) throws InterruptedException {
     try {
       int status = command.start().waitFor();
       if (status != 0) {
@@ -249,7 +249,7 @@ public final class DatabaseServer implements AutoCloseable {
   private static Optional<Path> postgresql(String name) {
     Path versions = Path.of("/usr/lib/postgresql");
     if (!Files.isDirectory(versions)) {
-      return program(name);
+      return findProgram(name);
     }
     try (Stream<Path> all = Files.list(versions)) {
       return all.map(version -> version.resolve("bin").resolve(name))
@@ -260,7 +260,7 @@ public final class DatabaseServer implements AutoCloseable {
     }
   }
 
-  private static Optional<Path> program(String name) {
+  private static Optional<Path> findProgram(String name) {
     String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
     return Stream.of(path.split(":", -1))
         .map(directory -> Path.of(directory, name))

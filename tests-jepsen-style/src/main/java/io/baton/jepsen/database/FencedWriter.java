@@ -28,7 +28,7 @@ public final class FencedWriter {
   /** The fenced resource that the writer and its successor share. */
   static final String RESOURCE = "trial";
 
-  private static final int LONGEST_PAUSE_MILLIS = 5;
+  private static final int MAX_PAUSE_MILLIS = 5;
 
   private FencedWriter() {}
 
@@ -46,17 +46,17 @@ public final class FencedWriter {
     out.println("ready");
     for (String line = epochs.readLine(); line != null; line = epochs.readLine()) {
       long epoch = Long.parseLong(line);
-      boolean refused = false;
-      while (!refused && !epochs.ready()) {
+      boolean rejected = false;
+      while (!rejected && !epochs.ready()) {
         try {
           if (fenced) {
             boolean unused = fence.inTransaction(epoch, connection -> write(connection, epoch));
           } else {
-            writeBare(database, epoch);
+            writeUnfenced(database, epoch);
           }
           out.println("wrote");
         } catch (FencedException e) {
-          refused = true;
+          rejected = true;
         } catch (SQLException connectionEnded) {
           // The next transaction opens a new connection.
         }
@@ -71,7 +71,7 @@ public final class FencedWriter {
         connection.prepareStatement("INSERT INTO ledger (epoch) VALUES (?)")) {
       insert.setLong(1, epoch);
       boolean written = insert.executeUpdate() == 1;
-      TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
+      TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS));
       return written;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -79,7 +79,7 @@ public final class FencedWriter {
     }
   }
 
-  private static void writeBare(DataSource database, long epoch) throws SQLException {
+  private static void writeUnfenced(DataSource database, long epoch) throws SQLException {
     try (Connection connection = database.getConnection()) {
       connection.setAutoCommit(false);
       boolean unused = write(connection, epoch);

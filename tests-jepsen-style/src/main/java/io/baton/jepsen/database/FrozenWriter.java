@@ -23,25 +23,25 @@ import java.util.concurrent.atomic.AtomicInteger;
  * the writer. Nothing that the writer writes afterwards may be committed.
  */
 public final class FrozenWriter implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int LONGEST_RUN_MILLIS = 50;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_RUN_MILLIS = 50;
 
   private final DatabaseServer database;
   private final boolean fenced;
   private final Fence successor;
   private final ChildProcess process;
-  private final AtomicInteger wrote = new AtomicInteger();
-  private final AtomicInteger refused = new AtomicInteger();
+  private final AtomicInteger writeCount = new AtomicInteger();
+  private final AtomicInteger rejectionCount = new AtomicInteger();
   private long epoch = System.currentTimeMillis();
 
   /**
    * The result of one freeze.
    *
    * @param claimMillis the time that the successor waited for the fence
-   * @param late the number of rows with the old epoch that were committed after the successor had
+   * @param lateWrites the number of rows with the old epoch that were committed after the successor had
    *     claimed the fence
    */
-  public record Result(double claimMillis, int late) {}
+  public record Result(double claimMillis, int lateWrites) {}
 
   private FrozenWriter(DatabaseServer database, boolean fenced) {
     this.database = database;
@@ -63,7 +63,7 @@ public final class FrozenWriter implements AutoCloseable {
                     "zombie",
                     fenced ? "fenced" : "bare")
                 .redirectError(ProcessBuilder.Redirect.INHERIT));
-    Thread reader = new Thread(this::listen, "writer");
+    Thread reader = new Thread(this::readOutput, "writer");
     reader.setDaemon(true);
     reader.start();
   }
@@ -84,12 +84,12 @@ public final class FrozenWriter implements AutoCloseable {
     return writer;
   }
 
-  private void listen() {
+  private void readOutput() {
     try (BufferedReader output = process.process().inputReader()) {
-      for (String word = output.readLine(); word != null; word = output.readLine()) {
-        switch (word) {
-          case "wrote" -> wrote.incrementAndGet();
-          case "fenced" -> refused.incrementAndGet();
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
+        switch (line) {
+          case "wrote" -> writeCount.incrementAndGet();
+          case "fenced" -> rejectionCount.incrementAndGet();
           default -> {}
         }
       }
@@ -101,40 +101,40 @@ public final class FrozenWriter implements AutoCloseable {
   /** Freezes the writer once, and counts its late writes. */
   public Result freeze() throws InterruptedException, SQLException {
     long old = epoch++;
-    int before = wrote.get();
-    int refusals = refused.get();
+    int before = writeCount.get();
+    int rejectionsBefore = rejectionCount.get();
     write(old);
-    Await.until("the first write", PATIENCE, () -> wrote.get() > before);
-    TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(LONGEST_RUN_MILLIS));
-    ProcessSuspension hold = process.hold();
-    long begun = System.nanoTime();
+    Await.until("the first write", TIMEOUT, () -> writeCount.get() > before);
+    TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(MAX_RUN_MILLIS));
+    ProcessSuspension suspension = process.freeze();
+    long startNanos = System.nanoTime();
     successor.claim(epoch++);
-    double claimMillis = (System.nanoTime() - begun) / 1e6;
-    int kept = rows(old);
-    int writesBefore = wrote.get();
-    hold.release();
+    double claimMillis = (System.nanoTime() - startNanos) / 1e6;
+    int rowsBefore = countRows(old);
+    int writesBefore = writeCount.get();
+    suspension.release();
     if (fenced) {
-      Await.until("the fence to reject the writer", PATIENCE, () -> refused.get() > refusals);
+      Await.until("the fence to reject the writer", TIMEOUT, () -> rejectionCount.get() > rejectionsBefore);
     } else {
-      Await.until("more writes", PATIENCE, () -> wrote.get() > writesBefore + 1);
+      Await.until("more writes", TIMEOUT, () -> writeCount.get() > writesBefore + 1);
     }
-    return new Result(claimMillis, rows(old) - kept);
+    return new Result(claimMillis, countRows(old) - rowsBefore);
   }
 
-  private void write(long under) {
+  private void write(long writeEpoch) {
     try {
-      Writer orders = process.process().outputWriter();
-      orders.write(under + "\n");
-      orders.flush();
+      Writer input = process.process().outputWriter();
+      input.write(writeEpoch + "\n");
+      input.flush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private int rows(long under) throws SQLException {
+  private int countRows(long writeEpoch) throws SQLException {
     try (Connection connection = database.connect();
         Statement select = connection.createStatement();
-        ResultSet row = select.executeQuery("SELECT COUNT(*) FROM ledger WHERE epoch = " + under)) {
+        ResultSet row = select.executeQuery("SELECT COUNT(*) FROM ledger WHERE epoch = " + writeEpoch)) {
       row.next();
       return row.getInt(1);
     }

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 final class ActiveOverrides {
   /** The rules under which a slot waits for an operator to request a failover. */
-  private static final Set<String> OPERATORS = Set.of("MANUAL", "OBSERVE");
+  private static final Set<String> MANUAL_RULES = Set.of("MANUAL", "OBSERVE");
 
   private final LeaderAdminClient admin;
 
@@ -32,9 +32,9 @@ final class ActiveOverrides {
    * Clears one override or resolves one pending decision. Returns its description, or empty if
    * there is none.
    */
-  Optional<String> takenBack(GetStatusResponse status) {
+  Optional<String> clearOne(GetStatusResponse status) {
     try {
-      return find(status);
+      return clearFirst(status);
     } catch (LeaderAdminClient.FailedException failure) {
       return Optional.of(String.valueOf(failure.getMessage()));
     }
@@ -45,13 +45,13 @@ final class ActiveOverrides {
    *
    * @throws LeaderAdminClient.FailedException if the cluster does not respond
    */
-  void decide(GetStatusResponse status) {
+  void resolvePending(GetStatusResponse status) {
     for (Group group : status.getGroupsList()) {
-      var unused = decided(group);
+      var unused = resolveOne(group);
     }
   }
 
-  private Optional<String> find(GetStatusResponse status) {
+  private Optional<String> clearFirst(GetStatusResponse status) {
     if (status.hasPaused()) {
       resume("");
       return Optional.of("the cluster is paused");
@@ -61,7 +61,7 @@ final class ActiveOverrides {
       return Optional.of("host " + host + " is drained");
     }
     for (Group group : status.getGroupsList()) {
-      Optional<String> found = find(group);
+      Optional<String> found = clearFirst(group);
       if (found.isPresent()) {
         return found;
       }
@@ -69,7 +69,7 @@ final class ActiveOverrides {
     return Optional.empty();
   }
 
-  private Optional<String> find(Group group) {
+  private Optional<String> clearFirst(Group group) {
     String name = group.getName();
     if (group.hasPaused()) {
       resume(name);
@@ -87,10 +87,10 @@ final class ActiveOverrides {
         return Optional.of(name + "/" + lease.getSlot() + " is pinned by an aborted handover");
       }
     }
-    return decided(group);
+    return resolveOne(group);
   }
 
-  private Optional<String> decided(Group group) {
+  private Optional<String> resolveOne(Group group) {
     String name = group.getName();
     if (group.getFlappingSinceRevision() != 0) {
       var unused =
@@ -101,7 +101,7 @@ final class ActiveOverrides {
       return Optional.of(name + " is waiting for an acknowledgement");
     }
     for (HeldBack waiting : group.getHeldBackList()) {
-      if (OPERATORS.contains(waiting.getRule())) {
+      if (MANUAL_RULES.contains(waiting.getRule())) {
         return Optional.of(failover(name, waiting.getSlot()));
       }
     }
@@ -113,13 +113,13 @@ final class ActiveOverrides {
    * is no candidate yet.
    */
   private String failover(String group, int slot) {
-    String waits = group + "/" + slot + " is waiting for an operator";
+    String description = group + "/" + slot + " is waiting for an operator";
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(group).setSlot(slot);
     try {
       var unused = admin.command((stub, id) -> stub.failover(request.setId(id).build()));
-      return waits;
+      return description;
     } catch (LeaderAdminClient.FailedException refused) {
-      return waits + ", whose failover request failed: " + refused.getMessage();
+      return description + ", whose failover request failed: " + refused.getMessage();
     }
   }
 
@@ -142,7 +142,7 @@ final class ActiveOverrides {
                     PauseRequest.newBuilder().setId(id).setGroup(group).setResume(true).build()));
   }
 
-  private void undrain(DrainRequest.Builder what) {
-    var unused = admin.command((stub, id) -> stub.drain(what.setId(id).setUndrain(true).build()));
+  private void undrain(DrainRequest.Builder builder) {
+    var unused = admin.command((stub, id) -> stub.drain(builder.setId(id).setUndrain(true).build()));
   }
 }

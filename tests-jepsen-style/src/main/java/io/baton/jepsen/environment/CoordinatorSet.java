@@ -17,16 +17,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class CoordinatorSet {
   private final LocalCluster cluster;
   private final OutageLog outages;
-  private final UnexpectedExits deaths;
+  private final UnexpectedExits exits;
   private final List<Integer> present = new CopyOnWriteArrayList<>();
   private final Set<Integer> unrecoverable = ConcurrentHashMap.newKeySet();
   private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
 
   /** Creates a set that contains all configured coordinators. */
-  CoordinatorSet(LocalCluster cluster, OutageLog outages, UnexpectedExits deaths) {
+  CoordinatorSet(LocalCluster cluster, OutageLog outages, UnexpectedExits exits) {
     this.cluster = cluster;
     this.outages = outages;
-    this.deaths = deaths;
+    this.exits = exits;
     for (int i = 0; i < cluster.size(); i++) {
       present.add(i);
     }
@@ -65,12 +65,12 @@ public final class CoordinatorSet {
   }
 
   /** Records that a coordinator has joined the cluster. */
-  public void added(int index) {
+  public void add(int index) {
     present.add(index);
   }
 
   /** Records that a coordinator has left the cluster. */
-  public void removed(int index) {
+  public void remove(int index) {
     present.remove(Integer.valueOf(index));
   }
 
@@ -95,19 +95,19 @@ public final class CoordinatorSet {
   }
 
   /** Marks a coordinator as unrecoverable, so that it is never restarted. */
-  public void condemned(int index) {
+  public void markUnrecoverable(int index) {
     unrecoverable.add(index);
   }
 
   /** Allows a coordinator with a disk fault to exit on its own, until the cluster has recovered. */
-  public void excuse(int index) {
-    deaths.excuse(cluster.id(index));
+  public void allowExit(int index) {
+    exits.allowExit(cluster.id(index));
   }
 
   /** Kills the coordinator with SIGKILL if it is running. */
   public synchronized void kill9(int index) {
     if (cluster.isRunning(index)) {
-      outages.killed(cluster.id(index));
+      outages.recordKill(cluster.id(index));
       cluster.kill9(index);
     }
   }
@@ -122,7 +122,7 @@ public final class CoordinatorSet {
       if (!cluster.isRunning(index)) {
         return;
       }
-      outages.killed(cluster.id(index));
+      outages.recordKill(cluster.id(index));
     }
     var unused = cluster.terminate(index);
   }
@@ -133,17 +133,17 @@ public final class CoordinatorSet {
    * @throws IllegalStateException if the coordinator is not running
    */
   public synchronized ProcessSuspension freeze(int index) {
-    ProcessSuspension hold = cluster.hold(index);
+    ProcessSuspension suspension = cluster.freeze(index);
     String id = cluster.id(index);
     outages.frozen(id);
-    return new RecordedHold(hold, () -> cluster.isHeld(index), outages, id);
+    return new RecordedHold(suspension, () -> cluster.isFrozen(index), outages, id);
   }
 
   /** Resumes the coordinator with SIGCONT if it is frozen, releasing all freezes. */
   public synchronized void thaw(int index) {
     if (cluster.isRunning(index)) {
       cluster.releaseAll(index);
-      outages.thawed(cluster.id(index));
+      outages.recordThaw(cluster.id(index));
     }
   }
 
@@ -160,12 +160,12 @@ public final class CoordinatorSet {
           .ifPresent(
               status -> {
                 if (!outages.isDown(id)) {
-                  outages.ended(id, cluster.endNanos(index));
-                  deaths.coordinatorEnded(id, status, cluster.log(index));
+                  outages.recordExit(id, cluster.endNanos(index));
+                  exits.onCoordinatorExit(id, status, cluster.log(index));
                 }
               });
       cluster.start(index);
-      outages.runs(id);
+      outages.recordRunning(id);
     }
   }
 }

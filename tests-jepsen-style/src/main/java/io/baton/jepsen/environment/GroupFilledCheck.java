@@ -47,40 +47,40 @@ public final class GroupFilledCheck {
    *
    * @param members the group's members, all of which must be healthy
    */
-  public static Optional<String> missing(Group group, List<Member> members) {
-    GroupFilledCheck filled = new GroupFilledCheck(group, members);
-    String missing = filled.missing();
-    return missing.isEmpty() ? Optional.empty() : Optional.of(group.getName() + " " + missing);
+  public static Optional<String> mismatch(Group group, List<Member> members) {
+    GroupFilledCheck check = new GroupFilledCheck(group, members);
+    String mismatch = check.mismatch();
+    return mismatch.isEmpty() ? Optional.empty() : Optional.of(group.getName() + " " + mismatch);
   }
 
-  private String missing() {
+  private String mismatch() {
     return switch (spec.getMode()) {
-      case MODE_SHARDED -> shared();
-      case MODE_ALL_ACTIVE -> ofOneEach(members.size());
-      case MODE_N_ACTIVE -> ofOneEach(spec.getSlots());
-      default -> ofOneEach(1);
+      case MODE_SHARDED -> checkSharded();
+      case MODE_ALL_ACTIVE -> checkOneSlotEach(members.size());
+      case MODE_N_ACTIVE -> checkOneSlotEach(spec.getSlots());
+      default -> checkOneSlotEach(1);
     };
   }
 
-  private String ofOneEach(int wanted) {
+  private String checkOneSlotEach(int expected) {
     Set<String> active = new HashSet<>();
     serving.values().forEach(lease -> active.add(lease.getMember()));
-    if (active.size() != wanted || serving.size() != wanted) {
+    if (active.size() != expected || serving.size() != expected) {
       return "has active members "
           + active
           + " in slots "
           + serving.keySet()
           + ", but should have "
-          + wanted;
+          + expected;
     }
-    return preferred(active);
+    return checkFailback(active);
   }
 
   /**
    * Checks failback: no passive member may be preferred to an active one, unless an operator chose
    * the active member or the passive member failed to start.
    */
-  private String preferred(Set<String> active) {
+  private String checkFailback(Set<String> active) {
     if (spec.getFailover().getFailback() != Failback.FAILBACK_PREFERRED || !isAutomatic()) {
       return "";
     }
@@ -88,7 +88,7 @@ public final class GroupFilledCheck {
       for (Member holder : members) {
         if (!active.contains(waiting.getId())
             && !waiting.getStartFailed()
-            && holdsByItself(holder)
+            && wasChosenAutomatically(holder)
             && isPreferred(waiting, holder)) {
           return "has " + holder.getId() + " active, but prefers " + waiting.getId();
         }
@@ -101,7 +101,7 @@ public final class GroupFilledCheck {
     return spec.getFailover().getKind() == FailoverKind.FAILOVER_KIND_AUTOMATIC;
   }
 
-  private boolean holdsByItself(Member member) {
+  private boolean wasChosenAutomatically(Member member) {
     return serving.values().stream()
         .anyMatch(lease -> lease.getMember().equals(member.getId()) && !lease.getOrdered());
   }
@@ -109,13 +109,13 @@ public final class GroupFilledCheck {
   private boolean isPreferred(Member one, Member other) {
     int first = preference(one).getPriority();
     int second = preference(other).getPriority();
-    return first > second || (first == second && zonePlace(one) < zonePlace(other));
+    return first > second || (first == second && zoneRank(one) < zoneRank(other));
   }
 
-  private int zonePlace(Member member) {
+  private int zoneRank(Member member) {
     Preference preference = spec.getPreference();
-    int place = preference.getZonesList().indexOf(member.getSite().getZone());
-    return place < 0 ? preference.getZonesCount() : place;
+    int rank = preference.getZonesList().indexOf(member.getSite().getZone());
+    return rank < 0 ? preference.getZonesCount() : rank;
   }
 
   private MemberPreference preference(Member member) {
@@ -128,7 +128,7 @@ public final class GroupFilledCheck {
    * away from its weighted share. Balance is checked only if failover is automatic, because other
    * groups do not rebalance.
    */
-  private String shared() {
+  private String checkSharded() {
     if (serving.size() != spec.getSlots()) {
       return "has only " + serving.size() + " of " + spec.getSlots() + " slots served";
     }
@@ -139,17 +139,17 @@ public final class GroupFilledCheck {
     serving.values().forEach(lease -> held.merge(lease.getMember(), 1, Integer::sum));
     double weights = members.stream().mapToInt(this::weight).sum();
     for (Member member : members) {
-      int has = held.getOrDefault(member.getId(), 0);
+      int slotCount = held.getOrDefault(member.getId(), 0);
       double share = spec.getSlots() * weight(member) / weights;
-      if (Math.abs(has - share) >= 1) {
-        return "has %d slots on %s, whose share is %.2f".formatted(has, member.getId(), share);
+      if (Math.abs(slotCount - share) >= 1) {
+        return "has %d slots on %s, whose share is %.2f".formatted(slotCount, member.getId(), share);
       }
     }
     return "";
   }
 
   private int weight(Member member) {
-    int said = preference(member).getWeight();
-    return said > 0 ? said : Math.max(1, member.getSite().getWeight());
+    int configured = preference(member).getWeight();
+    return configured > 0 ? configured : Math.max(1, member.getSite().getWeight());
   }
 }

@@ -5,17 +5,17 @@ import io.baton.proto.v1.Mode;
 import java.util.List;
 
 /** Describes a group of a {@link TestEnvironment} and its members. */
-public record GroupPlan(String name, GroupSpec spec, List<Seat> seats) {
+public record GroupPlan(String name, GroupSpec spec, List<MemberPlan> members) {
   /**
    * Describes a member of the group.
    *
    * @param machine the host that the member reports; members of other groups report the same host
    * @param weight the member's weight, if the group is sharded
    */
-  public record Seat(String member, String machine, String zone, int weight) {}
+  public record MemberPlan(String member, String machine, String zone, int weight) {}
 
   public GroupPlan {
-    seats = List.copyOf(seats);
+    members = List.copyOf(members);
   }
 
   /** Returns the group's mode. */
@@ -45,7 +45,7 @@ public record GroupPlan(String name, GroupSpec spec, List<Seat> seats) {
   }
 
   /** Returns whether the group is sharded. */
-  public boolean isShared() {
+  public boolean isSharded() {
     return mode() == Mode.MODE_SHARDED;
   }
 }

@@ -28,16 +28,16 @@ public final class GroupPlans {
   private static final long LONG_TTL_MILLIS = 5_000;
   private static final long SHORT_DEMOTE_MILLIS = 5_000;
   private static final long LONG_DEMOTE_MILLIS = 12_000;
-  private static final int SHARED_SLOTS = 12;
-  private static final int FEWEST_OF_N = 3;
-  private static final int LARGEST_SMALL_BUDGET = 2;
+  private static final int SHARDED_SLOTS = 12;
+  private static final int MIN_N_ACTIVE_MEMBERS = 3;
+  private static final int MAX_FLAP_BUDGET = 2;
   private static final long FLAP_WINDOW_MILLIS = 60_000;
   private static final long MAX_LAG = 2_000;
-  private static final Set<Mode> ROLES = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
+  private static final Set<Mode> ROLE_MODES = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
   private static final List<String> ZONES = List.of("za", "zb");
 
   /** Determines who decides on a group's failovers. */
-  private enum Say {
+  private enum Decider {
     /** The cluster decides, without a flap budget. */
     CLUSTER,
     /** The cluster decides until a small flap budget is exhausted. */
@@ -50,7 +50,7 @@ public final class GroupPlans {
 
   private final int members;
   private final RandomGenerator random;
-  private final List<GroupPlan> teams = new ArrayList<>();
+  private final List<GroupPlan> plans = new ArrayList<>();
   private int seats;
 
   private GroupPlans(int members, RandomGenerator random) {
@@ -68,46 +68,46 @@ public final class GroupPlans {
    *
    * @param members the number of members per group
    */
-  public static List<GroupPlan> draw(List<Mode> modes, int members, RandomGenerator random) {
-    GroupPlans teams = new GroupPlans(members, random);
+  public static List<GroupPlan> generate(List<Mode> modes, int members, RandomGenerator random) {
+    GroupPlans plans = new GroupPlans(members, random);
     List<Mode> all = new ArrayList<>(modes);
     all.add(modes.get(0));
-    List<Say> says = teams.says(modes.size() > 1);
-    int bounded = random.nextInt(all.size());
-    while (modes.size() > 1 && !ROLES.contains(all.get(bounded))) {
-      bounded = random.nextInt(all.size());
+    List<Decider> deciders = plans.deciders(modes.size() > 1);
+    int lagLimited = random.nextInt(all.size());
+    while (modes.size() > 1 && !ROLE_MODES.contains(all.get(lagLimited))) {
+      lagLimited = random.nextInt(all.size());
     }
     boolean shortTtl = random.nextBoolean();
     for (int i = 0; i < all.size(); i++) {
-      Say say =
+      Decider decider =
           all.get(i) == Mode.MODE_ALL_ACTIVE && modes.size() > 1
-              ? Say.values()[random.nextInt(Say.values().length)]
-              : says.remove(0);
-      teams.add(all.get(i), shortTtl, say, i == bounded || random.nextInt(4) == 0);
+              ? Decider.values()[random.nextInt(Decider.values().length)]
+              : deciders.remove(0);
+      plans.add(all.get(i), shortTtl, decider, i == lagLimited || random.nextInt(4) == 0);
       shortTtl = !shortTtl;
     }
-    return teams.teams;
+    return plans.plans;
   }
 
   /**
    * Returns, in random order, every value if {@code each} is true, and otherwise {@code CLUSTER}
    * and one random value.
    */
-  private List<Say> says(boolean each) {
-    List<Say> all = List.of(Say.values());
-    List<Say> says =
-        new ArrayList<>(each ? all : List.of(Say.CLUSTER, all.get(random.nextInt(all.size()))));
-    Collections.shuffle(says, new Random(random.nextLong()));
-    return says;
+  private List<Decider> deciders(boolean each) {
+    List<Decider> all = List.of(Decider.values());
+    List<Decider> deciders =
+        new ArrayList<>(each ? all : List.of(Decider.CLUSTER, all.get(random.nextInt(all.size()))));
+    Collections.shuffle(deciders, new Random(random.nextLong()));
+    return deciders;
   }
 
-  private void add(Mode mode, boolean shortTtl, Say say, boolean bounded) {
-    int count = mode == Mode.MODE_N_ACTIVE ? Math.max(FEWEST_OF_N, members) : members;
-    List<GroupPlan.Seat> team = new ArrayList<>();
+  private void add(Mode mode, boolean shortTtl, Decider decider, boolean lagLimited) {
+    int count = mode == Mode.MODE_N_ACTIVE ? Math.max(MIN_N_ACTIVE_MEMBERS, members) : members;
+    List<GroupPlan.MemberPlan> plan = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
       seats++;
       int weight = mode == Mode.MODE_SHARDED ? random.nextInt(1, 4) : 1;
-      team.add(new GroupPlan.Seat("m" + seats, "h" + i, ZONES.get(i % 2), weight));
+      plan.add(new GroupPlan.MemberPlan("m" + seats, "h" + i, ZONES.get(i % 2), weight));
     }
     GroupSpec.Builder spec =
         GroupSpec.newBuilder()
@@ -122,24 +122,24 @@ public final class GroupPlans {
             .setSlots(
                 switch (mode) {
                   case MODE_N_ACTIVE -> count - 1;
-                  case MODE_SHARDED -> SHARED_SLOTS;
+                  case MODE_SHARDED -> SHARDED_SLOTS;
                   default -> 0;
                 })
-            .setFailover(failover(mode, say))
-            .setPreference(preference(team, bounded, random));
+            .setFailover(failover(mode, decider))
+            .setPreference(preference(plan, lagLimited, random));
     if (mode == Mode.MODE_ALL_ACTIVE) {
       spec.setMinActive(random.nextInt(1, Math.max(2, count)));
     }
     if (mode == Mode.MODE_SHARDED) {
-      spec.setMaxMoves(random.nextInt(1, SHARED_SLOTS));
+      spec.setMaxMoves(random.nextInt(1, SHARDED_SLOTS));
     }
-    teams.add(new GroupPlan("g" + (teams.size() + 1), spec.build(), team));
+    plans.add(new GroupPlan("g" + (plans.size() + 1), spec.build(), plan));
   }
 
-  private FailoverPolicy.Builder failover(Mode mode, Say say) {
+  private FailoverPolicy.Builder failover(Mode mode, Decider decider) {
     return FailoverPolicy.newBuilder()
         .setKind(
-            switch (say) {
+            switch (decider) {
               case CLUSTER, CLUSTER_FOR_A_WHILE -> FailoverKind.FAILOVER_KIND_AUTOMATIC;
               case OPERATOR -> FailoverKind.FAILOVER_KIND_MANUAL;
               case OBSERVER -> FailoverKind.FAILOVER_KIND_OBSERVE;
@@ -147,7 +147,7 @@ public final class GroupPlans {
         .setCoolDownMillis(coolDown(random))
         .setLockDelayMillis(random.nextInt(3) == 0 ? 1_000 : 0)
         .setFlapBudget(
-            say == Say.CLUSTER_FOR_A_WHILE ? random.nextInt(1, LARGEST_SMALL_BUDGET + 1) : 0)
+            decider == Decider.CLUSTER_FOR_A_WHILE ? random.nextInt(1, MAX_FLAP_BUDGET + 1) : 0)
         .setFlapWindowMillis(FLAP_WINDOW_MILLIS)
         .setFailback(failback(random))
         .setOnCoordinatorLoss(coordinatorLoss(mode));
@@ -173,24 +173,24 @@ public final class GroupPlans {
   }
 
   /** Returns a new random preference for the group, with the same lag limit. */
-  public static Preference preference(GroupPlan team, RandomGenerator random) {
-    return preference(team.seats(), team.hasPositions(), random);
+  public static Preference preference(GroupPlan plan, RandomGenerator random) {
+    return preference(plan.members(), plan.hasPositions(), random);
   }
 
   /** Returns a random preference with zones, priorities and weights. */
   private static Preference preference(
-      List<GroupPlan.Seat> seats, boolean bounded, RandomGenerator random) {
+      List<GroupPlan.MemberPlan> seats, boolean lagLimited, RandomGenerator random) {
     Preference.Builder preference = Preference.newBuilder();
-    if (bounded) {
+    if (lagLimited) {
       preference.setMaxLag(MAX_LAG);
     }
     if (random.nextBoolean()) {
       preference.addZones(ZONES.get(random.nextInt(ZONES.size())));
     }
-    for (GroupPlan.Seat seat : seats) {
+    for (GroupPlan.MemberPlan memberPlan : seats) {
       if (random.nextBoolean()) {
         preference.putMembers(
-            seat.member(),
+            memberPlan.member(),
             MemberPreference.newBuilder()
                 .setPriority(random.nextInt(3))
                 .setWeight(random.nextInt(4))
@@ -206,14 +206,14 @@ public final class GroupPlans {
   }
 
   /** Describes the groups for the report. */
-  public static String words(List<GroupPlan> teams) {
-    return teams.stream().map(GroupPlans::words).collect(Collectors.joining("; "));
+  public static String describe(List<GroupPlan> plans) {
+    return plans.stream().map(GroupPlans::describe).collect(Collectors.joining("; "));
   }
 
-  private static String words(GroupPlan team) {
-    GroupSpec spec = team.spec();
+  private static String describe(GroupPlan plan) {
+    GroupSpec spec = plan.spec();
     FailoverPolicy failover = spec.getFailover();
-    StringBuilder text = new StringBuilder(team.name()).append(' ').append(name(team.mode()));
+    StringBuilder text = new StringBuilder(plan.name()).append(' ').append(name(plan.mode()));
     if (spec.getSlots() > 0) {
       text.append(" of ").append(spec.getSlots());
     }

@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 public final class HostFaults implements AutoCloseable {
   private static final int DISK_MEGABYTES = 200;
 
-  private final boolean mounts;
-  private final Path tools = TemporaryDirectories.temporary("baton-tools.");
+  private final boolean canMount;
+  private final Path tools = TemporaryDirectories.create("baton-tools.");
   private final Map<String, SmallDisk> disks = new ConcurrentHashMap<>();
   private final Map<String, ShimControl> shims = new ConcurrentHashMap<>();
   private final Optional<Shim> shim;
-  private String shimObstacle = "";
+  private String shimUnavailableReason = "";
 
   /**
    * Creates an instance with no hosts.
    *
-   * @param mounts whether this process is allowed to mount small disks
+   * @param canMount whether this process is allowed to mount small disks
    */
-  public HostFaults(boolean mounts) {
-    this.mounts = mounts;
+  public HostFaults(boolean canMount) {
+    this.canMount = canMount;
     this.shim = build();
   }
 
@@ -42,7 +42,7 @@ public final class HostFaults implements AutoCloseable {
     try {
       return Optional.of(Shim.build(tools));
     } catch (ShimUnavailableException e) {
-      shimObstacle = String.valueOf(e.getMessage());
+      shimUnavailableReason = String.valueOf(e.getMessage());
       return Optional.empty();
     }
   }
@@ -56,7 +56,7 @@ public final class HostFaults implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (mounts) {
+    if (canMount) {
       disks.computeIfAbsent(host, h -> SmallDisk.mount(directory, DISK_MEGABYTES));
     }
     return environment(host, directory);
@@ -75,7 +75,7 @@ public final class HostFaults implements AutoCloseable {
 
   /** Returns whether coordinators have small disks that can be filled. */
   public boolean hasSmallDisks() {
-    return mounts;
+    return canMount;
   }
 
   /** Returns the coordinator's small disk, if it has one. */
@@ -85,15 +85,15 @@ public final class HostFaults implements AutoCloseable {
 
   /**
    * Returns the control for the host's fault injection shim, or empty if the shim is unavailable
-   * (see {@link #shimObstacle}).
+   * (see {@link #shimUnavailableReason}).
    */
   public Optional<ShimControl> shim(String host) {
     return Optional.ofNullable(shims.get(host));
   }
 
   /** Returns why the shim is unavailable, or an empty string if it is available. */
-  public String shimObstacle() {
-    return shimObstacle;
+  public String shimUnavailableReason() {
+    return shimUnavailableReason;
   }
 
   /** Converts a time on the host's clock to this process's clock. */
@@ -110,7 +110,7 @@ public final class HostFaults implements AutoCloseable {
   }
 
   /** Clears all disk and clock faults. */
-  void mend() {
+  void heal() {
     disks.values().forEach(SmallDisk::empty);
     shims.values().forEach(ShimControl::reset);
   }

@@ -31,9 +31,9 @@ public final class LeaderAdminClient {
     }
   }
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final int ATTEMPT_MILLIS = 3_000;
-  private static final long PAUSE_MILLIS = 50;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final int ATTEMPT_TIMEOUT_MILLIS = 3_000;
+  private static final long RETRY_DELAY_MILLIS = 50;
 
   private final Supplier<List<TargetCoordinator>> coordinators;
   private final String client = UUID.randomUUID().toString();
@@ -49,7 +49,7 @@ public final class LeaderAdminClient {
    * @throws FailedException if the request is rejected or times out
    */
   public <T> T read(Function<AdminServiceBlockingStub, T> request) {
-    return insist(request, true);
+    return callWithRetries(request, true);
   }
 
   /**
@@ -65,7 +65,7 @@ public final class LeaderAdminClient {
             .setSequence(sequence.incrementAndGet())
             .setBaseRevision(hello.getRevision())
             .build();
-    return insist(stub -> request.apply(stub, id), true);
+    return callWithRetries(stub -> request.apply(stub, id), true);
   }
 
   /**
@@ -73,41 +73,41 @@ public final class LeaderAdminClient {
    *
    * @throws FailedException if the command is rejected or times out, or its outcome is unknown
    */
-  public <T> T once(Function<AdminServiceBlockingStub, T> request) {
-    return insist(request, false);
+  public <T> T commandOnce(Function<AdminServiceBlockingStub, T> request) {
+    return callWithRetries(request, false);
   }
 
-  private <T> T insist(Function<AdminServiceBlockingStub, T> request, boolean repeatUnknown) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  private <T> T callWithRetries(Function<AdminServiceBlockingStub, T> request, boolean retryUnknown) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     String last = "";
     while (System.nanoTime() - deadline < 0) {
       for (TargetCoordinator coordinator : coordinators.get()) {
-        CallResult<T> reply = ask(coordinator, request);
+        CallResult<T> reply = call(coordinator, request);
         if (reply instanceof CallResult.Done<T> done) {
-          return done.answer();
+          return done.response();
         }
         last = coordinator.id() + ": " + reply;
-        boolean over = !repeatUnknown && reply instanceof CallResult.Unknown<T>;
-        if (over || reply instanceof CallResult.Refused<T>) {
+        boolean giveUp = !retryUnknown && reply instanceof CallResult.Unknown<T>;
+        if (giveUp || reply instanceof CallResult.Refused<T>) {
           throw new FailedException(last);
         }
       }
       pause();
     }
-    throw new FailedException("no response within " + PATIENCE + "; last attempt: " + last);
+    throw new FailedException("no response within " + TIMEOUT + "; last attempt: " + last);
   }
 
-  private static <T> CallResult<T> ask(
+  private static <T> CallResult<T> call(
       TargetCoordinator coordinator, Function<AdminServiceBlockingStub, T> request) {
     AdminServiceBlockingStub stub =
         AdminServiceGrpc.newBlockingStub(coordinator.channel())
-            .withDeadlineAfter(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
-    return CallResults.ask(() -> request.apply(stub));
+            .withDeadlineAfter(ATTEMPT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    return CallResults.call(() -> request.apply(stub));
   }
 
   private static void pause() {
     try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new FailedException("interrupted");

@@ -22,91 +22,91 @@ public final class MemberProcess {
   /**
    * The settings that stay the same across restarts.
    *
-   * @param seat the member's entry in the group plan
+   * @param memberPlan the member's entry in the group plan
    * @param host the test host; it equals the member id, except for a twin
    * @param writeMillis the interval between writes while the lease is valid, or 0 for no periodic
    *     writes
    * @param endpoints supplies the coordinators' addresses each time that a process starts
    * @param trueNanos converts a time on the host's clock to this process's clock
    */
-  public record Home(
-      GroupPlan team,
-      GroupPlan.Seat seat,
+  public record Config(
+      GroupPlan groupPlan,
+      GroupPlan.MemberPlan memberPlan,
       String host,
       String register,
       String stateDirectory,
-      int troublePercent,
+      int faultPercent,
       long writeMillis,
-      ProcessLocation site,
+      ProcessLocation location,
       Path directory,
       Supplier<List<String>> endpoints,
       LongUnaryOperator trueNanos,
       OutageLog outages,
-      UnexpectedExits deaths) {}
+      UnexpectedExits exits) {}
 
   private static final long PAUSE_MILLIS = 2_000;
 
-  private final Home home;
+  private final Config config;
   private final List<ProcessLifetime> past = new ArrayList<>();
   private volatile AgentProcess process;
 
   /** Starts the first process. */
-  MemberProcess(Home home) {
-    this.home = home;
+  MemberProcess(Config config) {
+    this.config = config;
     this.process = launch();
   }
 
   private AgentProcess launch() {
     AgentArguments arguments =
         new AgentArguments(
-            home.endpoints().get(),
+            config.endpoints().get(),
             group(),
             id(),
-            home.host(),
-            home.register(),
+            config.host(),
+            config.register(),
             PAUSE_MILLIS,
-            home.writeMillis(),
-            home.stateDirectory(),
+            config.writeMillis(),
+            config.stateDirectory(),
             0,
-            home.troublePercent(),
-            home.team().isShared() ? home.seat().weight() : 0,
-            home.seat().machine(),
-            home.seat().zone(),
-            home.site().bindHost(),
-            home.team().hasPositions(),
+            config.faultPercent(),
+            config.groupPlan().isSharded() ? config.memberPlan().weight() : 0,
+            config.memberPlan().machine(),
+            config.memberPlan().zone(),
+            config.location().bindHost(),
+            config.groupPlan().hasPositions(),
             true);
     return AgentProcess.start(
-        new AgentProcess.Plan(arguments, home.site(), home.directory(), home.trueNanos()),
+        new AgentProcess.Plan(arguments, config.location(), config.directory(), config.trueNanos()),
         SlowAgentMain.class);
   }
 
   /** Returns the member's id. It is also the host name, except for a twin. */
   public String id() {
-    return home.seat().member();
+    return config.memberPlan().member();
   }
 
   /** Returns the name of the test host that runs the member. */
   public String host() {
-    return home.host();
+    return config.host();
   }
 
   /** Returns the name of the member's group. */
   public String group() {
-    return home.team().name();
+    return config.groupPlan().name();
   }
 
   /** Returns the plan of the member's group. */
-  public GroupPlan team() {
-    return home.team();
+  public GroupPlan groupPlan() {
+    return config.groupPlan();
   }
 
-  GroupPlan.Seat seat() {
-    return home.seat();
+  GroupPlan.MemberPlan memberPlan() {
+    return config.memberPlan();
   }
 
   /** Returns the host that the member reports to the cluster. */
   public String machine() {
-    return home.seat().machine();
+    return config.memberPlan().machine();
   }
 
   /** Returns whether the process is alive, even if it is frozen. */
@@ -127,7 +127,7 @@ public final class MemberProcess {
   /** Kills the process with SIGKILL if it is running. */
   public void kill9() {
     if (isRunning()) {
-      home.outages().killed(host());
+      config.outages().recordKill(host());
       process.kill9();
     }
   }
@@ -139,62 +139,62 @@ public final class MemberProcess {
    */
   public ProcessSuspension freeze() {
     AgentProcess frozen = process;
-    ProcessSuspension hold = frozen.hold();
-    home.outages().frozen(host());
-    return new RecordedHold(hold, frozen::isHeld, home.outages(), host());
+    ProcessSuspension suspension = frozen.freeze();
+    config.outages().frozen(host());
+    return new RecordedHold(suspension, frozen::isFrozen, config.outages(), host());
   }
 
   /** Resumes the process with SIGCONT if it is frozen, releasing all freezes. */
   public void thaw() {
     process.releaseAll();
-    home.outages().thawed(host());
+    config.outages().recordThaw(host());
   }
 
   /** Closes the agent gracefully, without waiting for it. */
   public void close() {
-    tell("close");
+    send("close");
   }
 
   /** Gives up the member's leases. */
   public void resign() {
-    tell("resign");
+    send("resign");
   }
 
   /** Reports that the service has failed. */
   public void fail() {
-    tell("fail");
+    send("fail");
   }
 
   /** Makes the next onPassive take the given time. */
   public void stopSlowly(long millis) {
     boolean fenced =
-        team().spec().getFailover().getOnCoordinatorLoss()
+        groupPlan().spec().getFailover().getOnCoordinatorLoss()
             == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED;
-    tell("slow-stop " + millis + (fenced ? " fenced" : " exclusive"));
+    send("slow-stop " + millis + (fenced ? " fenced" : " exclusive"));
   }
 
   /** Starts a {@code runIfActive} task that takes the given time. Not for sharded groups. */
   public void startTask(long millis) {
-    tell("slow-task " + millis);
+    send("slow-task " + millis);
   }
 
-  /** Makes the health check fail until {@link #well} is called. */
-  public void fallIll() {
-    tell("ill");
+  /** Makes the health check fail until {@link #restoreHealth} is called. */
+  public void failHealthCheck() {
+    send("ill");
   }
 
-  /** Stalls the monitored loop until {@link #well} is called. */
+  /** Stalls the monitored loop until {@link #restoreHealth} is called. */
   public void hang() {
-    tell("hang");
+    send("hang");
   }
 
-  /** Undoes {@link #fallIll} and {@link #hang}. */
-  public void well() {
-    tell("well");
+  /** Undoes {@link #failHealthCheck} and {@link #hang}. */
+  public void restoreHealth() {
+    send("well");
   }
 
-  private void tell(String command) {
-    if (isRunning() && !process.isHeld()) {
+  private void send(String command) {
+    if (isRunning() && !process.isFrozen()) {
       try {
         process.send(command);
       } catch (UncheckedIOException justDied) {
@@ -207,31 +207,31 @@ public final class MemberProcess {
   public void ensureRunning() {
     thaw();
     if (!process.isRunning()) {
-      noteEnd();
+      recordExit();
       synchronized (past) {
-        past.add(new ProcessLifetime(home.host(), process.events(), System.nanoTime(), List.of()));
+        past.add(new ProcessLifetime(config.host(), process.events(), System.nanoTime(), List.of()));
       }
       process = launch();
-      home.outages().runs(host());
+      config.outages().recordRunning(host());
     }
   }
 
-  private void noteEnd() {
-    if (!home.outages().isDown(host())) {
-      home.outages().ended(host(), process.endNanos());
-      home.deaths().memberEnded(host(), process.status().orElse(-1), process.log());
+  private void recordExit() {
+    if (!config.outages().isDown(host())) {
+      config.outages().recordExit(host(), process.endNanos());
+      config.exits().onMemberExit(host(), process.exitCode().orElse(-1), process.log());
     }
   }
 
   /** Returns the lifetimes of all of the member's processes, with the current one last. */
-  public List<ProcessLifetime> lives() {
-    List<ProcessLifetime> lives;
+  public List<ProcessLifetime> lifetimes() {
+    List<ProcessLifetime> lifetimes;
     synchronized (past) {
-      lives = new ArrayList<>(past);
+      lifetimes = new ArrayList<>(past);
     }
     long end = process.isRunning() ? Long.MAX_VALUE : process.endNanos();
-    lives.add(new ProcessLifetime(home.host(), process.events(), end, List.of()));
-    return lives;
+    lifetimes.add(new ProcessLifetime(config.host(), process.events(), end, List.of()));
+    return lifetimes;
   }
 
   /** Kills the process if it is running, when the member is no longer needed. */

@@ -7,8 +7,8 @@ public final class NotRecoveredException extends IllegalStateException {
   private static final long serialVersionUID = 1;
   private final boolean member;
 
-  NotRecoveredException(boolean member, String missing, Duration patience) {
-    super("not recovered after " + patience + ": " + missing);
+  NotRecoveredException(boolean member, String problem, Duration timeout) {
+    super("not recovered after " + timeout + ": " + problem);
     this.member = member;
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * it. Runs on its own thread until it is closed.
  */
 public final class OnCallOperator implements AutoCloseable {
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final long POLL_INTERVAL_MILLIS = 1_000;
 
   private final LeaderAdminClient admin;
   private final Thread thread = new Thread(this::run, "duty");
@@ -20,13 +20,13 @@ public final class OnCallOperator implements AutoCloseable {
   }
 
   private void run() {
-    ActiveOverrides orders = new ActiveOverrides(admin);
+    ActiveOverrides overrides = new ActiveOverrides(admin);
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
         try {
-          orders.decide(admin.read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())));
-        } catch (LeaderAdminClient.FailedException inTrouble) {
+          overrides.resolvePending(admin.read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())));
+        } catch (LeaderAdminClient.FailedException unavailable) {
           // The cluster may have recovered by the next check.
         }
       }

@@ -16,47 +16,47 @@ public final class OutageLog {
   public record Outage(String host, boolean frozen, long fromNanos, long untilNanos) {}
 
   private final List<Outage> past = new ArrayList<>();
-  private final Map<String, Outage> present = new HashMap<>();
+  private final Map<String, Outage> ongoing = new HashMap<>();
 
-  synchronized void killed(String host) {
-    ended(host, System.nanoTime());
+  synchronized void recordKill(String host) {
+    recordExit(host, System.nanoTime());
   }
 
   /** Records that the host's process exited at the given time. */
-  synchronized void ended(String host, long nanos) {
-    runs(host);
-    present.put(host, new Outage(host, false, nanos, Long.MAX_VALUE));
+  synchronized void recordExit(String host, long nanos) {
+    recordRunning(host);
+    ongoing.put(host, new Outage(host, false, nanos, Long.MAX_VALUE));
   }
 
   /** Returns whether the host's process is already recorded as down. */
   synchronized boolean isDown(String host) {
-    Outage outage = present.get(host);
+    Outage outage = ongoing.get(host);
     return outage != null && !outage.frozen();
   }
 
   synchronized void frozen(String host) {
-    present.putIfAbsent(host, new Outage(host, true, System.nanoTime(), Long.MAX_VALUE));
+    ongoing.putIfAbsent(host, new Outage(host, true, System.nanoTime(), Long.MAX_VALUE));
   }
 
   /** Records the end of a freeze. Does nothing if the host was not frozen. */
-  synchronized void thawed(String host) {
-    Outage outage = present.get(host);
+  synchronized void recordThaw(String host) {
+    Outage outage = ongoing.get(host);
     if (outage != null && outage.frozen()) {
-      runs(host);
+      recordRunning(host);
     }
   }
 
-  synchronized void runs(String host) {
-    Outage over = present.remove(host);
-    if (over != null) {
-      past.add(new Outage(host, over.frozen(), over.fromNanos(), System.nanoTime()));
+  synchronized void recordRunning(String host) {
+    Outage finished = ongoing.remove(host);
+    if (finished != null) {
+      past.add(new Outage(host, finished.frozen(), finished.fromNanos(), System.nanoTime()));
     }
   }
 
   /** Returns all outages of the host. */
   public synchronized List<Outage> of(String host) {
     List<Outage> all = new ArrayList<>(past);
-    all.addAll(present.values());
+    all.addAll(ongoing.values());
     return all.stream().filter(outage -> outage.host().equals(host)).toList();
   }
 }

@@ -6,20 +6,20 @@ import java.util.function.BooleanSupplier;
 /**
  * A suspension that records the end of the freeze in the {@link OutageLog}.
  *
- * @param held returns whether another suspension still keeps the process frozen
+ * @param stillFrozen returns whether another suspension still keeps the process frozen
  */
-record RecordedHold(ProcessSuspension hold, BooleanSupplier held, OutageLog outages, String host)
+record RecordedHold(ProcessSuspension delegate, BooleanSupplier stillFrozen, OutageLog outages, String host)
     implements ProcessSuspension {
   @Override
   public void release() {
-    hold.release();
-    if (!held.getAsBoolean()) {
-      outages.thawed(host);
+    delegate.release();
+    if (!stillFrozen.getAsBoolean()) {
+      outages.recordThaw(host);
     }
   }
 
   @Override
-  public boolean during(Runnable action) {
-    return hold.during(action);
+  public boolean runWhileFrozen(Runnable action) {
+    return delegate.runWhileFrozen(action);
   }
 }

@@ -22,48 +22,48 @@ final class RecoveryCheck {
    * A reason why recovery is incomplete. It concerns either a single member or the service as a
    * whole.
    */
-  private record Missing(boolean member, String what) {}
+  private record Problem(boolean member, String description) {}
 
-  private final TestEnvironment scene;
-  private Missing last = new Missing(false, "no response yet");
+  private final TestEnvironment env;
+  private Problem last = new Problem(false, "no response yet");
 
-  RecoveryCheck(TestEnvironment scene) {
-    this.scene = scene;
+  RecoveryCheck(TestEnvironment env) {
+    this.env = env;
   }
 
-  void await(Duration patience) throws InterruptedException {
+  void await(Duration timeout) throws InterruptedException {
     try {
-      Await.until("the cluster to recover", patience, () -> findProblem().isEmpty());
-    } catch (IllegalStateException inVain) {
-      NotRecoveredException told = new NotRecoveredException(last.member, last.what, patience);
-      told.addSuppressed(inVain);
-      throw told;
+      Await.until("the cluster to recover", timeout, () -> findProblem().isEmpty());
+    } catch (IllegalStateException timedOut) {
+      NotRecoveredException reported = new NotRecoveredException(last.member, last.description, timeout);
+      reported.addSuppressed(timedOut);
+      throw reported;
     }
   }
 
-  private Optional<Missing> findProblem() {
-    Optional<Missing> missing = coordinators().or(this::checkMembers).or(this::service);
-    missing.ifPresent(what -> last = what);
-    return missing;
+  private Optional<Problem> findProblem() {
+    Optional<Problem> problem = checkCoordinators().or(this::checkMembers).or(this::checkService);
+    problem.ifPresent(description -> last = description);
+    return problem;
   }
 
-  private Optional<Missing> coordinators() {
-    for (int i : scene.coordinators().present()) {
-      String id = scene.cluster().id(i);
-      if (!scene.cluster().isRunning(i)) {
-        scene.coordinators().ensureRunning(i);
-        return whole(id + " had exited");
+  private Optional<Problem> checkCoordinators() {
+    for (int i : env.coordinators().present()) {
+      String id = env.cluster().id(i);
+      if (!env.cluster().isRunning(i)) {
+        env.coordinators().ensureRunning(i);
+        return serviceProblem(id + " had exited");
       }
-      Optional<GetStatusResponse> status = scene.cluster().localStatus(i);
+      Optional<GetStatusResponse> status = env.cluster().localStatus(i);
       if (status.isEmpty() || status.get().getLeaderId().isEmpty()) {
-        return whole(id + " is not serving");
+        return serviceProblem(id + " is not serving");
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Missing> checkMembers() {
-    for (MemberProcess member : scene.members()) {
+  private Optional<Problem> checkMembers() {
+    for (MemberProcess member : env.members()) {
       if (!member.isRunning()) {
         member.ensureRunning();
         return memberProblem(member.id() + " had exited");
@@ -72,62 +72,62 @@ final class RecoveryCheck {
     return Optional.empty();
   }
 
-  private Optional<Missing> service() {
+  private Optional<Problem> checkService() {
     GetStatusResponse status;
     try {
-      status = scene.admin().read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
+      status = env.admin().read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
     } catch (LeaderAdminClient.FailedException failure) {
-      return whole(String.valueOf(failure.getMessage()));
+      return serviceProblem(String.valueOf(failure.getMessage()));
     }
-    Optional<String> order = new ActiveOverrides(scene.admin()).takenBack(status);
-    if (order.isPresent()) {
-      return whole(order.get());
+    Optional<String> override = new ActiveOverrides(env.admin()).clearOne(status);
+    if (override.isPresent()) {
+      return serviceProblem(override.get());
     }
-    for (MemberProcess member : scene.members()) {
+    for (MemberProcess member : env.members()) {
       if (!isReady(member, status)) {
         return memberProblem(member.id() + " is not present and ready");
       }
     }
-    for (GroupPlan team : scene.teams()) {
-      Optional<Missing> missing = checkGroup(team, status);
-      if (missing.isPresent()) {
-        return missing;
+    for (GroupPlan groupPlan : env.groupPlans()) {
+      Optional<Problem> problem = checkGroup(groupPlan, status);
+      if (problem.isPresent()) {
+        return problem;
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Missing> checkGroup(GroupPlan team, GetStatusResponse status) {
+  private Optional<Problem> checkGroup(GroupPlan groupPlan, GetStatusResponse status) {
     Optional<Group> group =
-        status.getGroupsList().stream().filter(g -> g.getName().equals(team.name())).findFirst();
+        status.getGroupsList().stream().filter(g -> g.getName().equals(groupPlan.name())).findFirst();
     if (group.isEmpty()) {
-      return whole(team.name() + " does not exist");
+      return serviceProblem(groupPlan.name() + " does not exist");
     }
     List<io.baton.proto.v1.Member> members =
         status.getMembersList().stream()
-            .filter(m -> m.getGroup().equals(team.name()))
+            .filter(m -> m.getGroup().equals(groupPlan.name()))
             .filter(m -> m.getPresence() == Presence.PRESENCE_PRESENT)
             .toList();
-    return GroupFilledCheck.missing(group.get(), members)
-        .flatMap(RecoveryCheck::whole)
-        .or(() -> knowing(group.get()));
+    return GroupFilledCheck.mismatch(group.get(), members)
+        .flatMap(RecoveryCheck::serviceProblem)
+        .or(() -> checkMemberViews(group.get()));
   }
 
   /**
    * Checks that each member considers itself active in exactly the leases that the cluster has
    * granted to it.
    */
-  private Optional<Missing> knowing(Group group) {
-    for (MemberProcess member : scene.members()) {
+  private Optional<Problem> checkMemberViews(Group group) {
+    for (MemberProcess member : env.members()) {
       if (member.group().equals(group.getName())) {
-        Map<Integer, Long> told = new TreeMap<>();
-        member.process().serving().forEach((slot, event) -> told.put(slot, event.epoch()));
+        Map<Integer, Long> reported = new TreeMap<>();
+        member.process().serving().forEach((slot, event) -> reported.put(slot, event.epoch()));
         Map<Integer, Long> held = new TreeMap<>();
         GroupFilledCheck.serving(group).values().stream()
             .filter(lease -> lease.getMember().equals(member.id()))
             .forEach(lease -> held.put(lease.getSlot(), lease.getEpoch()));
-        if (!told.equals(held)) {
-          return whole(member.id() + " considers itself active in " + told + ", but holds " + held);
+        if (!reported.equals(held)) {
+          return serviceProblem(member.id() + " considers itself active in " + reported + ", but holds " + held);
         }
       }
     }
@@ -143,11 +143,11 @@ final class RecoveryCheck {
                     && m.getReadiness() == Readiness.READINESS_READY);
   }
 
-  private static Optional<Missing> whole(String what) {
-    return Optional.of(new Missing(false, what));
+  private static Optional<Problem> serviceProblem(String description) {
+    return Optional.of(new Problem(false, description));
   }
 
-  private static Optional<Missing> memberProblem(String what) {
-    return Optional.of(new Missing(true, what));
+  private static Optional<Problem> memberProblem(String description) {
+    return Optional.of(new Problem(true, description));
   }
 }

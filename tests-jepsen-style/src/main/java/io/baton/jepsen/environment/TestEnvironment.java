@@ -29,7 +29,7 @@ import java.util.Map;
  * members write to. One thread controls it.
  */
 public final class TestEnvironment implements AutoCloseable {
-  private static final int TROUBLE_PERCENT = 6;
+  private static final int FAULT_PERCENT = 6;
 
   /** The write interval for each mode. Modes with more active slots write less often. */
   private static final Map<Mode, Long> WRITE_MILLIS =
@@ -51,15 +51,15 @@ public final class TestEnvironment implements AutoCloseable {
     "--advanced.kept-entries=1000"
   };
 
-  private final Topology cast;
-  private final Path directory = TemporaryDirectories.temporary("baton-torture.");
-  private final TestNetwork fabric;
+  private final Topology topology;
+  private final Path directory = TemporaryDirectories.create("baton-torture.");
+  private final TestNetwork network;
   private final HostFaults hosts;
   private final HistoryFile history;
-  private final ActiveIntervals beliefs;
+  private final ActiveIntervals activeIntervals;
   private final FenceChecker fencing = new FenceChecker();
   private final OutageLog outages = new OutageLog();
-  private final UnexpectedExits deaths = new UnexpectedExits();
+  private final UnexpectedExits exits = new UnexpectedExits();
   private final LocalCluster cluster;
   private final CoordinatorSet coordinators;
   private final LeaderAdminClient admin;
@@ -68,94 +68,94 @@ public final class TestEnvironment implements AutoCloseable {
   private final List<MemberProcess> twins = new ArrayList<>();
 
   private TestEnvironment(
-      Topology cast,
-      TestNetwork fabric,
+      Topology topology,
+      TestNetwork network,
       HostFaults hosts,
       HistoryFile history,
-      ActiveIntervals beliefs) {
-    this.cast = cast;
-    this.fabric = fabric;
+      ActiveIntervals activeIntervals) {
+    this.topology = topology;
+    this.network = network;
     this.hosts = hosts;
     this.history = history;
-    this.beliefs = beliefs;
+    this.activeIntervals = activeIntervals;
     this.cluster =
         LocalCluster.prepared(
-            ClusterPlan.of(cast.coordinators())
+            ClusterPlan.of(topology.coordinators())
                 .withFlags(FLAGS)
-                .withPlacement(this::coordinatorSites),
+                .withPlacement(this::coordinatorLocations),
             directory);
-    this.coordinators = new CoordinatorSet(cluster, outages, deaths);
+    this.coordinators = new CoordinatorSet(cluster, outages, exits);
     this.admin = new LeaderAdminClient(coordinators::targets);
   }
 
   /** Starts all processes and waits until the cluster is healthy, which takes about 20 s. */
   public static TestEnvironment open(
-      Topology cast,
-      TestNetwork fabric,
+      Topology topology,
+      TestNetwork network,
       HostFaults hosts,
       HistoryFile history,
-      ActiveIntervals beliefs)
+      ActiveIntervals activeIntervals)
       throws InterruptedException {
-    TestEnvironment scene = new TestEnvironment(cast, fabric, hosts, history, beliefs);
+    TestEnvironment env = new TestEnvironment(topology, network, hosts, history, activeIntervals);
     try {
-      scene.begin();
-      return scene;
+      env.start();
+      return env;
     } catch (RuntimeException | InterruptedException e) {
-      scene.cluster.keepFiles();
-      scene.close();
+      env.cluster.keepFiles();
+      env.close();
       throw e;
     }
   }
 
-  private List<ProcessLocation> coordinatorSites(List<String> ids) {
+  private List<ProcessLocation> coordinatorLocations(List<String> ids) {
     return ids.stream()
         .map(
             id ->
-                fabric
+                network
                     .coordinator(id)
                     .withEnvironment(hosts.coordinator(id, directory.resolve(id))))
         .toList();
   }
 
-  private void begin() throws InterruptedException {
+  private void start() throws InterruptedException {
     cluster.startAll();
     cluster.awaitServing();
     int number = 0;
-    for (GroupPlan team : cast.teams()) {
-      createGroup(team);
-      databases.put(team.name(), database(team.name()));
-      for (GroupPlan.Seat seat : team.seats()) {
+    for (GroupPlan groupPlan : topology.groupPlans()) {
+      createGroup(groupPlan);
+      databases.put(groupPlan.name(), database(groupPlan.name()));
+      for (GroupPlan.MemberPlan memberPlan : groupPlan.members()) {
         number++;
         members.add(
-            new MemberProcess(home(team, seat, seat.member(), stateDirectory(team, number))));
+            new MemberProcess(memberConfig(groupPlan, memberPlan, memberPlan.member(), stateDirectory(groupPlan, number))));
       }
     }
     // The bound is for the recovery from one fault. A cold start of all JVMs at once takes longer.
-    awaitWhole(cast.bound().multipliedBy(5));
+    awaitRecovery(topology.recoveryTimeout().multipliedBy(5));
   }
 
   /** Creates a group. The name must not be in use. */
-  public void createGroup(GroupPlan team) {
+  public void createGroup(GroupPlan groupPlan) {
     var unused =
         admin.command(
             (stub, id) ->
                 stub.createGroup(
                     CreateGroupRequest.newBuilder()
                         .setId(id)
-                        .setName(team.name())
-                        .setSpec(team.spec())
+                        .setName(groupPlan.name())
+                        .setSpec(groupPlan.spec())
                         .build()));
   }
 
   private FencedRegister database(String group) {
     return FencedRegister.open(
-        fabric.harnessHost(),
+        network.harnessHost(),
         attempt -> {
           SlotName slot = new SlotName(group, attempt.slot());
-          fencing.arrived(slot, attempt.epoch(), attempt.arrivedNanos(), attempt.accepted());
-          if (attempt.believedNanos() != 0) {
-            long believed = hosts.trueNanos(attempt.host(), attempt.believedNanos());
-            beliefs.believed(slot, attempt.writer(), attempt.epoch(), believed);
+          fencing.recordWrite(slot, attempt.epoch(), attempt.arrivedNanos(), attempt.accepted());
+          if (attempt.validAtNanos() != 0) {
+            long validAt = hosts.trueNanos(attempt.host(), attempt.validAtNanos());
+            activeIntervals.recordActive(slot, attempt.writer(), attempt.epoch(), validAt);
             history.add(
                 "write",
                 attempt.arrivedNanos(),
@@ -169,7 +169,7 @@ public final class TestEnvironment implements AutoCloseable {
                     "epoch",
                     attempt.epoch(),
                     "believed",
-                    history.since(believed),
+                    history.sinceStart(validAt),
                     "accepted",
                     attempt.accepted() ? "yes" : "no"));
           }
@@ -181,30 +181,30 @@ public final class TestEnvironment implements AutoCloseable {
    * and can therefore prove that its previous process is dead. Under {@code hold-if-peers-agree}
    * all members have one, because no other member may get the lease before that proof.
    */
-  private String stateDirectory(GroupPlan team, int number) {
-    boolean proves =
+  private String stateDirectory(GroupPlan groupPlan, int number) {
+    boolean canProveDeath =
         number % 2 == 0
-            || team.spec().getFailover().getOnCoordinatorLoss()
+            || groupPlan.spec().getFailover().getOnCoordinatorLoss()
                 == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE;
-    return proves ? directory.resolve("state-m" + number).toString() : "";
+    return canProveDeath ? directory.resolve("state-m" + number).toString() : "";
   }
 
-  private MemberProcess.Home home(
-      GroupPlan team, GroupPlan.Seat seat, String host, String stateDirectory) {
-    return new MemberProcess.Home(
-        team,
-        seat,
+  private MemberProcess.Config memberConfig(
+      GroupPlan groupPlan, GroupPlan.MemberPlan memberPlan, String host, String stateDirectory) {
+    return new MemberProcess.Config(
+        groupPlan,
+        memberPlan,
         host,
-        database(team.name(), seat.member()),
+        database(groupPlan.name(), memberPlan.member()),
         stateDirectory,
-        TROUBLE_PERCENT,
-        cast.membersWrite() ? WRITE_MILLIS.getOrDefault(team.mode(), 0L) : 0,
-        fabric.agent(host).withEnvironment(hosts.agent(host)),
+        FAULT_PERCENT,
+        topology.membersWrite() ? WRITE_MILLIS.getOrDefault(groupPlan.mode(), 0L) : 0,
+        network.agent(host).withEnvironment(hosts.agent(host)),
         directory,
         coordinators::endpoints,
         nanos -> hosts.trueNanos(host, nanos),
         outages,
-        deaths);
+        exits);
   }
 
   private String database(String group, String member) {
@@ -218,8 +218,8 @@ public final class TestEnvironment implements AutoCloseable {
   // ------------------------------------------------------------------ components
 
   /** Returns the network. */
-  public TestNetwork fabric() {
-    return fabric;
+  public TestNetwork network() {
+    return network;
   }
 
   /** Returns the hosts' disks and clocks. */
@@ -238,8 +238,8 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /** Returns the group plans. */
-  public List<GroupPlan> teams() {
-    return cast.teams();
+  public List<GroupPlan> groupPlans() {
+    return topology.groupPlans();
   }
 
   /** Returns the members of all groups. */
@@ -253,7 +253,7 @@ public final class TestEnvironment implements AutoCloseable {
    */
   public MemberProcess startTwin(MemberProcess member) {
     MemberProcess twin =
-        new MemberProcess(home(member.team(), member.seat(), member.id() + "t", ""));
+        new MemberProcess(memberConfig(member.groupPlan(), member.memberPlan(), member.id() + "t", ""));
     twins.add(twin);
     return twin;
   }
@@ -274,8 +274,8 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /** Returns the record of processes that exited on their own. */
-  public UnexpectedExits deaths() {
-    return deaths;
+  public UnexpectedExits exits() {
+    return exits;
   }
 
   /** Returns the checker that records which writes the fences accepted and rejected. */
@@ -293,9 +293,9 @@ public final class TestEnvironment implements AutoCloseable {
    * disk.
    */
   public void discard(int index) {
-    coordinators.removed(index);
+    coordinators.remove(index);
     coordinators.kill9(index);
-    fabric.remove(cluster.id(index));
+    network.remove(cluster.id(index));
     hosts.remove(cluster.id(index));
   }
 
@@ -305,7 +305,7 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /** Starts a simulated operator who makes pending decisions until it is closed. */
-  public OnCallOperator beginDuty() {
+  public OnCallOperator startOperator() {
     return new OnCallOperator(admin);
   }
 
@@ -314,14 +314,14 @@ public final class TestEnvironment implements AutoCloseable {
   /**
    * Clears all faults and restarts all processes that have exited, without waiting for recovery.
    */
-  public void mend() {
-    fabric.heal();
-    hosts.mend();
+  public void heal() {
+    network.heal();
+    hosts.heal();
     coordinators.present().forEach(coordinators::ensureRunning);
     twins.forEach(MemberProcess::end);
     for (MemberProcess member : members) {
       member.ensureRunning();
-      member.well();
+      member.restoreHealth();
     }
   }
 
@@ -331,9 +331,9 @@ public final class TestEnvironment implements AutoCloseable {
    * @throws NotRecoveredException if the timeout expires; the message describes what has not
    *     recovered
    */
-  public void awaitWhole(Duration patience) throws InterruptedException {
-    new RecoveryCheck(this).await(patience);
-    deaths.mended();
+  public void awaitRecovery(Duration timeout) throws InterruptedException {
+    new RecoveryCheck(this).await(timeout);
+    exits.clearAllowedExits();
   }
 
   /**
@@ -342,15 +342,15 @@ public final class TestEnvironment implements AutoCloseable {
    * @return a description of the difference, or an empty list if the states are equal
    * @throws IllegalStateException if the coordinators do not reach the same applied index in time
    */
-  public List<String> compareReplicas(Duration patience) throws InterruptedException {
+  public List<String> compareReplicas(Duration timeout) throws InterruptedException {
     members.forEach(MemberProcess::close);
     Await.until(
         "the members to exit",
-        patience,
+        timeout,
         () -> members.stream().noneMatch(MemberProcess::isRunning));
-    List<GetStatusResponse> same =
-        ReplicaComparator.atOneEntry(cluster, coordinators.present(), patience);
-    return ReplicaComparator.areEqual(same) ? List.of() : List.of(ReplicaComparator.words(same));
+    List<GetStatusResponse> statuses =
+        ReplicaComparator.atSameIndex(cluster, coordinators.present(), timeout);
+    return ReplicaComparator.areEqual(statuses) ? List.of() : List.of(ReplicaComparator.describe(statuses));
   }
 
   /** Keeps the processes' files when the environment is closed. */
@@ -369,6 +369,6 @@ public final class TestEnvironment implements AutoCloseable {
     }
     hosts.close();
     cluster.close();
-    fabric.close();
+    network.close();
   }
 }

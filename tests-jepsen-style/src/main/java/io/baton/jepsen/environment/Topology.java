@@ -7,13 +7,13 @@ import java.util.List;
  * Describes the processes of a {@link TestEnvironment}.
  *
  * @param coordinators the number of coordinators in the cluster at any time
- * @param teams the groups and their members
+ * @param groupPlans the groups and their members
  * @param membersWrite whether active members write continuously
- * @param bound the maximum time allowed for recovery
+ * @param recoveryTimeout the maximum time allowed for recovery
  */
 public record Topology(
-    int coordinators, List<GroupPlan> teams, boolean membersWrite, Duration bound) {
+    int coordinators, List<GroupPlan> groupPlans, boolean membersWrite, Duration recoveryTimeout) {
   public Topology {
-    teams = List.copyOf(teams);
+    groupPlans = List.copyOf(groupPlans);
   }
 }

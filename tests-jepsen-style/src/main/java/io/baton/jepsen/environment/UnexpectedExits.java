@@ -19,40 +19,40 @@ import java.util.concurrent.atomic.AtomicLong;
  * bug, even if the process is restarted at once. Thread-safe.
  */
 public final class UnexpectedExits {
-  private static final int IN_GOOD_ORDER = 0;
+  private static final int EXIT_OK = 0;
 
   /** The exit code with which the agent halts its process. */
-  private static final int HALTED = 75;
+  private static final int EXIT_HALTED = 75;
 
-  private final Set<String> excused = ConcurrentHashMap.newKeySet();
-  private final ConcurrentLinkedQueue<String> unexplained = new ConcurrentLinkedQueue<>();
-  private final AtomicLong explained = new AtomicLong();
+  private final Set<String> allowedToExit = ConcurrentHashMap.newKeySet();
+  private final ConcurrentLinkedQueue<String> unexpected = new ConcurrentLinkedQueue<>();
+  private final AtomicLong expectedCount = new AtomicLong();
 
   /** Allows the coordinator to exit until the cluster has recovered. */
-  public void excuse(String coordinator) {
-    excused.add(coordinator);
+  public void allowExit(String coordinator) {
+    allowedToExit.add(coordinator);
   }
 
   /** Withdraws all permissions to exit. */
-  void mended() {
-    excused.clear();
+  void clearAllowedExits() {
+    allowedToExit.clear();
   }
 
-  void coordinatorEnded(String id, int status, Path log) {
-    judge(id, status, log, excused.contains(id));
+  void onCoordinatorExit(String id, int exitCode, Path log) {
+    recordExit(id, exitCode, log, allowedToExit.contains(id));
   }
 
-  void memberEnded(String id, int status, Path log) {
-    judge(id, status, log, status == IN_GOOD_ORDER || status == HALTED);
+  void onMemberExit(String id, int exitCode, Path log) {
+    recordExit(id, exitCode, log, exitCode == EXIT_OK || exitCode == EXIT_HALTED);
   }
 
-  private void judge(String who, int status, Path log, boolean may) {
-    if (may) {
-      explained.incrementAndGet();
+  private void recordExit(String name, int exitCode, Path log, boolean expected) {
+    if (expected) {
+      expectedCount.incrementAndGet();
     } else {
-      unexplained.add(
+      unexpected.add(
           "%s exited unexpectedly with code %d; the last line of %s is: %s"
-              .formatted(who, status, log.getFileName(), lastLine(log)));
+              .formatted(name, exitCode, log.getFileName(), lastLine(log)));
     }
   }
 
@@ -66,14 +66,14 @@ public final class UnexpectedExits {
   }
 
   /** Returns the number of expected exits. */
-  public long explained() {
-    return explained.get();
+  public long expectedCount() {
+    return expectedCount.get();
   }
 
   /** Describes the unexpected exits since the last call. */
   public List<String> drain() {
     List<String> all = new ArrayList<>();
-    for (String next = unexplained.poll(); next != null; next = unexplained.poll()) {
+    for (String next = unexpected.poll(); next != null; next = unexpected.poll()) {
       all.add(next);
     }
     return all;

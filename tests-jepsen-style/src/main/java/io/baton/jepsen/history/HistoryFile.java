@@ -13,7 +13,7 @@ import java.util.Map;
  * and {@code at} is its time in nanoseconds since the start of the run. Thread-safe.
  */
 public final class HistoryFile implements AutoCloseable {
-  private final long beginNanos = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private final Writer out;
 
   /** Creates the file. */
@@ -26,13 +26,13 @@ public final class HistoryFile implements AutoCloseable {
   }
 
   /** Converts a {@link System#nanoTime} value to nanoseconds since the start of the run. */
-  public long since(long nanos) {
-    return nanos - beginNanos;
+  public long sinceStart(long nanos) {
+    return nanos - startNanos;
   }
 
   /** Returns the current time in nanoseconds since the start of the run. */
   public long now() {
-    return since(System.nanoTime());
+    return sinceStart(System.nanoTime());
   }
 
   /**
@@ -43,7 +43,7 @@ public final class HistoryFile implements AutoCloseable {
    */
   public void add(String type, long nanos, Map<String, Object> fields) {
     Map<String, Object> all = new LinkedHashMap<>();
-    all.put("at", since(nanos));
+    all.put("at", sinceStart(nanos));
     all.put("type", type);
     all.putAll(fields);
     String line = JsonWriter.of(all);

@@ -39,12 +39,12 @@ public final class JsonWriter {
   }
 
   private void list(List<?> list) {
-    String between = "";
+    String separator = "";
     out.append('[');
     for (Object element : list) {
-      out.append(between);
+      out.append(separator);
       value(element);
-      between = ",";
+      separator = ",";
     }
     out.append(']');
   }

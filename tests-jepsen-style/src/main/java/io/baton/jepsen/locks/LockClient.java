@@ -19,20 +19,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * held at any time. It also queues for a few locks that all clients contend for.
  */
 final class LockClient {
-  private static final int KEPT = 80;
-  private static final int WANTED_BY_ALL = 5;
-  private static final int SHARE =
-      SharedLockBoard.LOCKS / (SharedLockBoard.PROCESSES * SharedLockBoard.CLIENTS_EACH);
+  private static final int MAX_HELD = 80;
+  private static final int CONTENDED_LOCKS = 5;
+  private static final int LOCKS_PER_CLIENT =
+      SharedLockBoard.LOCKS / (SharedLockBoard.PROCESSES * SharedLockBoard.CLIENTS_PER_PROCESS);
   private static final long PAUSE_MILLIS = 100;
 
-  private record Had(int number, HeldLock lock, AtomicBoolean ended) {}
+  private record Acquisition(int number, HeldLock lock, AtomicBoolean finished) {}
 
   private final SharedLockBoard board;
   private final int process;
   private final int client;
   private final Locks locks;
   private final Random random = new Random();
-  private final Deque<Had> held = new ConcurrentLinkedDeque<>();
+  private final Deque<Acquisition> held = new ConcurrentLinkedDeque<>();
 
   LockClient(SharedLockBoard board, int process, int client, Locks locks) {
     this.board = board;
@@ -44,11 +44,11 @@ final class LockClient {
   void run() throws InterruptedException {
     while (board.isIn(Stage.WORK)) {
       if (random.nextInt(20) == 0) {
-        take(random.nextInt(WANTED_BY_ALL), Duration.ofMillis(300)).ifPresent(this::release);
+        acquire(random.nextInt(CONTENDED_LOCKS), Duration.ofMillis(300)).ifPresent(this::release);
       } else {
-        var unused = take(random.nextInt(WANTED_BY_ALL, SharedLockBoard.LOCKS), Duration.ZERO);
+        var unused = acquire(random.nextInt(CONTENDED_LOCKS, SharedLockBoard.LOCKS), Duration.ZERO);
       }
-      if (held.size() > KEPT) {
+      if (held.size() > MAX_HELD) {
         release(held.getFirst());
       }
       TimeUnit.MILLISECONDS.sleep(random.nextLong(2 * PAUSE_MILLIS));
@@ -58,57 +58,57 @@ final class LockClient {
     while (!board.isIn(Stage.GATHER)) {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
-    for (int number = client * SHARE; number < (client + 1) * SHARE; number++) {
-      take(number, Duration.ZERO).ifPresent(any -> board.add(process, Count.GATHERED));
+    for (int number = client * LOCKS_PER_CLIENT; number < (client + 1) * LOCKS_PER_CLIENT; number++) {
+      acquire(number, Duration.ZERO).ifPresent(any -> board.add(process, Count.GATHERED));
     }
   }
 
-  private Optional<Had> take(int number, Duration patience) throws InterruptedException {
+  private Optional<Acquisition> acquire(int number, Duration waitTimeout) throws InterruptedException {
     try {
       return locks
-          .acquire(LockRequest.of("Tenants/" + number + "/Report").waitTimeout(patience))
-          .map(lock -> note(new Had(number, lock, new AtomicBoolean())));
+          .acquire(LockRequest.of("Tenants/" + number + "/Report").waitTimeout(waitTimeout))
+          .map(lock -> recordGrant(new Acquisition(number, lock, new AtomicBoolean())));
     } catch (LocksUnavailableException e) {
       board.add(process, Count.UNANSWERED);
       return Optional.empty();
     }
   }
 
-  private Had note(Had had) {
-    if (board.signature(had.number()) == had.lock().epoch()) {
+  private Acquisition recordGrant(Acquisition acquisition) {
+    if (board.highestEpoch(acquisition.number()) == acquisition.lock().epoch()) {
       board.add(process, Count.HELD_TWICE);
     }
-    board.sign(had.number(), had.lock().epoch());
+    board.recordEpoch(acquisition.number(), acquisition.lock().epoch());
     board.add(process, Count.GRANTED);
-    held.add(had);
-    return had;
+    held.add(acquisition);
+    return acquisition;
   }
 
-  private void release(Had had) {
-    judge(had);
-    had.ended().set(true);
-    held.remove(had);
-    had.lock().close();
+  private void release(Acquisition acquisition) {
+    checkLock(acquisition);
+    acquisition.finished().set(true);
+    held.remove(acquisition);
+    acquisition.lock().close();
   }
 
   /**
    * Checks all held locks. Called from another thread, because the client's own thread may be
    * waiting for an unreachable cluster.
    */
-  void look() {
-    held.forEach(this::judge);
+  void checkLocks() {
+    held.forEach(this::checkLock);
   }
 
   /**
    * Checks one lock. The board is read first: if it shows a later holder and the lock is still
    * valid afterwards, the lock has two holders.
    */
-  private void judge(Had had) {
-    boolean followed = board.signature(had.number()) != had.lock().epoch();
-    boolean valid = had.lock().isHeld();
-    if (valid && followed) {
+  private void checkLock(Acquisition acquisition) {
+    boolean superseded = board.highestEpoch(acquisition.number()) != acquisition.lock().epoch();
+    boolean valid = acquisition.lock().isHeld();
+    if (valid && superseded) {
       board.add(process, Count.HELD_TWICE);
-    } else if (!valid && !had.ended().getAndSet(true)) {
+    } else if (!valid && !acquisition.finished().getAndSet(true)) {
       board.add(process, Count.LOST);
     }
   }

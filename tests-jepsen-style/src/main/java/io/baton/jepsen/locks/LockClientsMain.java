@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * A process that runs lock clients, and checks all of their locks every 20 ms until it is killed.
  */
 public final class LockClientsMain {
-  private static final long LOOK_MILLIS = 20;
+  private static final long CHECK_INTERVAL_MILLIS = 20;
 
   private LockClientsMain() {}
 
@@ -24,9 +24,9 @@ public final class LockClientsMain {
     SharedLockBoard board = new SharedLockBoard(Path.of(arguments[0]));
     int process = Integer.parseInt(arguments[1]);
     AgentRuntime runtime = new AgentRuntime();
-    List<LockClient> takers = new ArrayList<>();
-    for (int i = 0; i < SharedLockBoard.CLIENTS_EACH; i++) {
-      int client = process * SharedLockBoard.CLIENTS_EACH + i;
+    List<LockClient> lockClients = new ArrayList<>();
+    for (int i = 0; i < SharedLockBoard.CLIENTS_PER_PROCESS; i++) {
+      int client = process * SharedLockBoard.CLIENTS_PER_PROCESS + i;
       Agent agent =
           Agent.builder()
               .endpoints(arguments[2])
@@ -35,19 +35,19 @@ public final class LockClientsMain {
               .member("client-" + client)
               .readiness(Readiness.READY)
               .start();
-      LockClient taker = new LockClient(board, process, client, agent.locks());
-      takers.add(taker);
-      new Thread(() -> run(taker), "client-" + client).start();
+      LockClient lockClient = new LockClient(board, process, client, agent.locks());
+      lockClients.add(lockClient);
+      new Thread(() -> run(lockClient), "client-" + client).start();
     }
     while (true) {
-      takers.forEach(LockClient::look);
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      lockClients.forEach(LockClient::checkLocks);
+      TimeUnit.MILLISECONDS.sleep(CHECK_INTERVAL_MILLIS);
     }
   }
 
-  private static void run(LockClient taker) {
+  private static void run(LockClient lockClient) {
     try {
-      taker.run();
+      lockClient.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

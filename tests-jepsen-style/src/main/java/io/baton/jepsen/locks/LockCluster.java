@@ -40,13 +40,13 @@ import java.util.stream.IntStream;
  */
 public final class LockCluster implements AutoCloseable {
   private static final String GROUP = "tenants";
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern TOTAL = Pattern.compile("Total +[0-9]+ +([0-9]+)");
 
-  private final Path directory = TemporaryDirectories.temporary("baton-locks.");
+  private final Path directory = TemporaryDirectories.create("baton-locks.");
   private final ProxyNetwork network = new ProxyNetwork(directory);
   private final SharedLockBoard board = new SharedLockBoard(directory.resolve("board"));
-  private final Map<Integer, ChildProcess> takers = new TreeMap<>();
+  private final Map<Integer, ChildProcess> clientProcesses = new TreeMap<>();
   private final LocalCluster cluster;
 
   /**
@@ -77,7 +77,7 @@ public final class LockCluster implements AutoCloseable {
 
   /** Creates the group that the locks belong to. */
   public void createGroup(Duration ttl) throws InterruptedException {
-    AdminServiceBlockingStub leader = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE);
+    AdminServiceBlockingStub leader = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT);
     long base = leader.hello(HelloRequest.getDefaultInstance()).getRevision();
     var unused =
         leader.createGroup(
@@ -96,23 +96,23 @@ public final class LockCluster implements AutoCloseable {
   }
 
   /** Returns the number of lock claims in the cluster. Blocks until a leader responds. */
-  public int claims() throws InterruptedException {
-    return Await.value("the leader to list the lock claims", PATIENCE, this::countClaims);
+  public int awaitClaimCount() throws InterruptedException {
+    return Await.value("the leader to list the lock claims", TIMEOUT, this::countClaims);
   }
 
   /** Returns the number of lock claims in the cluster, or empty if no leader responds. */
   public Optional<Integer> countClaims() {
-    AdminServiceBlockingStub leader = cluster.admin(cluster.leader().orElse(0), PATIENCE);
+    AdminServiceBlockingStub leader = cluster.admin(cluster.leader().orElse(0), TIMEOUT);
     AtomicInteger count = new AtomicInteger();
     try {
-      Pagination.all(
+      Pagination.readAll(
           page -> {
             var reply = leader.listLocks(ListLocksRequest.newBuilder().setPage(page).build());
             count.addAndGet(reply.getClaimsCount());
             return reply.getNext();
           });
       return Optional.of(count.get());
-    } catch (StatusRuntimeException leadsNoMore) {
+    } catch (StatusRuntimeException notLeader) {
       return Optional.empty();
     }
   }
@@ -138,12 +138,12 @@ public final class LockCluster implements AutoCloseable {
             .redirectOutput(
                 ProcessBuilder.Redirect.appendTo(
                     directory.resolve(host(process) + ".log").toFile()));
-    takers.put(process, ChildProcess.start(host(process), builder));
+    clientProcesses.put(process, ChildProcess.start(host(process), builder));
   }
 
   /** Returns the given client process. */
-  public ChildProcess takers(int process) {
-    return Objects.requireNonNull(takers.get(process));
+  public ChildProcess clientProcesses(int process) {
+    return Objects.requireNonNull(clientProcesses.get(process));
   }
 
   /** Partitions the given client process from all coordinators. */
@@ -168,8 +168,8 @@ public final class LockCluster implements AutoCloseable {
   }
 
   /** Returns a repair that resumes a frozen process. */
-  public static FaultRepair thaw(ProcessSuspension hold) {
-    return hold::release;
+  public static FaultRepair thaw(ProcessSuspension suspension) {
+    return suspension::release;
   }
 
   /** Returns the size of the live objects in the heap of the given JVM, after a full GC. */
@@ -179,10 +179,10 @@ public final class LockCluster implements AutoCloseable {
           new ProcessBuilder(tool("jcmd"), Long.toString(pid), "GC.class_histogram")
               .redirectErrorStream(true)
               .start();
-      String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      Matcher total = TOTAL.matcher(said);
+      String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      Matcher total = TOTAL.matcher(output);
       if (jcmd.waitFor() != 0 || !total.find()) {
-        throw new IllegalStateException("jcmd failed: " + said);
+        throw new IllegalStateException("jcmd failed: " + output);
       }
       return Long.parseLong(total.group(1)) / 1e6;
     } catch (IOException e) {
@@ -200,7 +200,7 @@ public final class LockCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    takers.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
+    clientProcesses.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
     cluster.close();
     network.close();
   }

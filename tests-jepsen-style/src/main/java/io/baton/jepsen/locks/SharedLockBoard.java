@@ -22,7 +22,7 @@ public final class SharedLockBoard {
   public static final int PROCESSES = 4;
 
   /** The number of agents per process, each with its own session. */
-  public static final int CLIENTS_EACH = 25;
+  public static final int CLIENTS_PER_PROCESS = 25;
 
   private static final VarHandle CELL =
       MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -45,10 +45,10 @@ public final class SharedLockBoard {
     /** A lock was acquired in the final stage. */
     GATHERED(5);
 
-    private final int place;
+    private final int offset;
 
-    Count(int place) {
-      this.place = place;
+    Count(int offset) {
+      this.offset = offset;
     }
   }
 
@@ -84,7 +84,7 @@ public final class SharedLockBoard {
   }
 
   /** Records the epoch of a grant, unless a higher epoch is already recorded. */
-  void sign(int lock, long epoch) {
+  void recordEpoch(int lock, long epoch) {
     long before = read(lock);
     while (before < epoch && !CELL.compareAndSet(cells, Long.BYTES * lock, before, epoch)) {
       before = read(lock);
@@ -92,7 +92,7 @@ public final class SharedLockBoard {
   }
 
   /** Returns the highest epoch that is recorded for the lock. */
-  long signature(int lock) {
+  long highestEpoch(int lock) {
     return read(lock);
   }
 
@@ -124,7 +124,7 @@ public final class SharedLockBoard {
   }
 
   private static int cell(int process, Count count) {
-    return LOCKS + 1 + process * COUNTS + count.place;
+    return LOCKS + 1 + process * COUNTS + count.offset;
   }
 
   private long read(int cell) {

@@ -27,7 +27,7 @@ public record ActiveFault(String detail, Extent extent, Runnable end) {
   }
 
   /** Returns an instantaneous fault. */
-  static ActiveFault moment(String detail) {
+  static ActiveFault instantaneous(String detail) {
     return new ActiveFault(detail, Extent.MOMENT, () -> {});
   }
 

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /** Runs part of a fault on its own thread, until it finishes or is stopped. */
 final class BackgroundTask implements AutoCloseable {
   /** A stop signal that the work polls periodically. */
-  interface Stop {
+  interface StopSignal {
     /** Returns whether the work should stop. */
-    boolean wanted();
+    boolean isRequested();
   }
 
   /** The work to run in the background. */
   interface Work {
-    void run(Stop stop) throws InterruptedException;
+    void run(StopSignal stop) throws InterruptedException;
   }
 
   private final Thread thread;
@@ -28,8 +28,8 @@ final class BackgroundTask implements AutoCloseable {
                 work.run(() -> stopped);
               } catch (InterruptedException end) {
                 Thread.currentThread().interrupt();
-              } catch (RuntimeException inVain) {
-                failure = inVain;
+              } catch (RuntimeException e) {
+                failure = e;
               }
             },
             name);
@@ -41,8 +41,8 @@ final class BackgroundTask implements AutoCloseable {
     return new BackgroundTask(name, work);
   }
 
-  static Map<String, Object> note(String who, RuntimeException hindered) {
-    return Map.of("by", who, "says", String.valueOf(hindered.getMessage()));
+  static Map<String, Object> noteFields(String source, RuntimeException cause) {
+    return Map.of("by", source, "says", String.valueOf(cause.getMessage()));
   }
 
   /**

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * majority of the coordinators always stays intact.
  */
 final class BitFlip implements Nemesis {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public String name() {
@@ -20,39 +20,39 @@ final class BitFlip implements Nemesis {
   }
 
   @Override
-  public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
-    int victim = VictimPicker.running(scene, random);
-    if (!scene.coordinators().canBeLost(victim)) {
+  public ActiveFault inject(TestEnvironment env, RandomGenerator random) {
+    int victim = VictimPicker.running(env, random);
+    if (!env.coordinators().canBeLost(victim)) {
       throw new IllegalStateException(
           "cannot corrupt "
-              + scene.cluster().id(victim)
+              + env.cluster().id(victim)
               + ": the other coordinators would not form a majority");
     }
-    CoordinatorReplacement replacement = new CoordinatorReplacement(scene, victim);
-    scene.coordinators().kill9(victim);
-    Optional<BitRot> rot = BitRot.in(scene.cluster().dataDirectory(victim), random);
-    rot.ifPresent(BitRot::set);
-    boolean mustBeSeen = rot.isPresent() && rot.get().mustBeSeen();
-    String words =
-        scene.cluster().id(victim) + " " + rot.map(BitRot::words).orElse("with an empty disk");
-    scene.coordinators().excuse(victim);
-    scene.coordinators().ensureRunning(victim);
-    scene.coordinators().condemned(victim);
+    CoordinatorReplacement replacement = new CoordinatorReplacement(env, victim);
+    env.coordinators().kill9(victim);
+    Optional<BitRot> rot = BitRot.pick(env.cluster().dataDirectory(victim), random);
+    rot.ifPresent(BitRot::flip);
+    boolean mustBeDetected = rot.isPresent() && rot.get().mustBeDetected();
+    String description =
+        env.cluster().id(victim) + " " + rot.map(BitRot::describe).orElse("with an empty disk");
+    env.coordinators().allowExit(victim);
+    env.coordinators().ensureRunning(victim);
+    env.coordinators().markUnrecoverable(victim);
     BackgroundTask work =
         BackgroundTask.start(
             name(),
             stop -> {
               Await.until(
-                  words + " to be detected",
-                  PATIENCE,
+                  description + " to be detected",
+                  TIMEOUT,
                   () ->
-                      !scene.cluster().isRunning(victim) || (!mustBeSeen && serves(scene, victim)));
+                      !env.cluster().isRunning(victim) || (!mustBeDetected && isResponding(env, victim)));
               replacement.run(stop);
             });
-    return ActiveFault.settling(words + "; " + replacement.words(), work::close);
+    return ActiveFault.settling(description + "; " + replacement.describe(), work::close);
   }
 
-  private static boolean serves(TestEnvironment scene, int coordinator) {
-    return scene.cluster().localStatus(coordinator).isPresent();
+  private static boolean isResponding(TestEnvironment env, int coordinator) {
+    return env.cluster().localStatus(coordinator).isPresent();
   }
 }

@@ -19,22 +19,22 @@ import java.util.stream.Stream;
  * A bit to flip on the disk of a stopped coordinator. It is in an open or closed log segment, or in
  * a snapshot. RocksDB's OPTIONS files are excluded, because they are never read.
  *
- * @param mustBeSeen whether the next start must detect the corruption; false for snapshots other
+ * @param mustBeDetected whether the next start must detect the corruption; false for snapshots other
  *     than the newest
  */
-record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
+record BitRot(Path file, int position, int bit, boolean mustBeDetected) {
   private static final Pattern SNAPSHOT =
       Pattern.compile(".*/snapshots/\\d+_(\\d+)/([^/]+\\.sst|CURRENT|MANIFEST-\\d+)");
 
   private static final long NONE = -1;
 
   /** A range of a file that contains meaningful data. */
-  private record Range(Path file, int from, int to, boolean mustBeSeen) {}
+  private record Range(Path file, int from, int to, boolean mustBeDetected) {}
 
   /** Picks a random file and a random bit in it. Returns empty if there is no data yet. */
-  static Optional<BitRot> in(Path dataDirectory, RandomGenerator random) {
+  static Optional<BitRot> pick(Path dataDirectory, RandomGenerator random) {
     List<Range> ranges = new ArrayList<>();
-    OpenSegment.in(dataDirectory)
+    OpenSegment.find(dataDirectory)
         .ifPresent(open -> ranges.add(new Range(open.file(), open.begin(), open.end(), true)));
     List<Path> files = files(dataDirectory);
     long newest = files.stream().mapToLong(BitRot::snapshotIndex).max().orElse(NONE);
@@ -50,9 +50,9 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
     if (ranges.isEmpty()) {
       return Optional.empty();
     }
-    Range drawn = VictimPicker.one(ranges, random);
-    int position = random.nextInt(drawn.from, drawn.to);
-    return Optional.of(new BitRot(drawn.file, position, random.nextInt(8), drawn.mustBeSeen));
+    Range picked = VictimPicker.pick(ranges, random);
+    int position = random.nextInt(picked.from, picked.to);
+    return Optional.of(new BitRot(picked.file, position, random.nextInt(8), picked.mustBeDetected));
   }
 
   /**
@@ -65,15 +65,15 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
   }
 
   /** Flips the bit and syncs the file. */
-  void set() {
+  void flip() {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      ByteBuffer one = ByteBuffer.allocate(1);
-      if (channel.read(one, position) != 1) {
+      ByteBuffer buffer = ByteBuffer.allocate(1);
+      if (channel.read(buffer, position) != 1) {
         throw new IOException(file + " has no byte at offset " + position);
       }
-      one.put(0, (byte) (one.get(0) ^ (1 << bit)));
-      if (channel.write(one.rewind(), position) != 1) {
+      buffer.put(0, (byte) (buffer.get(0) ^ (1 << bit)));
+      if (channel.write(buffer.rewind(), position) != 1) {
         throw new IOException("could not write to " + file);
       }
       channel.force(true);
@@ -83,7 +83,7 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
   }
 
   /** Describes the file and the bit. */
-  String words() {
+  String describe() {
     return file.getFileName() + " byte " + position + " bit " + bit;
   }
 

@@ -19,32 +19,32 @@ import java.util.function.BooleanSupplier;
  * wait for it to catch up, and remove the old one. Each step is retried until it succeeds.
  */
 final class CoordinatorReplacement {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final long PAUSE_MILLIS = 250;
-  private static final long SMALL_LAG = 200;
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final long RETRY_DELAY_MILLIS = 250;
+  private static final long CAUGHT_UP_LAG = 200;
 
-  private final TestEnvironment scene;
-  private final int old;
-  private final int fresh;
+  private final TestEnvironment env;
+  private final int oldIndex;
+  private final int newIndex;
 
   /**
    * Plans the replacement without starting anything.
    *
    * @throws IllegalStateException if the coordinator is already being replaced
    */
-  CoordinatorReplacement(TestEnvironment scene, int old) {
-    this.scene = scene;
-    this.old = old;
-    this.fresh = scene.coordinators().planReplacement(old);
+  CoordinatorReplacement(TestEnvironment env, int oldIndex) {
+    this.env = env;
+    this.oldIndex = oldIndex;
+    this.newIndex = env.coordinators().planReplacement(oldIndex);
   }
 
   /** Returns a description such as {@code n2 by n5}. */
-  String words() {
-    return id(old) + " by " + id(fresh);
+  String describe() {
+    return id(oldIndex) + " by " + id(newIndex);
   }
 
   private String id(int index) {
-    return scene.cluster().id(index);
+    return env.cluster().id(index);
   }
 
   /**
@@ -55,54 +55,54 @@ final class CoordinatorReplacement {
    *     delay.
    * @throws IllegalStateException if a step does not succeed within four minutes
    */
-  void run(BackgroundTask.Stop stormOver) throws InterruptedException {
-    Runnable meanwhile = () -> revive(stormOver);
-    insist("start " + id(fresh), this::start, meanwhile);
-    insist("add " + id(fresh), this::add, meanwhile);
-    scene.coordinators().added(fresh);
-    insist("catch up " + id(fresh), this::catchUp, meanwhile);
-    insist("remove " + id(old), this::remove, meanwhile);
-    scene.discard(old);
+  void run(BackgroundTask.StopSignal stormOver) throws InterruptedException {
+    Runnable betweenAttempts = () -> restartExited(stormOver);
+    retry("start " + id(newIndex), this::start, betweenAttempts);
+    retry("add " + id(newIndex), this::add, betweenAttempts);
+    env.coordinators().add(newIndex);
+    retry("catch up " + id(newIndex), this::catchUp, betweenAttempts);
+    retry("remove " + id(oldIndex), this::remove, betweenAttempts);
+    env.discard(oldIndex);
   }
 
-  private void revive(BackgroundTask.Stop stormOver) {
-    if (stormOver.wanted()) {
-      scene.coordinators().present().forEach(scene.coordinators()::ensureRunning);
+  private void restartExited(BackgroundTask.StopSignal stormOver) {
+    if (stormOver.isRequested()) {
+      env.coordinators().present().forEach(env.coordinators()::ensureRunning);
     }
   }
 
   /** One step of the replacement, which returns whether it has succeeded. */
   interface Step {
-    boolean done();
+    boolean attempt();
   }
 
   /**
    * Retries a step until it succeeds, and runs {@code betweenAttempts} after each failed attempt.
    */
-  static void insist(String what, Step step, Runnable meanwhile) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    String last = "";
+  static void retry(String description, Step step, Runnable betweenAttempts) throws InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    String lastError = "";
     while (System.nanoTime() - deadline < 0) {
       try {
-        if (step.done()) {
+        if (step.attempt()) {
           return;
         }
       } catch (LeaderAdminClient.FailedException refused) {
-        last = String.valueOf(refused.getMessage());
+        lastError = String.valueOf(refused.getMessage());
       }
-      meanwhile.run();
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      betweenAttempts.run();
+      TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
     }
-    throw new IllegalStateException(what + " did not succeed within " + PATIENCE + ": " + last);
+    throw new IllegalStateException(description + " did not succeed within " + TIMEOUT + ": " + lastError);
   }
 
   private boolean start() {
-    scene.coordinators().ensureRunning(fresh);
+    env.coordinators().ensureRunning(newIndex);
     return true;
   }
 
   private List<Coordinator> listed() {
-    return scene
+    return env
         .admin()
         .read(stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()))
         .getCoordinatorsList();
@@ -117,47 +117,47 @@ final class CoordinatorReplacement {
    * In that case the coordinator list cannot be read, because the harness sends requests only to
    * coordinators that it knows have joined.
    */
-  static boolean belongs(int fresh, OptionalInt leader, BooleanSupplier listed) {
-    return leader.equals(OptionalInt.of(fresh)) || listed.getAsBoolean();
+  static boolean hasJoined(int newIndex, OptionalInt leader, BooleanSupplier listed) {
+    return leader.equals(OptionalInt.of(newIndex)) || listed.getAsBoolean();
   }
 
   private boolean add() {
-    scene.coordinators().ensureRunning(fresh);
-    LocalCluster cluster = scene.cluster();
-    if (belongs(fresh, cluster.leader(), () -> isListed(fresh))) {
+    env.coordinators().ensureRunning(newIndex);
+    LocalCluster cluster = env.cluster();
+    if (hasJoined(newIndex, cluster.leader(), () -> isListed(newIndex))) {
       return true;
     }
     AddCoordinatorRequest request =
         AddCoordinatorRequest.newBuilder()
-            .setId(id(fresh))
-            .setApiAddress(cluster.apiAddress(fresh))
-            .setHttpAddress(cluster.advertisedHttpAddress(fresh))
-            .setRaftAddress(cluster.raftAddress(fresh))
+            .setId(id(newIndex))
+            .setApiAddress(cluster.apiAddress(newIndex))
+            .setHttpAddress(cluster.advertisedHttpAddress(newIndex))
+            .setRaftAddress(cluster.raftAddress(newIndex))
             .build();
-    var unused = scene.admin().once(stub -> stub.addCoordinator(request));
-    return isListed(fresh);
+    var unused = env.admin().commandOnce(stub -> stub.addCoordinator(request));
+    return isListed(newIndex);
   }
 
   private boolean catchUp() {
-    scene.coordinators().ensureRunning(fresh);
+    env.coordinators().ensureRunning(newIndex);
     long newest =
-        scene
+        env
             .admin()
             .read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()))
             .getAppliedIndex();
-    return scene
+    return env
         .cluster()
-        .localStatus(fresh)
-        .map(status -> newest - status.getAppliedIndex() < SMALL_LAG)
+        .localStatus(newIndex)
+        .map(status -> newest - status.getAppliedIndex() < CAUGHT_UP_LAG)
         .orElse(false);
   }
 
   private boolean remove() {
-    if (listed().stream().noneMatch(c -> c.getId().equals(id(old)))) {
+    if (listed().stream().noneMatch(c -> c.getId().equals(id(oldIndex)))) {
       return true;
     }
-    RemoveCoordinatorRequest request = RemoveCoordinatorRequest.newBuilder().setId(id(old)).build();
-    var unused = scene.admin().once(stub -> stub.removeCoordinator(request));
+    RemoveCoordinatorRequest request = RemoveCoordinatorRequest.newBuilder().setId(id(oldIndex)).build();
+    var unused = env.admin().commandOnce(stub -> stub.removeCoordinator(request));
     return false;
   }
 }

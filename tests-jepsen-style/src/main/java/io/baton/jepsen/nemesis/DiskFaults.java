@@ -18,39 +18,39 @@ final class DiskFaults {
     return List.of(
         new FullDisk("disk-full", 0),
         new FullDisk("disk-low", BELOW_WATERMARK),
-        new SimpleNemesis("torn-tail", DiskFaults::tear),
+        new SimpleNemesis("torn-tail", DiskFaults::tearLogTail),
         new BitFlip());
   }
 
   /** Fills a coordinator's disk. Requires small disks. */
   private record FullDisk(String name, long freeBytes) implements Nemesis {
     @Override
-    public String obstacle(HostFaults hosts) {
+    public String unavailableReason(HostFaults hosts) {
       return hosts.hasSmallDisks() ? "" : "no permission to mount small disks";
     }
 
     @Override
-    public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
-      int victim = VictimPicker.leaderOrOther(scene, random);
-      SmallDisk disk = scene.hosts().disk(scene.cluster().id(victim)).orElseThrow();
-      scene.coordinators().excuse(victim);
+    public ActiveFault inject(TestEnvironment env, RandomGenerator random) {
+      int victim = VictimPicker.leaderOrOther(env, random);
+      SmallDisk disk = env.hosts().disk(env.cluster().id(victim)).orElseThrow();
+      env.coordinators().allowExit(victim);
       disk.fillTo(freeBytes);
       return ActiveFault.until(
-          scene.cluster().id(victim),
+          env.cluster().id(victim),
           () -> {
             disk.empty();
-            scene.coordinators().ensureRunning(victim);
+            env.coordinators().ensureRunning(victim);
           });
     }
   }
 
-  private static ActiveFault tear(TestEnvironment scene, RandomGenerator random) {
-    int victim = VictimPicker.running(scene, random);
-    scene.coordinators().kill9(victim);
-    Optional<OpenSegment> segment = OpenSegment.in(scene.cluster().dataDirectory(victim));
-    segment.ifPresent(s -> s.tear(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
+  private static ActiveFault tearLogTail(TestEnvironment env, RandomGenerator random) {
+    int victim = VictimPicker.running(env, random);
+    env.coordinators().kill9(victim);
+    Optional<OpenSegment> segment = OpenSegment.find(env.cluster().dataDirectory(victim));
+    segment.ifPresent(s -> s.appendTornRecord(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
     return ActiveFault.until(
-        scene.cluster().id(victim) + segment.map(s -> " " + s.name()).orElse(": no open segment"),
-        () -> scene.coordinators().ensureRunning(victim));
+        env.cluster().id(victim) + segment.map(s -> " " + s.name()).orElse(": no open segment"),
+        () -> env.coordinators().ensureRunning(victim));
   }
 }

@@ -10,51 +10,51 @@ import java.util.concurrent.TimeUnit;
 
 /** Deletes a group, and creates it again as soon as its name is free. */
 final class GroupRecreation {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
-  private static final long PAUSE_MILLIS = 100;
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final long RETRY_DELAY_MILLIS = 100;
 
-  private final TestEnvironment scene;
-  private final GroupPlan team;
+  private final TestEnvironment env;
+  private final GroupPlan groupPlan;
 
-  GroupRecreation(TestEnvironment scene, GroupPlan team) {
-    this.scene = scene;
-    this.team = team;
+  GroupRecreation(TestEnvironment env, GroupPlan groupPlan) {
+    this.env = env;
+    this.groupPlan = groupPlan;
   }
 
   /** Blocks until the group exists again, for up to three minutes. */
   void run() throws InterruptedException {
-    note(this::delete);
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!isThere() && System.nanoTime() - deadline < 0) {
-      note(() -> scene.createGroup(team));
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    runAndLogFailure(this::delete);
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (!exists() && System.nanoTime() - deadline < 0) {
+      runAndLogFailure(() -> env.createGroup(groupPlan));
+      TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
     }
   }
 
   private void delete() {
     var unused =
-        scene
+        env
             .admin()
             .command(
                 (stub, id) ->
                     stub.deleteGroup(
-                        DeleteGroupRequest.newBuilder().setId(id).setName(team.name()).build()));
+                        DeleteGroupRequest.newBuilder().setId(id).setName(groupPlan.name()).build()));
   }
 
-  private boolean isThere() {
-    GetGroupRequest request = GetGroupRequest.newBuilder().setName(team.name()).build();
+  private boolean exists() {
+    GetGroupRequest request = GetGroupRequest.newBuilder().setName(groupPlan.name()).build();
     try {
-      return !scene.admin().read(stub -> stub.getGroup(request)).getGroup().getDeleting();
+      return !env.admin().read(stub -> stub.getGroup(request)).getGroup().getDeleting();
     } catch (LeaderAdminClient.FailedException none) {
       return false;
     }
   }
 
-  private void note(Runnable attempt) {
+  private void runAndLogFailure(Runnable attempt) {
     try {
       attempt.run();
     } catch (LeaderAdminClient.FailedException refused) {
-      scene.history().add("note", System.nanoTime(), BackgroundTask.note(team.name(), refused));
+      env.history().add("note", System.nanoTime(), BackgroundTask.noteFields(groupPlan.name(), refused));
     }
   }
 }

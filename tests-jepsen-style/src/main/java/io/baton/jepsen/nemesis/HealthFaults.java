@@ -13,26 +13,26 @@ final class HealthFaults {
 
   static List<Nemesis> all() {
     return List.of(
-        new SimpleNemesis("ill-member", HealthFaults::fallIll),
+        new SimpleNemesis("ill-member", HealthFaults::failHealthCheck),
         new SimpleNemesis("hung-member", HealthFaults::hang));
   }
 
   /** Makes a member's health check fail. */
-  private static ActiveFault fallIll(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = victim(scene, random);
-    member.fallIll();
-    return ActiveFault.until(member.id(), member::well);
+  private static ActiveFault failHealthCheck(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = victim(env, random);
+    member.failHealthCheck();
+    return ActiveFault.until(member.id(), member::restoreHealth);
   }
 
   /** Stalls a member's monitored loop while its process stays responsive. */
-  private static ActiveFault hang(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = victim(scene, random);
+  private static ActiveFault hang(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = victim(env, random);
     member.hang();
-    return ActiveFault.until(member.id(), member::well);
+    return ActiveFault.until(member.id(), member::restoreHealth);
   }
 
-  private static MemberProcess victim(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.activeOrOther(scene, random);
+  private static MemberProcess victim(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.activeOrOther(env, random);
     if (!member.isRunning()) {
       throw new IllegalStateException(member.id() + " is not running");
     }

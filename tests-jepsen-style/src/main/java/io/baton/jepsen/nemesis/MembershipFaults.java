@@ -11,10 +11,10 @@ final class MembershipFaults implements Nemesis {
   }
 
   @Override
-  public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
+  public ActiveFault inject(TestEnvironment env, RandomGenerator random) {
     CoordinatorReplacement replacement =
-        new CoordinatorReplacement(scene, VictimPicker.leaderOrOther(scene, random));
+        new CoordinatorReplacement(env, VictimPicker.leaderOrOther(env, random));
     BackgroundTask work = BackgroundTask.start(name(), replacement::run);
-    return ActiveFault.settling(replacement.words(), work::close);
+    return ActiveFault.settling(replacement.describe(), work::close);
   }
 }

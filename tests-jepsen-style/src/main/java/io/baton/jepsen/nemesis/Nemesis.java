@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 /** Injects one kind of fault into a {@link TestEnvironment}. */
 public interface Nemesis {
   /** All group modes. */
-  Set<Mode> EVERY_MODE =
+  Set<Mode> ALL_MODES =
       Set.copyOf(
           EnumSet.of(
               Mode.MODE_ACTIVE_PASSIVE,
@@ -22,15 +22,15 @@ public interface Nemesis {
   String name();
 
   /** Returns why the nemesis cannot run on this machine, or an empty string if it can. */
-  default String obstacle(HostFaults hosts) {
+  default String unavailableReason(HostFaults hosts) {
     return "";
   }
 
   /** Returns the group modes that the nemesis applies to. */
   default Set<Mode> modes() {
-    return EVERY_MODE;
+    return ALL_MODES;
   }
 
   /** Injects a fault with a random target and severity. May block for about a second. */
-  ActiveFault strike(TestEnvironment scene, RandomGenerator random) throws InterruptedException;
+  ActiveFault inject(TestEnvironment env, RandomGenerator random) throws InterruptedException;
 }

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * connections.
  */
 final class NetworkFaults {
-  private static final int MOST_LOSS_PERCENT = 30;
+  private static final int MAX_LOSS_PERCENT = 30;
 
   /** How long resets last. Every connection is used at least once within this time. */
   private static final long RESETS_MILLIS = 1_200;
@@ -43,101 +43,101 @@ final class NetworkFaults {
         new SimpleNemesis("resets", NetworkFaults::resets));
   }
 
-  private static List<String> coordinators(TestEnvironment scene) {
-    return VictimPicker.names(scene, scene.coordinators().present());
+  private static List<String> coordinators(TestEnvironment env) {
+    return VictimPicker.names(env, env.coordinators().present());
   }
 
-  private static List<String> others(List<String> all, String one) {
-    return all.stream().filter(host -> !host.equals(one)).toList();
+  private static List<String> others(List<String> all, String excluded) {
+    return all.stream().filter(host -> !host.equals(excluded)).toList();
   }
 
-  private static List<String> members(TestEnvironment scene) {
-    return scene.members().stream().map(MemberProcess::id).toList();
+  private static List<String> members(TestEnvironment env) {
+    return env.members().stream().map(MemberProcess::id).toList();
   }
 
-  private static ActiveFault isolate(TestEnvironment scene, int victim) {
-    String host = scene.cluster().id(victim);
-    List<String> all = new ArrayList<>(others(coordinators(scene), host));
-    all.addAll(members(scene));
-    FaultRepair repair = scene.fabric().partition(List.of(host), all);
+  private static ActiveFault isolate(TestEnvironment env, int victim) {
+    String host = env.cluster().id(victim);
+    List<String> all = new ArrayList<>(others(coordinators(env), host));
+    all.addAll(members(env));
+    FaultRepair repair = env.network().partition(List.of(host), all);
     return ActiveFault.until(host + " from all", repair::repair);
   }
 
   /** Isolates a coordinator from the other coordinators. Agents can still reach it. */
-  private static ActiveFault isolateFromPeers(TestEnvironment scene, int victim) {
-    String host = scene.cluster().id(victim);
-    FaultRepair repair = scene.fabric().partition(List.of(host), others(coordinators(scene), host));
+  private static ActiveFault isolateFromPeers(TestEnvironment env, int victim) {
+    String host = env.cluster().id(victim);
+    FaultRepair repair = env.network().partition(List.of(host), others(coordinators(env), host));
     return ActiveFault.until(host + " from its peers", repair::repair);
   }
 
-  private static ActiveFault halves(TestEnvironment scene, RandomGenerator random) {
-    List<String> all = VictimPicker.names(scene, VictimPicker.shuffled(scene, random));
-    int majority = scene.coordinators().majority();
-    List<String> most = all.subList(0, majority);
-    List<String> rest = all.subList(majority, all.size());
-    FaultRepair repair = scene.fabric().partition(most, rest);
-    return ActiveFault.until(most + " " + rest, repair::repair);
+  private static ActiveFault halves(TestEnvironment env, RandomGenerator random) {
+    List<String> all = VictimPicker.names(env, VictimPicker.shuffled(env, random));
+    int majority = env.coordinators().majority();
+    List<String> majoritySide = all.subList(0, majority);
+    List<String> minoritySide = all.subList(majority, all.size());
+    FaultRepair repair = env.network().partition(majoritySide, minoritySide);
+    return ActiveFault.until(majoritySide + " " + minoritySide, repair::repair);
   }
 
-  private static ActiveFault oneWay(TestEnvironment scene, int victim, boolean in) {
-    String host = scene.cluster().id(victim);
-    FaultRepair repair = cut(scene, host, others(coordinators(scene), host), in);
-    return ActiveFault.until(host + (in ? " cannot receive" : " cannot send"), repair::repair);
+  private static ActiveFault oneWay(TestEnvironment env, int victim, boolean inbound) {
+    String host = env.cluster().id(victim);
+    FaultRepair repair = cut(env, host, others(coordinators(env), host), inbound);
+    return ActiveFault.until(host + (inbound ? " cannot receive" : " cannot send"), repair::repair);
   }
 
   /** Splits the coordinators into two halves that can both reach one coordinator in the middle. */
-  private static ActiveFault bridge(TestEnvironment scene, RandomGenerator random) {
-    List<String> all = VictimPicker.names(scene, VictimPicker.shuffled(scene, random));
+  private static ActiveFault bridge(TestEnvironment env, RandomGenerator random) {
+    List<String> all = VictimPicker.names(env, VictimPicker.shuffled(env, random));
     int half = all.size() / 2;
     FaultRepair repair =
-        scene.fabric().partition(all.subList(0, half), all.subList(half + 1, all.size()));
+        env.network().partition(all.subList(0, half), all.subList(half + 1, all.size()));
     return ActiveFault.until("connected only through " + all.get(half), repair::repair);
   }
 
-  private static ActiveFault oneLink(TestEnvironment scene, RandomGenerator random) {
-    List<String> all = VictimPicker.names(scene, VictimPicker.shuffled(scene, random));
-    FaultRepair repair = scene.fabric().partition(all.subList(0, 1), all.subList(1, 2));
+  private static ActiveFault oneLink(TestEnvironment env, RandomGenerator random) {
+    List<String> all = VictimPicker.names(env, VictimPicker.shuffled(env, random));
+    FaultRepair repair = env.network().partition(all.subList(0, 1), all.subList(1, 2));
     return ActiveFault.until(all.get(0) + " and " + all.get(1), repair::repair);
   }
 
-  private static ActiveFault cutMember(TestEnvironment scene, MemberProcess victim) {
-    FaultRepair repair = scene.fabric().partition(List.of(victim.id()), coordinators(scene));
+  private static ActiveFault cutMember(TestEnvironment env, MemberProcess victim) {
+    FaultRepair repair = env.network().partition(List.of(victim.id()), coordinators(env));
     return ActiveFault.until(victim.id() + " from all", repair::repair);
   }
 
-  private static ActiveFault cutFromLeader(TestEnvironment scene, RandomGenerator random) {
-    String member = VictimPicker.active(scene, random).id();
-    String leader = scene.cluster().id(VictimPicker.leader(scene, random));
-    FaultRepair repair = scene.fabric().partition(List.of(member), List.of(leader));
+  private static ActiveFault cutFromLeader(TestEnvironment env, RandomGenerator random) {
+    String member = VictimPicker.active(env, random).id();
+    String leader = env.cluster().id(VictimPicker.leader(env, random));
+    FaultRepair repair = env.network().partition(List.of(member), List.of(leader));
     return ActiveFault.until(member + " from " + leader, repair::repair);
   }
 
-  private static ActiveFault cutOneWay(TestEnvironment scene, RandomGenerator random) {
-    String member = VictimPicker.active(scene, random).id();
-    boolean up = random.nextBoolean();
-    FaultRepair repair = cut(scene, member, coordinators(scene), !up);
-    return ActiveFault.until(member + (up ? " cannot send" : " cannot receive"), repair::repair);
+  private static ActiveFault cutOneWay(TestEnvironment env, RandomGenerator random) {
+    String member = VictimPicker.active(env, random).id();
+    boolean outbound = random.nextBoolean();
+    FaultRepair repair = cut(env, member, coordinators(env), !outbound);
+    return ActiveFault.until(member + (outbound ? " cannot send" : " cannot receive"), repair::repair);
   }
 
   /** Blocks the host's inbound or outbound traffic to the other hosts. */
   private static FaultRepair cut(
-      TestEnvironment scene, String host, List<String> others, boolean in) {
+      TestEnvironment env, String host, List<String> others, boolean inbound) {
     return FaultRepair.all(
         others.stream()
-            .map(other -> scene.fabric().cut(in ? other : host, in ? host : other))
+            .map(other -> env.network().cut(inbound ? other : host, inbound ? host : other))
             .toList());
   }
 
-  private static ActiveFault flapping(TestEnvironment scene, RandomGenerator random) {
-    String host = scene.cluster().id(VictimPicker.leaderOrOther(scene, random));
-    List<String> others = others(coordinators(scene), host);
-    TestNetwork fabric = scene.fabric();
+  private static ActiveFault flapping(TestEnvironment env, RandomGenerator random) {
+    String host = env.cluster().id(VictimPicker.leaderOrOther(env, random));
+    List<String> others = others(coordinators(env), host);
+    TestNetwork network = env.network();
     BackgroundTask flaps =
         BackgroundTask.start(
             "flapping",
             stop -> {
-              while (!stop.wanted()) {
-                FaultRepair repair = fabric.partition(List.of(host), others);
+              while (!stop.isRequested()) {
+                FaultRepair repair = network.partition(List.of(host), others);
                 TimeUnit.MILLISECONDS.sleep(100 + random.nextInt(500));
                 repair.repair();
                 TimeUnit.MILLISECONDS.sleep(100 + random.nextInt(500));
@@ -146,31 +146,31 @@ final class NetworkFaults {
     return ActiveFault.until(host, flaps::close);
   }
 
-  private static ActiveFault slow(TestEnvironment scene, RandomGenerator random) {
-    String host = anyHost(scene, random);
-    FaultRepair repair = scene.fabric().slow(host);
+  private static ActiveFault slow(TestEnvironment env, RandomGenerator random) {
+    String host = anyHost(env, random);
+    FaultRepair repair = env.network().slow(host);
     return ActiveFault.until(host, repair::repair);
   }
 
-  private static ActiveFault lossy(TestEnvironment scene, RandomGenerator random) {
-    String host = anyHost(scene, random);
-    int percent = 5 + random.nextInt(MOST_LOSS_PERCENT - 5);
-    FaultRepair repair = scene.fabric().lose(host, percent);
+  private static ActiveFault lossy(TestEnvironment env, RandomGenerator random) {
+    String host = anyHost(env, random);
+    int percent = 5 + random.nextInt(MAX_LOSS_PERCENT - 5);
+    FaultRepair repair = env.network().dropPackets(host, percent);
     return ActiveFault.until(host + " " + percent + " %", repair::repair);
   }
 
-  private static ActiveFault resets(TestEnvironment scene, RandomGenerator random)
+  private static ActiveFault resets(TestEnvironment env, RandomGenerator random)
       throws InterruptedException {
-    String host = anyHost(scene, random);
-    FaultRepair repair = scene.fabric().reset(host);
+    String host = anyHost(env, random);
+    FaultRepair repair = env.network().reset(host);
     TimeUnit.MILLISECONDS.sleep(RESETS_MILLIS);
     repair.repair();
-    return ActiveFault.moment(host);
+    return ActiveFault.instantaneous(host);
   }
 
-  private static String anyHost(TestEnvironment scene, RandomGenerator random) {
+  private static String anyHost(TestEnvironment env, RandomGenerator random) {
     return random.nextInt(3) == 0
-        ? VictimPicker.active(scene, random).id()
-        : scene.cluster().id(VictimPicker.leaderOrOther(scene, random));
+        ? VictimPicker.active(env, random).id()
+        : env.cluster().id(VictimPicker.leaderOrOther(env, random));
   }
 }

@@ -27,7 +27,7 @@ final class OpenSegment {
   }
 
   /** Finds the open segment. Returns empty if there is none, or if it has no records. */
-  static Optional<OpenSegment> in(Path dataDirectory) {
+  static Optional<OpenSegment> find(Path dataDirectory) {
     try (Stream<Path> files = Files.walk(dataDirectory)) {
       Optional<Path> newest =
           files
@@ -88,18 +88,18 @@ final class OpenSegment {
   }
 
   /** Appends an incomplete record, such as a power failure can leave behind. */
-  void tear(int wholeBytes, int writtenBytes) {
+  void appendTornRecord(int recordBytes, int writtenBytes) {
     ByteBuffer part = ByteBuffer.allocate(writtenBytes + 1);
-    part.put((byte) wholeBytes);
+    part.put((byte) recordBytes);
     while (part.hasRemaining()) {
       part.put((byte) 0x55);
     }
     write(part.flip(), end());
   }
 
-  private void write(ByteBuffer what, int position) {
+  private void write(ByteBuffer data, int position) {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      int written = channel.write(what, position);
+      int written = channel.write(data, position);
       if (written == 0) {
         throw new IOException("could not write to " + file);
       }

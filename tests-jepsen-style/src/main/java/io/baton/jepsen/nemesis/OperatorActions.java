@@ -22,11 +22,11 @@ final class OperatorActions {
         new SimpleNemesis("transfer-leader", OperatorActions::transfer));
   }
 
-  private static ActiveFault changeTtl(TestEnvironment scene, RandomGenerator random) {
-    String group = VictimPicker.team(scene, random).name();
+  private static ActiveFault changeTtl(TestEnvironment env, RandomGenerator random) {
+    String group = VictimPicker.group(env, random).name();
     long ttl = 2_000 + 500L * random.nextInt(10);
     return TemporaryCommand.inBackground(
-        scene,
+        env,
         group + " " + ttl + " ms",
         (stub, id) ->
             stub.updateGroup(
@@ -38,36 +38,36 @@ final class OperatorActions {
   }
 
   /** Deletes and recreates a group. Its members must rejoin on their own. */
-  private static ActiveFault recreateGroup(TestEnvironment scene, RandomGenerator random) {
-    GroupPlan team = VictimPicker.team(scene, random);
-    GroupRecreation recreation = new GroupRecreation(scene, team);
+  private static ActiveFault recreateGroup(TestEnvironment env, RandomGenerator random) {
+    GroupPlan groupPlan = VictimPicker.group(env, random);
+    GroupRecreation recreation = new GroupRecreation(env, groupPlan);
     BackgroundTask work = BackgroundTask.start("operator", stop -> recreation.run());
-    return ActiveFault.settling(team.name(), work::close);
+    return ActiveFault.settling(groupPlan.name(), work::close);
   }
 
-  private static ActiveFault resign(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.active(scene, random);
+  private static ActiveFault resign(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(env, random);
     member.resign();
-    return ActiveFault.moment(member.id());
+    return ActiveFault.instantaneous(member.id());
   }
 
-  private static ActiveFault fail(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.active(scene, random);
+  private static ActiveFault fail(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(env, random);
     member.fail();
-    return ActiveFault.moment(member.id());
+    return ActiveFault.instantaneous(member.id());
   }
 
-  private static ActiveFault close(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.active(scene, random);
+  private static ActiveFault close(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(env, random);
     member.close();
     return ActiveFault.until(member.id(), member::ensureRunning);
   }
 
   /** Stops the leader with SIGTERM, which makes it transfer leadership. */
-  private static ActiveFault transfer(TestEnvironment scene, RandomGenerator random) {
-    int leader = VictimPicker.leader(scene, random);
-    scene.coordinators().terminate(leader);
+  private static ActiveFault transfer(TestEnvironment env, RandomGenerator random) {
+    int leader = VictimPicker.leader(env, random);
+    env.coordinators().terminate(leader);
     return ActiveFault.until(
-        scene.cluster().id(leader), () -> scene.coordinators().ensureRunning(leader));
+        env.cluster().id(leader), () -> env.coordinators().ensureRunning(leader));
   }
 }

@@ -28,18 +28,18 @@ import java.util.random.RandomGenerator;
  */
 final class PolicyActions {
   /** The modes in which an operator can move a lease to a named member. */
-  private static final Set<Mode> BY_HAND = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
+  private static final Set<Mode> SWITCHOVER_MODES = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
 
   private static final Actor ACTOR =
       Actor.newBuilder().setName("operator").setReason("torture").build();
-  private static final int LONGEST_MILLIS = 8_000;
-  private static final int LONGEST_WAIT_MILLIS = 3_000;
+  private static final int MAX_DURATION_MILLIS = 8_000;
+  private static final int MAX_WAIT_MILLIS = 3_000;
 
   private PolicyActions() {}
 
   static List<Nemesis> all() {
     return List.of(
-        new SimpleNemesis("switchover", BY_HAND, PolicyActions::switchover),
+        new SimpleNemesis("switchover", SWITCHOVER_MODES, PolicyActions::switchover),
         new SimpleNemesis("revoke", PolicyActions::revoke),
         new SimpleNemesis("failover", PolicyActions::failover),
         new SimpleNemesis("acknowledge", PolicyActions::acknowledge),
@@ -50,23 +50,23 @@ final class PolicyActions {
         new SimpleNemesis("edit-policy", PolicyActions::editPolicy));
   }
 
-  private static long aWhile(RandomGenerator random) {
-    return 500L + random.nextInt(LONGEST_MILLIS);
+  private static long randomDurationMillis(RandomGenerator random) {
+    return 500L + random.nextInt(MAX_DURATION_MILLIS);
   }
 
   /** Returns a random slot that the member serves, or 0 if it serves none. */
   private static int slot(MemberProcess member, RandomGenerator random) {
     List<Integer> slots = List.copyOf(member.process().serving().keySet());
-    return slots.isEmpty() ? 0 : VictimPicker.one(slots, random);
+    return slots.isEmpty() ? 0 : VictimPicker.pick(slots, random);
   }
 
   /**
    * Requests a switchover to the best candidate, or to a named member that may first have to become
    * a candidate.
    */
-  private static ActiveFault switchover(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess from = VictimPicker.active(scene, BY_HAND, random);
-    GroupPlan.Seat to = VictimPicker.one(from.team().seats(), random);
+  private static ActiveFault switchover(TestEnvironment env, RandomGenerator random) {
+    MemberProcess from = VictimPicker.active(env, SWITCHOVER_MODES, random);
+    GroupPlan.MemberPlan to = VictimPicker.pick(from.groupPlan().members(), random);
     boolean named = random.nextBoolean() && !to.member().equals(from.id());
     SwitchoverRequest.Builder request =
         SwitchoverRequest.newBuilder()
@@ -75,22 +75,22 @@ final class PolicyActions {
             .setSlot(slot(from, random))
             .setForce(random.nextInt(4) == 0)
             .setTo(named ? to.member() : "")
-            .setWaitMillis(named ? random.nextInt(LONGEST_WAIT_MILLIS) : 0);
+            .setWaitMillis(named ? random.nextInt(MAX_WAIT_MILLIS) : 0);
     return TemporaryCommand.inBackground(
-        scene,
+        env,
         from.group() + " from " + from.id() + (named ? " to " + to.member() : ""),
         (stub, id) -> stub.switchover(request.setId(id).build()));
   }
 
-  private static ActiveFault revoke(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess from = VictimPicker.active(scene, random);
+  private static ActiveFault revoke(TestEnvironment env, RandomGenerator random) {
+    MemberProcess from = VictimPicker.active(env, random);
     RevokeRequest.Builder request =
         RevokeRequest.newBuilder()
             .setActor(ACTOR)
             .setGroup(from.group())
             .setSlot(slot(from, random));
     return TemporaryCommand.inBackground(
-        scene,
+        env,
         from.group() + "/" + request.getSlot() + " of " + from.id(),
         (stub, id) -> stub.revoke(request.setId(id).build()));
   }
@@ -99,46 +99,46 @@ final class PolicyActions {
    * Requests a failover, whether or not the slot is waiting for one. The target is the best
    * candidate, or a named member that may be unhealthy or lagging.
    */
-  private static ActiveFault failover(TestEnvironment scene, RandomGenerator random) {
-    GroupPlan team = teamThatWaits(scene, GroupPlan::isDecidedByOperator, random);
-    GroupPlan.Seat to = VictimPicker.one(team.seats(), random);
-    boolean named = BY_HAND.contains(team.mode()) && random.nextInt(3) == 0;
+  private static ActiveFault failover(TestEnvironment env, RandomGenerator random) {
+    GroupPlan groupPlan = pickGroup(env, GroupPlan::isDecidedByOperator, random);
+    GroupPlan.MemberPlan to = VictimPicker.pick(groupPlan.members(), random);
+    boolean named = SWITCHOVER_MODES.contains(groupPlan.mode()) && random.nextInt(3) == 0;
     FailoverRequest.Builder request =
         FailoverRequest.newBuilder()
             .setActor(ACTOR)
-            .setGroup(team.name())
-            .setSlot(random.nextInt(Math.max(1, team.spec().getSlots())))
+            .setGroup(groupPlan.name())
+            .setSlot(random.nextInt(Math.max(1, groupPlan.spec().getSlots())))
             .setTo(named ? to.member() : "");
     return TemporaryCommand.inBackground(
-        scene,
-        team.name() + "/" + request.getSlot() + (named ? " to " + to.member() : ""),
+        env,
+        groupPlan.name() + "/" + request.getSlot() + (named ? " to " + to.member() : ""),
         (stub, id) -> stub.failover(request.setId(id).build()));
   }
 
   /** Acknowledges a group's failovers, whether or not its flap budget is exhausted. */
-  private static ActiveFault acknowledge(TestEnvironment scene, RandomGenerator random) {
-    GroupPlan team = teamThatWaits(scene, t -> t.spec().getFailover().getFlapBudget() > 0, random);
+  private static ActiveFault acknowledge(TestEnvironment env, RandomGenerator random) {
+    GroupPlan groupPlan = pickGroup(env, t -> t.spec().getFailover().getFlapBudget() > 0, random);
     AcknowledgeRequest.Builder request =
-        AcknowledgeRequest.newBuilder().setActor(ACTOR).setGroup(team.name());
+        AcknowledgeRequest.newBuilder().setActor(ACTOR).setGroup(groupPlan.name());
     return TemporaryCommand.inBackground(
-        scene, team.name(), (stub, id) -> stub.acknowledge(request.setId(id).build()));
+        env, groupPlan.name(), (stub, id) -> stub.acknowledge(request.setId(id).build()));
   }
 
   /**
    * Picks a group. Half of the time, it picks one that matches {@code mayWait}, if there is one.
    */
-  private static GroupPlan teamThatWaits(
-      TestEnvironment scene, Predicate<GroupPlan> mayWait, RandomGenerator random) {
-    List<GroupPlan> waiting = scene.teams().stream().filter(mayWait).toList();
+  private static GroupPlan pickGroup(
+      TestEnvironment env, Predicate<GroupPlan> mayWait, RandomGenerator random) {
+    List<GroupPlan> waiting = env.groupPlans().stream().filter(mayWait).toList();
     return waiting.isEmpty() || random.nextBoolean()
-        ? VictimPicker.team(scene, random)
-        : VictimPicker.one(waiting, random);
+        ? VictimPicker.group(env, random)
+        : VictimPicker.pick(waiting, random);
   }
 
-  private static ActiveFault drainMember(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.activeOrOther(scene, random);
+  private static ActiveFault drainMember(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.activeOrOther(env, random);
     return drain(
-        scene,
+        env,
         member.group() + "/" + member.id(),
         DrainRequest.newBuilder()
             .setActor(ACTOR)
@@ -148,53 +148,53 @@ final class PolicyActions {
   }
 
   /** Drains a host, which affects one member of each group. */
-  private static ActiveFault drainHost(TestEnvironment scene, RandomGenerator random) {
-    String host = VictimPicker.activeOrOther(scene, random).machine();
+  private static ActiveFault drainHost(TestEnvironment env, RandomGenerator random) {
+    String host = VictimPicker.activeOrOther(env, random).machine();
     return drain(
-        scene, host, DrainRequest.newBuilder().setActor(ACTOR).setHost(host).build(), random);
+        env, host, DrainRequest.newBuilder().setActor(ACTOR).setHost(host).build(), random);
   }
 
   private static ActiveFault drain(
-      TestEnvironment scene, String detail, DrainRequest request, RandomGenerator random) {
-    return TemporaryCommand.takenBack(
-        scene,
+      TestEnvironment env, String detail, DrainRequest request, RandomGenerator random) {
+    return TemporaryCommand.withUndo(
+        env,
         detail,
-        aWhile(random),
+        randomDurationMillis(random),
         (stub, id) -> stub.drain(request.toBuilder().setId(id).build()),
         (stub, id) -> stub.drain(request.toBuilder().setId(id).setUndrain(true).build()));
   }
 
-  private static ActiveFault pauseGroup(TestEnvironment scene, RandomGenerator random) {
-    return pause(scene, VictimPicker.team(scene, random).name(), random);
+  private static ActiveFault pauseGroup(TestEnvironment env, RandomGenerator random) {
+    return pause(env, VictimPicker.group(env, random).name(), random);
   }
 
   /**
    * Pauses a group, or the whole cluster if the name is empty. Half of the pauses have an expiry
    * time.
    */
-  private static ActiveFault pause(TestEnvironment scene, String group, RandomGenerator random) {
+  private static ActiveFault pause(TestEnvironment env, String group, RandomGenerator random) {
     PauseRequest request =
         PauseRequest.newBuilder()
             .setActor(ACTOR)
             .setGroup(group)
-            .setMillis(random.nextBoolean() ? aWhile(random) : 0)
+            .setMillis(random.nextBoolean() ? randomDurationMillis(random) : 0)
             .build();
-    return TemporaryCommand.takenBack(
-        scene,
+    return TemporaryCommand.withUndo(
+        env,
         group.isEmpty() ? "everything" : group,
-        aWhile(random),
+        randomDurationMillis(random),
         (stub, id) -> stub.pause(request.toBuilder().setId(id).build()),
         (stub, id) ->
             stub.pause(request.toBuilder().setId(id).clearMillis().setResume(true).build()));
   }
 
   /** Changes a group's policy with a compare-and-set, as a tool would. */
-  private static ActiveFault editPolicy(TestEnvironment scene, RandomGenerator random) {
-    GroupPlan team = VictimPicker.team(scene, random);
-    int lot = random.nextInt(4);
+  private static ActiveFault editPolicy(TestEnvironment env, RandomGenerator random) {
+    GroupPlan groupPlan = VictimPicker.group(env, random);
+    int choice = random.nextInt(4);
     GroupSpec.Builder edit = GroupSpec.newBuilder();
-    String what =
-        switch (lot) {
+    String setting =
+        switch (choice) {
           case 0 -> {
             edit.setFailover(
                 FailoverPolicy.newBuilder().setCoolDownMillis(GroupPlans.coolDown(random)));
@@ -209,19 +209,19 @@ final class PolicyActions {
             yield "min-active";
           }
           default -> {
-            edit.setPreference(GroupPlans.preference(team, random));
+            edit.setPreference(GroupPlans.preference(groupPlan, random));
             yield "preference";
           }
         };
-    return TemporaryCommand.done(
-        scene, team.name() + " " + what, () -> edit(scene, team.name(), edit));
+    return TemporaryCommand.runInBackground(
+        env, groupPlan.name() + " " + setting, () -> edit(env, groupPlan.name(), edit));
   }
 
-  private static void edit(TestEnvironment scene, String group, GroupSpec.Builder edit) {
+  private static void edit(TestEnvironment env, String group, GroupSpec.Builder edit) {
     GetGroupRequest read = GetGroupRequest.newBuilder().setName(group).build();
-    long revision = scene.admin().read(stub -> stub.getGroup(read)).getGroup().getSpecRevision();
+    long revision = env.admin().read(stub -> stub.getGroup(read)).getGroup().getSpecRevision();
     var unused =
-        scene
+        env
             .admin()
             .command(
                 (stub, id) ->

@@ -31,17 +31,17 @@ final class ProcessFaults {
         new RollingRestart());
   }
 
-  private static ActiveFault kill(TestEnvironment scene, List<Integer> victims) {
-    CoordinatorSet all = scene.coordinators();
+  private static ActiveFault kill(TestEnvironment env, List<Integer> victims) {
+    CoordinatorSet all = env.coordinators();
     victims.forEach(all::kill9);
     return ActiveFault.until(
-        String.join(" ", VictimPicker.names(scene, victims)),
+        String.join(" ", VictimPicker.names(env, victims)),
         () -> victims.forEach(all::ensureRunning));
   }
 
-  private static ActiveFault freeze(TestEnvironment scene, int victim) {
-    ProcessSuspension hold = scene.coordinators().freeze(victim);
-    return ActiveFault.until(scene.cluster().id(victim), hold::release);
+  private static ActiveFault freeze(TestEnvironment env, int victim) {
+    ProcessSuspension suspension = env.coordinators().freeze(victim);
+    return ActiveFault.until(env.cluster().id(victim), suspension::release);
   }
 
   private static ActiveFault kill(MemberProcess victim) {
@@ -50,25 +50,25 @@ final class ProcessFaults {
   }
 
   private static ActiveFault freeze(MemberProcess victim) {
-    ProcessSuspension hold = victim.freeze();
-    return ActiveFault.until(victim.id(), hold::release);
+    ProcessSuspension suspension = victim.freeze();
+    return ActiveFault.until(victim.id(), suspension::release);
   }
 
   /** Starts a second process with the same member id. */
-  private static ActiveFault twin(TestEnvironment scene, MemberProcess original) {
-    MemberProcess twin = scene.startTwin(original);
+  private static ActiveFault twin(TestEnvironment env, MemberProcess original) {
+    MemberProcess twin = env.startTwin(original);
     return ActiveFault.until(original.id() + " on " + twin.host(), twin::end);
   }
 
   /** Throttles a member and a coordinator, so that each runs only a tenth of the time. */
-  private static ActiveFault starve(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.active(scene, random);
-    int coordinator = VictimPicker.leaderOrOther(scene, random);
-    List<ProcessSuspension> holds =
-        List.of(member.process().starve(), scene.cluster().starve(coordinator));
+  private static ActiveFault starve(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(env, random);
+    int coordinator = VictimPicker.leaderOrOther(env, random);
+    List<ProcessSuspension> suspensions =
+        List.of(member.process().starve(), env.cluster().starve(coordinator));
     String victims =
-        List.of(member.id(), scene.cluster().id(coordinator)).stream()
+        List.of(member.id(), env.cluster().id(coordinator)).stream()
             .collect(Collectors.joining(" "));
-    return ActiveFault.until(victims, () -> holds.forEach(ProcessSuspension::release));
+    return ActiveFault.until(victims, () -> suspensions.forEach(ProcessSuspension::release));
   }
 }

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /** A nemesis that gracefully restarts all coordinators, one at a time. */
 final class RollingRestart implements Nemesis {
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   @Override
   public String name() {
@@ -15,27 +15,27 @@ final class RollingRestart implements Nemesis {
   }
 
   @Override
-  public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
-    List<Integer> order = VictimPicker.shuffled(scene, random);
-    BackgroundTask work = BackgroundTask.start(name(), stop -> restart(scene, order, stop));
-    return ActiveFault.until(String.join(" ", VictimPicker.names(scene, order)), work::close);
+  public ActiveFault inject(TestEnvironment env, RandomGenerator random) {
+    List<Integer> order = VictimPicker.shuffled(env, random);
+    BackgroundTask work = BackgroundTask.start(name(), stop -> restart(env, order, stop));
+    return ActiveFault.until(String.join(" ", VictimPicker.names(env, order)), work::close);
   }
 
-  private static void restart(TestEnvironment scene, List<Integer> order, BackgroundTask.Stop stop)
+  private static void restart(TestEnvironment env, List<Integer> order, BackgroundTask.StopSignal stop)
       throws InterruptedException {
     for (int next : order) {
-      if (stop.wanted()) {
+      if (stop.isRequested()) {
         return;
       }
       try {
-        scene.coordinators().terminate(next);
-        scene.coordinators().ensureRunning(next);
-        scene.cluster().awaitServing(next, PATIENCE);
-      } catch (IllegalStateException hindered) {
+        env.coordinators().terminate(next);
+        env.coordinators().ensureRunning(next);
+        env.cluster().awaitServing(next, TIMEOUT);
+      } catch (IllegalStateException e) {
         // Another fault interfered. Coordinators that are still down are restarted after the storm.
-        scene
+        env
             .history()
-            .add("note", System.nanoTime(), BackgroundTask.note("rolling-restart", hindered));
+            .add("note", System.nanoTime(), BackgroundTask.noteFields("rolling-restart", e));
       }
     }
   }

@@ -21,20 +21,20 @@ final class ShimFaults {
    */
   private static final double SMALL_DRIFT = 0.004;
 
-  private static final long LONGEST_JUMP_SECONDS = TimeUnit.DAYS.toSeconds(2);
-  private static final int LONGEST_SLEEP_MILLIS = 6_000;
-  private static final int LONGEST_FSYNC_MILLIS = 4_000;
+  private static final long MAX_JUMP_SECONDS = TimeUnit.DAYS.toSeconds(2);
+  private static final int MAX_SUSPEND_MILLIS = 6_000;
+  private static final int MAX_FSYNC_DELAY_MILLIS = 4_000;
 
   private ShimFaults() {}
 
   static List<Nemesis> all() {
     return List.of(
-        new Lie("clock-jump", ShimFaults::jump),
-        new Lie("clock-drift", ShimFaults::drift),
-        new Lie("suspend-active", ShimFaults::suspend),
-        new Lie("slow-fsync", ShimFaults::slowFsync),
-        new Lie("failing-fsync", ShimFaults::failFsync),
-        new Lie("failing-writes", ShimFaults::failWrites));
+        new ShimNemesis("clock-jump", ShimFaults::jump),
+        new ShimNemesis("clock-drift", ShimFaults::drift),
+        new ShimNemesis("suspend-active", ShimFaults::suspend),
+        new ShimNemesis("slow-fsync", ShimFaults::slowFsync),
+        new ShimNemesis("failing-fsync", ShimFaults::failFsync),
+        new ShimNemesis("failing-writes", ShimFaults::failWrites));
   }
 
   /**
@@ -42,73 +42,73 @@ final class ShimFaults {
    * depends. Only fencing is guaranteed with it.
    */
   static Nemesis wildClocks() {
-    return new Lie(Nemeses.BEYOND_THE_BOUND, ShimFaults::wild);
+    return new ShimNemesis(Nemeses.BEYOND_DRIFT_BOUND, ShimFaults::exceedDriftBound);
   }
 
   /** A nemesis that requires the shim library. */
-  private record Lie(String name, SimpleNemesis.Action way) implements Nemesis {
+  private record ShimNemesis(String name, SimpleNemesis.Action action) implements Nemesis {
     @Override
-    public String obstacle(HostFaults hosts) {
-      return hosts.shimObstacle();
+    public String unavailableReason(HostFaults hosts) {
+      return hosts.shimUnavailableReason();
     }
 
     @Override
-    public ActiveFault strike(TestEnvironment scene, RandomGenerator random)
+    public ActiveFault inject(TestEnvironment env, RandomGenerator random)
         throws InterruptedException {
-      return way.strike(scene, random);
+      return action.inject(env, random);
     }
   }
 
-  private static ShimControl shim(TestEnvironment scene, String host) {
-    return scene
+  private static ShimControl shim(TestEnvironment env, String host) {
+    return env
         .hosts()
         .shim(host)
         .orElseThrow(() -> new IllegalStateException(host + " has no fault injection shim"));
   }
 
-  private static String anyHost(TestEnvironment scene, RandomGenerator random) {
+  private static String anyHost(TestEnvironment env, RandomGenerator random) {
     return random.nextBoolean()
-        ? VictimPicker.active(scene, random).id()
-        : scene.cluster().id(VictimPicker.leaderOrOther(scene, random));
+        ? VictimPicker.active(env, random).id()
+        : env.cluster().id(VictimPicker.leaderOrOther(env, random));
   }
 
-  private static ActiveFault jump(TestEnvironment scene, RandomGenerator random) {
-    String host = anyHost(scene, random);
-    long seconds = random.nextLong(-LONGEST_JUMP_SECONDS, LONGEST_JUMP_SECONDS);
-    shim(scene, host).wallOffset(Duration.ofSeconds(seconds));
+  private static ActiveFault jump(TestEnvironment env, RandomGenerator random) {
+    String host = anyHost(env, random);
+    long seconds = random.nextLong(-MAX_JUMP_SECONDS, MAX_JUMP_SECONDS);
+    shim(env, host).wallOffset(Duration.ofSeconds(seconds));
     return ActiveFault.until(
-        host + " " + seconds + " s", () -> shim(scene, host).wallOffset(Duration.ZERO));
+        host + " " + seconds + " s", () -> shim(env, host).wallOffset(Duration.ZERO));
   }
 
   /** Gives every host's clock a different random rate for the duration of the fault. */
-  private static ActiveFault drift(TestEnvironment scene, RandomGenerator random) {
-    for (String host : hosts(scene)) {
-      shim(scene, host).rate(1 + SMALL_DRIFT * (2 * random.nextDouble() - 1));
+  private static ActiveFault drift(TestEnvironment env, RandomGenerator random) {
+    for (String host : hosts(env)) {
+      shim(env, host).rate(1 + SMALL_DRIFT * (2 * random.nextDouble() - 1));
     }
-    return ActiveFault.until("all hosts", () -> hosts(scene).forEach(h -> shim(scene, h).rate(1)));
+    return ActiveFault.until("all hosts", () -> hosts(env).forEach(h -> shim(env, h).rate(1)));
   }
 
   /**
    * Slows down an active member's clock and partitions it from the coordinators. A slow clock alone
    * is harmless, because most renewals still arrive in time.
    */
-  private static ActiveFault wild(TestEnvironment scene, RandomGenerator random) {
-    String host = VictimPicker.active(scene, random).id();
+  private static ActiveFault exceedDriftBound(TestEnvironment env, RandomGenerator random) {
+    String host = VictimPicker.active(env, random).id();
     double rate = 0.3 + 0.3 * random.nextDouble();
-    shim(scene, host).rate(rate);
-    List<String> all = VictimPicker.names(scene, scene.coordinators().present());
-    FaultRepair repair = scene.fabric().partition(List.of(host), all);
+    shim(env, host).rate(rate);
+    List<String> all = VictimPicker.names(env, env.coordinators().present());
+    FaultRepair repair = env.network().partition(List.of(host), all);
     return ActiveFault.until(
         "%s at clock rate %.2f, partitioned".formatted(host, rate),
         () -> {
           repair.repair();
-          shim(scene, host).rate(1);
+          shim(env, host).rate(1);
         });
   }
 
-  private static List<String> hosts(TestEnvironment scene) {
-    List<String> hosts = new ArrayList<>(VictimPicker.names(scene, scene.coordinators().present()));
-    scene.members().forEach(member -> hosts.add(member.id()));
+  private static List<String> hosts(TestEnvironment env) {
+    List<String> hosts = new ArrayList<>(VictimPicker.names(env, env.coordinators().present()));
+    env.members().forEach(member -> hosts.add(member.id()));
     return hosts;
   }
 
@@ -116,63 +116,63 @@ final class ShimFaults {
    * Simulates a suspended machine: the process is frozen, and boot time advances while monotonic
    * time does not.
    */
-  private static ActiveFault suspend(TestEnvironment scene, RandomGenerator random) {
-    MemberProcess member = VictimPicker.active(scene, random);
-    if (member.process().isHeld()) {
+  private static ActiveFault suspend(TestEnvironment env, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(env, random);
+    if (member.process().isFrozen()) {
       throw new IllegalStateException(member.id() + " is already frozen");
     }
-    ProcessSuspension hold = member.freeze();
-    long begun = System.nanoTime();
+    ProcessSuspension suspension = member.freeze();
+    long startNanos = System.nanoTime();
     BackgroundTask sleep =
         BackgroundTask.start(
             "suspend",
             stop -> {
-              long millis = 200L + random.nextInt(LONGEST_SLEEP_MILLIS);
+              long millis = 200L + random.nextInt(MAX_SUSPEND_MILLIS);
               TimeUnit.MILLISECONDS.sleep(millis);
-              hold.during(() -> shim(scene, member.id()).slept(since(begun)));
-              hold.release();
+              suspension.runWhileFrozen(() -> shim(env, member.id()).convertStopToSuspend(frozenDuration(startNanos)));
+              suspension.release();
             });
     return ActiveFault.until(member.id(), sleep::close);
   }
 
   /** Returns the time since {@code nanos}, minus a small allowance for signal delivery. */
-  private static Duration since(long nanos) {
+  private static Duration frozenDuration(long nanos) {
     return Duration.ofNanos(System.nanoTime() - nanos - TimeUnit.MILLISECONDS.toNanos(5));
   }
 
-  private static ActiveFault slowFsync(TestEnvironment scene, RandomGenerator random) {
-    String host = scene.cluster().id(VictimPicker.leaderOrOther(scene, random));
-    long millis = 20L + random.nextInt(LONGEST_FSYNC_MILLIS);
-    shim(scene, host).fsyncDelay(Duration.ofMillis(millis));
+  private static ActiveFault slowFsync(TestEnvironment env, RandomGenerator random) {
+    String host = env.cluster().id(VictimPicker.leaderOrOther(env, random));
+    long millis = 20L + random.nextInt(MAX_FSYNC_DELAY_MILLIS);
+    shim(env, host).fsyncDelay(Duration.ofMillis(millis));
     return ActiveFault.until(
-        host + " " + millis + " ms", () -> shim(scene, host).fsyncDelay(Duration.ZERO));
+        host + " " + millis + " ms", () -> shim(env, host).fsyncDelay(Duration.ZERO));
   }
 
-  private static ActiveFault failFsync(TestEnvironment scene, RandomGenerator random) {
-    int victim = VictimPicker.leaderOrOther(scene, random);
-    ShimControl shim = shim(scene, scene.cluster().id(victim));
-    scene.coordinators().excuse(victim);
+  private static ActiveFault failFsync(TestEnvironment env, RandomGenerator random) {
+    int victim = VictimPicker.leaderOrOther(env, random);
+    ShimControl shim = shim(env, env.cluster().id(victim));
+    env.coordinators().allowExit(victim);
     long count = random.nextBoolean() ? 1 : ShimControl.ALWAYS;
     shim.failFsyncs(count);
     return ActiveFault.until(
-        scene.cluster().id(victim) + (count == 1 ? " once" : ""),
+        env.cluster().id(victim) + (count == 1 ? " once" : ""),
         () -> {
           shim.failFsyncs(0);
-          scene.coordinators().ensureRunning(victim);
+          env.coordinators().ensureRunning(victim);
         });
   }
 
-  private static ActiveFault failWrites(TestEnvironment scene, RandomGenerator random) {
-    int victim = VictimPicker.leaderOrOther(scene, random);
-    ShimControl shim = shim(scene, scene.cluster().id(victim));
-    scene.coordinators().excuse(victim);
+  private static ActiveFault failWrites(TestEnvironment env, RandomGenerator random) {
+    int victim = VictimPicker.leaderOrOther(env, random);
+    ShimControl shim = shim(env, env.cluster().id(victim));
+    env.coordinators().allowExit(victim);
     DiskError error = random.nextBoolean() ? DiskError.EIO : DiskError.ENOSPC;
     shim.failWrites(error, 1 + random.nextInt(3));
     return ActiveFault.until(
-        scene.cluster().id(victim) + " " + error,
+        env.cluster().id(victim) + " " + error,
         () -> {
           shim.failWrites(error, 0);
-          scene.coordinators().ensureRunning(victim);
+          env.coordinators().ensureRunning(victim);
         });
   }
 }

@@ -9,17 +9,17 @@ import java.util.random.RandomGenerator;
 record SimpleNemesis(String name, Set<Mode> modes, Action action) implements Nemesis {
   /** Creates a nemesis that applies to all group modes. */
   SimpleNemesis(String name, Action action) {
-    this(name, EVERY_MODE, action);
+    this(name, ALL_MODES, action);
   }
 
   /** Injects the fault. */
   interface Action {
-    ActiveFault strike(TestEnvironment scene, RandomGenerator random) throws InterruptedException;
+    ActiveFault inject(TestEnvironment env, RandomGenerator random) throws InterruptedException;
   }
 
   @Override
-  public ActiveFault strike(TestEnvironment scene, RandomGenerator random)
+  public ActiveFault inject(TestEnvironment env, RandomGenerator random)
       throws InterruptedException {
-    return action.strike(scene, random);
+    return action.inject(env, random);
   }
 }

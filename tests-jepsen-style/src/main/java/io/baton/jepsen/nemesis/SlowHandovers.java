@@ -19,8 +19,8 @@ import java.util.random.RandomGenerator;
 final class SlowHandovers {
   private static final Actor ACTOR =
       Actor.newBuilder().setName("operator").setReason("torture").build();
-  private static final int SHORTEST_STOP_MILLIS = 2_000;
-  private static final int LONGEST_STOP_MILLIS = 14_000;
+  private static final int MIN_STOP_MILLIS = 2_000;
+  private static final int MAX_STOP_MILLIS = 14_000;
 
   private SlowHandovers() {}
 
@@ -35,10 +35,10 @@ final class SlowHandovers {
 
   /** An active member whose next stop takes {@code millis}. */
   private record SlowHolder(MemberProcess member, long millis) {
-    static SlowHolder draw(TestEnvironment scene, RandomGenerator random) {
-      MemberProcess member = VictimPicker.active(scene, random);
-      long millis = random.nextInt(SHORTEST_STOP_MILLIS, LONGEST_STOP_MILLIS);
-      if (member.team().isShared() || random.nextBoolean()) {
+    static SlowHolder pick(TestEnvironment env, RandomGenerator random) {
+      MemberProcess member = VictimPicker.active(env, random);
+      long millis = random.nextInt(MIN_STOP_MILLIS, MAX_STOP_MILLIS);
+      if (member.groupPlan().isSharded() || random.nextBoolean()) {
         member.stopSlowly(millis);
       } else {
         member.startTask(millis);
@@ -59,12 +59,12 @@ final class SlowHandovers {
     }
 
     /** Drains the member, and sends the given commands after {@code afterMillis}. */
-    ActiveFault drain(TestEnvironment scene, long afterMillis, TemporaryCommand.Command... then) {
+    ActiveFault drain(TestEnvironment env, long afterMillis, TemporaryCommand.Command... then) {
       DrainRequest drain = DrainRequest.newBuilder().setActor(ACTOR).setMember(name()).build();
       List<TemporaryCommand.Command> later = new ArrayList<>(List.of(then));
       later.add((stub, id) -> stub.drain(drain.toBuilder().setId(id).setUndrain(true).build()));
-      return TemporaryCommand.takenBack(
-          scene,
+      return TemporaryCommand.withUndo(
+          env,
           toString(),
           afterMillis,
           (stub, id) -> stub.drain(drain.toBuilder().setId(id).build()),
@@ -81,39 +81,39 @@ final class SlowHandovers {
    * Drains the holder and waits. Either the stop finishes, or the group's {@code
    * on-demote-deadline} policy applies.
    */
-  private static ActiveFault await(TestEnvironment scene, RandomGenerator random) {
-    SlowHolder holder = SlowHolder.draw(scene, random);
-    return holder.drain(scene, holder.millis);
+  private static ActiveFault await(TestEnvironment env, RandomGenerator random) {
+    SlowHolder holder = SlowHolder.pick(env, random);
+    return holder.drain(env, holder.millis);
   }
 
-  private static ActiveFault force(TestEnvironment scene, RandomGenerator random) {
-    SlowHolder holder = SlowHolder.draw(scene, random);
+  private static ActiveFault force(TestEnvironment env, RandomGenerator random) {
+    SlowHolder holder = SlowHolder.pick(env, random);
     ForceHandoverRequest.Builder request =
         ForceHandoverRequest.newBuilder().setActor(ACTOR).setSelector(holder.selector(random));
     return holder.drain(
-        scene,
+        env,
         random.nextLong(holder.millis),
         (stub, id) -> stub.forceHandover(request.setId(id).build()));
   }
 
-  private static ActiveFault abort(TestEnvironment scene, RandomGenerator random) {
-    SlowHolder holder = SlowHolder.draw(scene, random);
+  private static ActiveFault abort(TestEnvironment env, RandomGenerator random) {
+    SlowHolder holder = SlowHolder.pick(env, random);
     AbortHandoverRequest.Builder request =
         AbortHandoverRequest.newBuilder().setActor(ACTOR).setSelector(holder.selector(random));
     return holder.drain(
-        scene,
+        env,
         random.nextLong(holder.millis),
         (stub, id) -> stub.abortHandover(request.setId(id).build()));
   }
 
-  private static ActiveFault resign(TestEnvironment scene, RandomGenerator random) {
-    SlowHolder holder = SlowHolder.draw(scene, random);
+  private static ActiveFault resign(TestEnvironment env, RandomGenerator random) {
+    SlowHolder holder = SlowHolder.pick(env, random);
     holder.member.resign();
-    return ActiveFault.moment(holder.toString());
+    return ActiveFault.instantaneous(holder.toString());
   }
 
-  private static ActiveFault close(TestEnvironment scene, RandomGenerator random) {
-    SlowHolder holder = SlowHolder.draw(scene, random);
+  private static ActiveFault close(TestEnvironment env, RandomGenerator random) {
+    SlowHolder holder = SlowHolder.pick(env, random);
     holder.member.close();
     return ActiveFault.until(holder.toString(), holder.member::ensureRunning);
   }

@@ -15,20 +15,20 @@ final class TemporaryCommand {
   /** An operator's request to the admin API. */
   interface Command extends BiFunction<AdminServiceBlockingStub, RequestId, Object> {}
 
-  private static final long PAUSE_MILLIS = 50;
+  private static final long POLL_INTERVAL_MILLIS = 50;
 
-  private final TestEnvironment scene;
+  private final TestEnvironment env;
   private final String detail;
 
-  private TemporaryCommand(TestEnvironment scene, String detail) {
-    this.scene = scene;
+  private TemporaryCommand(TestEnvironment env, String detail) {
+    this.env = env;
     this.detail = detail;
   }
 
   /** Sends a command that is not undone. The fault lasts until the request completes. */
-  static ActiveFault inBackground(TestEnvironment scene, String detail, Command command) {
-    TemporaryCommand order = new TemporaryCommand(scene, detail);
-    BackgroundTask work = BackgroundTask.start("operator", stop -> order.give(command));
+  static ActiveFault inBackground(TestEnvironment env, String detail, Command command) {
+    TemporaryCommand sender = new TemporaryCommand(env, detail);
+    BackgroundTask work = BackgroundTask.start("operator", stop -> sender.send(command));
     return ActiveFault.settling(detail, work::close);
   }
 
@@ -36,44 +36,44 @@ final class TemporaryCommand {
    * Sends a command, and undoes it after {@code millis} or when the storm is over, whichever comes
    * first.
    */
-  static ActiveFault takenBack(
-      TestEnvironment scene, String detail, long millis, Command command, Command... takeBack) {
-    TemporaryCommand order = new TemporaryCommand(scene, detail);
+  static ActiveFault withUndo(
+      TestEnvironment env, String detail, long millis, Command command, Command... undo) {
+    TemporaryCommand sender = new TemporaryCommand(env, detail);
     BackgroundTask work =
         BackgroundTask.start(
             "operator",
             stop -> {
-              order.give(command);
+              sender.send(command);
               long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-              while (!stop.wanted() && System.nanoTime() - until < 0) {
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+              while (!stop.isRequested() && System.nanoTime() - until < 0) {
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
               }
-              for (Command each : takeBack) {
-                order.give(each);
+              for (Command each : undo) {
+                sender.send(each);
               }
             });
     return ActiveFault.settling("%s for %d ms".formatted(detail, millis), work::close);
   }
 
   /** Runs an action that consists of more than a single command. */
-  static ActiveFault done(TestEnvironment scene, String detail, Runnable deed) {
-    TemporaryCommand order = new TemporaryCommand(scene, detail);
-    BackgroundTask work = BackgroundTask.start("operator", stop -> order.attempt(deed));
+  static ActiveFault runInBackground(TestEnvironment env, String detail, Runnable action) {
+    TemporaryCommand sender = new TemporaryCommand(env, detail);
+    BackgroundTask work = BackgroundTask.start("operator", stop -> sender.attempt(action));
     return ActiveFault.settling(detail, work::close);
   }
 
-  private void give(Command command) {
+  private void send(Command command) {
     attempt(
         () -> {
-          var unused = scene.admin().command(command);
+          var unused = env.admin().command(command);
         });
   }
 
-  private void attempt(Runnable deed) {
+  private void attempt(Runnable action) {
     try {
-      deed.run();
+      action.run();
     } catch (LeaderAdminClient.FailedException refused) {
-      scene.history().add("note", System.nanoTime(), BackgroundTask.note(detail, refused));
+      env.history().add("note", System.nanoTime(), BackgroundTask.noteFields(detail, refused));
     }
   }
 }

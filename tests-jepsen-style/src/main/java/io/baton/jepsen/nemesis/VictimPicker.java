@@ -17,26 +17,26 @@ final class VictimPicker {
   private VictimPicker() {}
 
   /** Returns a random coordinator. */
-  static int coordinator(TestEnvironment scene, RandomGenerator random) {
-    return one(scene.coordinators().present(), random);
+  static int coordinator(TestEnvironment env, RandomGenerator random) {
+    return pick(env.coordinators().present(), random);
   }
 
   /** Returns the leader, or a random coordinator if there is no leader. */
-  static int leader(TestEnvironment scene, RandomGenerator random) {
-    CoordinatorSet all = scene.coordinators();
+  static int leader(TestEnvironment env, RandomGenerator random) {
+    CoordinatorSet all = env.coordinators();
     int leader = all.leader().orElse(-1);
-    return all.present().contains(leader) ? leader : coordinator(scene, random);
+    return all.present().contains(leader) ? leader : coordinator(env, random);
   }
 
   /** Returns a random follower. */
-  static int follower(TestEnvironment scene, RandomGenerator random) {
-    int leader = leader(scene, random);
-    return one(scene.coordinators().present().stream().filter(i -> i != leader).toList(), random);
+  static int follower(TestEnvironment env, RandomGenerator random) {
+    int leader = leader(env, random);
+    return pick(env.coordinators().present().stream().filter(i -> i != leader).toList(), random);
   }
 
   /** Returns the leader half of the time, and a random coordinator otherwise. */
-  static int leaderOrOther(TestEnvironment scene, RandomGenerator random) {
-    return random.nextBoolean() ? leader(scene, random) : coordinator(scene, random);
+  static int leaderOrOther(TestEnvironment env, RandomGenerator random) {
+    return random.nextBoolean() ? leader(env, random) : coordinator(env, random);
   }
 
   /**
@@ -44,30 +44,30 @@ final class VictimPicker {
    *
    * @throws IllegalStateException if another fault has already stopped the coordinator
    */
-  static int running(TestEnvironment scene, RandomGenerator random) {
-    int victim = leaderOrOther(scene, random);
-    if (!scene.cluster().isRunning(victim)) {
-      throw new IllegalStateException(scene.cluster().id(victim) + " is not running");
+  static int running(TestEnvironment env, RandomGenerator random) {
+    int victim = leaderOrOther(env, random);
+    if (!env.cluster().isRunning(victim)) {
+      throw new IllegalStateException(env.cluster().id(victim) + " is not running");
     }
     return victim;
   }
 
   /** Returns a random running member, or any member if none is running. */
-  static MemberProcess member(TestEnvironment scene, RandomGenerator random) {
+  static MemberProcess member(TestEnvironment env, RandomGenerator random) {
     List<MemberProcess> running =
-        scene.members().stream().filter(MemberProcess::isRunning).toList();
-    return one(running.isEmpty() ? scene.members() : running, random);
+        env.members().stream().filter(MemberProcess::isRunning).toList();
+    return pick(running.isEmpty() ? env.members() : running, random);
   }
 
   /** Returns a random active member, or another member if none is active. */
-  static MemberProcess active(TestEnvironment scene, RandomGenerator random) {
-    List<MemberProcess> active = scene.members().stream().filter(MemberProcess::isActive).toList();
-    return active.isEmpty() ? member(scene, random) : one(active, random);
+  static MemberProcess active(TestEnvironment env, RandomGenerator random) {
+    List<MemberProcess> active = env.members().stream().filter(MemberProcess::isActive).toList();
+    return active.isEmpty() ? member(env, random) : pick(active, random);
   }
 
   /** Returns an active member half of the time, and a random member otherwise. */
-  static MemberProcess activeOrOther(TestEnvironment scene, RandomGenerator random) {
-    return random.nextBoolean() ? active(scene, random) : member(scene, random);
+  static MemberProcess activeOrOther(TestEnvironment env, RandomGenerator random) {
+    return random.nextBoolean() ? active(env, random) : member(env, random);
   }
 
   /**
@@ -75,35 +75,35 @@ final class VictimPicker {
    *
    * @throws IllegalStateException if there is no such member
    */
-  static MemberProcess active(TestEnvironment scene, Set<Mode> modes, RandomGenerator random) {
+  static MemberProcess active(TestEnvironment env, Set<Mode> modes, RandomGenerator random) {
     List<MemberProcess> active =
-        scene.members().stream()
-            .filter(member -> modes.contains(member.team().mode()) && member.isActive())
+        env.members().stream()
+            .filter(member -> modes.contains(member.groupPlan().mode()) && member.isActive())
             .toList();
     if (active.isEmpty()) {
       throw new IllegalStateException("no member is active");
     }
-    return one(active, random);
+    return pick(active, random);
   }
 
   /** Returns a random group. */
-  static GroupPlan team(TestEnvironment scene, RandomGenerator random) {
-    return one(scene.teams(), random);
+  static GroupPlan group(TestEnvironment env, RandomGenerator random) {
+    return pick(env.groupPlans(), random);
   }
 
   /** Returns all coordinators in random order. */
-  static List<Integer> shuffled(TestEnvironment scene, RandomGenerator random) {
-    List<Integer> all = new ArrayList<>(scene.coordinators().present());
+  static List<Integer> shuffled(TestEnvironment env, RandomGenerator random) {
+    List<Integer> all = new ArrayList<>(env.coordinators().present());
     Collections.shuffle(all, new Random(random.nextLong()));
     return all;
   }
 
   /** Returns the host names of the given coordinators. */
-  static List<String> names(TestEnvironment scene, List<Integer> coordinators) {
-    return coordinators.stream().map(scene.cluster()::id).toList();
+  static List<String> names(TestEnvironment env, List<Integer> coordinators) {
+    return coordinators.stream().map(env.cluster()::id).toList();
   }
 
-  static <T> T one(List<T> all, RandomGenerator random) {
+  static <T> T pick(List<T> all, RandomGenerator random) {
     return all.get(random.nextInt(all.size()));
   }
 }

@@ -11,7 +11,7 @@ final class LinkCondition {
   /** TCP's minimum retransmission timeout. */
   private static final long RETRANSMISSION_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private static final int MOST_RETRANSMISSIONS = 3;
+  private static final int MAX_RETRANSMISSIONS = 3;
 
   private volatile boolean cut;
   private volatile long delayNanos;
@@ -33,10 +33,10 @@ final class LinkCondition {
    */
   long waitNanos() {
     long wait = delayNanos;
-    long again = RETRANSMISSION_NANOS;
-    for (int i = 0; i < MOST_RETRANSMISSIONS && isLost(); i++) {
-      wait += again;
-      again *= 2;
+    long backoff = RETRANSMISSION_NANOS;
+    for (int i = 0; i < MAX_RETRANSMISSIONS && isLost(); i++) {
+      wait += backoff;
+      backoff *= 2;
     }
     return wait;
   }

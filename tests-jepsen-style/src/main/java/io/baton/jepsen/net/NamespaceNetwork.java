@@ -25,14 +25,14 @@ import java.util.Objects;
  */
 public final class NamespaceNetwork implements TestNetwork {
   private static final String BRIDGE = "10.77.0.1";
-  private static final int API = 7000;
-  private static final FaultRepair NOTHING = () -> {};
+  private static final int API_PORT = 7000;
+  private static final FaultRepair NO_REPAIR = () -> {};
 
-  private final Path names;
+  private final Path hostsFile;
   private final Map<String, String> hosts = new LinkedHashMap<>();
   private final Map<String, Integer> slowed = new HashMap<>();
-  private int numbers;
-  private long healed;
+  private int lastHostNumber;
+  private long healCount;
 
   /**
    * Creates a network with no hosts.
@@ -40,7 +40,7 @@ public final class NamespaceNetwork implements TestNetwork {
    * @param directory the directory for the hosts file
    */
   public NamespaceNetwork(Path directory) {
-    this.names = directory.toAbsolutePath().resolve("hosts");
+    this.hostsFile = directory.toAbsolutePath().resolve("hosts");
     run("ip", "link", "set", "lo", "up");
     run("ip", "link", "add", "br0", "type", "bridge");
     run("ip", "addr", "add", BRIDGE + "/16", "dev", "br0");
@@ -51,7 +51,7 @@ public final class NamespaceNetwork implements TestNetwork {
    * Returns why namespaces cannot be used, such as a missing permission or tool, or an empty string
    * if they can.
    */
-  public static String obstacle() {
+  public static String unavailableReason() {
     for (List<String> probe :
         List.of(
             List.of("ip", "link", "add", "probe0", "type", "bridge"),
@@ -78,26 +78,26 @@ public final class NamespaceNetwork implements TestNetwork {
     return "";
   }
 
-  private void writeNames() {
+  private void writeHostsFile() {
     StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
     hosts.forEach((host, address) -> text.append(address).append(' ').append(host).append('\n'));
     try {
-      Files.writeString(names, text);
+      Files.writeString(hostsFile, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void make(String host) {
-    numbers++;
-    hosts.put(host, "10.77.1." + numbers);
-    writeNames();
+  private void createHost(String host) {
+    lastHostNumber++;
+    hosts.put(host, "10.77.1." + lastHostNumber);
+    writeHostsFile();
     run("ip", "netns", "add", host);
     run("ip", "link", "add", port(host), "type", "veth", "peer", "name", "eth0", "netns", host);
     run("ip", "link", "set", port(host), "master", "br0", "up");
-    inside(host, "ip", "addr", "add", address(host) + "/16", "dev", "eth0");
-    inside(host, "ip", "link", "set", "lo", "up");
-    inside(host, "ip", "link", "set", "eth0", "up");
+    runOnHost(host, "ip", "addr", "add", address(host) + "/16", "dev", "eth0");
+    runOnHost(host, "ip", "link", "set", "lo", "up");
+    runOnHost(host, "ip", "link", "set", "eth0", "up");
   }
 
   private static String port(String host) {
@@ -119,29 +119,29 @@ public final class NamespaceNetwork implements TestNetwork {
 
   @Override
   public ProcessLocation coordinator(String host) {
-    return site(host);
+    return location(host);
   }
 
   @Override
   public ProcessLocation agent(String host) {
-    return site(host);
+    return location(host);
   }
 
-  private synchronized ProcessLocation site(String host) {
+  private synchronized ProcessLocation location(String host) {
     if (!hosts.containsKey(host)) {
-      make(host);
+      createHost(host);
     }
     String address = address(host);
     return new ProcessLocation(
         address,
         host,
         address,
-        API,
-        API + 1,
-        API + 2,
+        API_PORT,
+        API_PORT + 1,
+        API_PORT + 2,
         enter(host),
         Map.of(),
-        List.of("-Djdk.net.hosts.file=" + names));
+        List.of("-Djdk.net.hosts.file=" + hostsFile));
   }
 
   @Override
@@ -149,7 +149,7 @@ public final class NamespaceNetwork implements TestNetwork {
     run("ip", "netns", "del", host);
     hosts.remove(host);
     slowed.remove(host);
-    writeNames();
+    writeHostsFile();
   }
 
   @Override
@@ -160,7 +160,7 @@ public final class NamespaceNetwork implements TestNetwork {
   @Override
   public synchronized FaultRepair cut(String from, String to) {
     if (!hosts.containsKey(from) || !hosts.containsKey(to)) {
-      return NOTHING;
+      return NO_REPAIR;
     }
     return rules(to, List.of(List.of("INPUT", "-s", address(from), "-j", "DROP")));
   }
@@ -168,24 +168,24 @@ public final class NamespaceNetwork implements TestNetwork {
   @Override
   public synchronized FaultRepair slow(String host) {
     if (!hosts.containsKey(host)) {
-      return NOTHING;
+      return NO_REPAIR;
     }
     if (slowed.merge(host, 1, Integer::sum) == 1) {
-      inside(
+      runOnHost(
           host, "tc", "qdisc", "add", "dev", "eth0", "root", "tbf", "rate", "200kbit", "burst",
           "4kb", "latency", "500ms");
     }
-    return until(host, () -> quicken(host));
+    return guardedRepair(host, () -> removeSlowdown(host));
   }
 
-  private void quicken(String host) {
+  private void removeSlowdown(String host) {
     if (slowed.merge(host, -1, Integer::sum) == 0) {
-      inside(host, "tc", "qdisc", "del", "dev", "eth0", "root");
+      runOnHost(host, "tc", "qdisc", "del", "dev", "eth0", "root");
     }
   }
 
   @Override
-  public synchronized FaultRepair lose(String host, int percent) {
+  public synchronized FaultRepair dropPackets(String host, int percent) {
     String share = String.valueOf(percent / 100.0);
     List<List<String>> rules = new ArrayList<>();
     for (String other : others(host)) {
@@ -236,19 +236,19 @@ public final class NamespaceNetwork implements TestNetwork {
    */
   private FaultRepair rules(String host, List<List<String>> rules) {
     rules.forEach(rule -> iptables(host, "-A", rule));
-    return until(host, () -> rules.forEach(rule -> iptables(host, "-D", rule)));
+    return guardedRepair(host, () -> rules.forEach(rule -> iptables(host, "-D", rule)));
   }
 
   /**
    * Returns a repair that does nothing if the network has been healed or the host has been removed
    * in the meantime.
    */
-  private FaultRepair until(String host, Runnable repair) {
-    long mine = healed;
+  private FaultRepair guardedRepair(String host, Runnable repair) {
+    long healCountAtStart = healCount;
     return FaultRepair.once(
         () -> {
           synchronized (this) {
-            if (mine == healed && hosts.containsKey(host)) {
+            if (healCountAtStart == healCount && hosts.containsKey(host)) {
               repair.run();
             }
           }
@@ -257,21 +257,21 @@ public final class NamespaceNetwork implements TestNetwork {
 
   @Override
   public synchronized void heal() {
-    healed++;
+    healCount++;
     slowed.clear();
     for (String host : hosts.keySet()) {
-      inside(host, "iptables", "-w", "-F");
-      inside(host, "sh", "-c", "tc qdisc del dev eth0 root 2>/dev/null || true");
+      runOnHost(host, "iptables", "-w", "-F");
+      runOnHost(host, "sh", "-c", "tc qdisc del dev eth0 root 2>/dev/null || true");
     }
   }
 
   private static void iptables(String host, String action, List<String> rule) {
     List<String> command = new ArrayList<>(List.of("iptables", "-w", action));
     command.addAll(rule);
-    inside(host, command.toArray(String[]::new));
+    runOnHost(host, command.toArray(String[]::new));
   }
 
-  private static void inside(String host, String... command) {
+  private static void runOnHost(String host, String... command) {
     List<String> all = new ArrayList<>(enter(host));
     all.addAll(List.of(command));
     run(all.toArray(String[]::new));
@@ -284,9 +284,9 @@ public final class NamespaceNetwork implements TestNetwork {
               .redirectErrorStream(true)
               .redirectInput(new File("/dev/null"))
               .start();
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
-        throw new IllegalStateException(String.join(" ", command) + ": " + said.strip());
+        throw new IllegalStateException(String.join(" ", command) + ": " + output.strip());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Channel listeners handle the outcomes.
 final class Pipe extends ChannelInboundHandlerAdapter {
-  private static final int WAITING_BYTES = 256 * 1024;
+  private static final int MAX_QUEUED_BYTES = 256 * 1024;
 
-  private record Piece(ByteBuf bytes, long dueNanos) {}
+  private record Chunk(ByteBuf bytes, long dueNanos) {}
 
   private final LinkCondition condition;
   private final Channel from;
-  private final Deque<Piece> waiting = new ArrayDeque<>();
+  private final Deque<Chunk> queue = new ArrayDeque<>();
   private @Nullable Channel to;
-  private int waitingBytes;
+  private int queuedBytes;
   private long lastDueNanos;
-  private boolean planned;
-  private boolean ended;
+  private boolean scheduled;
+  private boolean sourceClosed;
 
   Pipe(LinkCondition condition, Channel from) {
     this.condition = condition;
@@ -40,7 +40,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   /** Sets the channel that data is forwarded to. */
   void connect(Channel target) {
     to = target;
-    flow();
+    forward();
   }
 
   @Override
@@ -48,10 +48,10 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     ByteBuf bytes = (ByteBuf) message;
     // A chunk is never due before the previous one, so that the byte order is preserved.
     lastDueNanos = later(lastDueNanos, System.nanoTime() + condition.waitNanos());
-    waiting.add(new Piece(bytes, lastDueNanos));
-    waitingBytes += bytes.readableBytes();
-    from.config().setAutoRead(waitingBytes < WAITING_BYTES);
-    flow();
+    queue.add(new Chunk(bytes, lastDueNanos));
+    queuedBytes += bytes.readableBytes();
+    from.config().setAutoRead(queuedBytes < MAX_QUEUED_BYTES);
+    forward();
   }
 
   private static long later(long a, long b) {
@@ -60,8 +60,8 @@ final class Pipe extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    ended = true;
-    flow();
+    sourceClosed = true;
+    forward();
   }
 
   @Override
@@ -70,34 +70,34 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   }
 
   /** Writes all chunks that are due, unless this direction is cut. */
-  void flow() {
+  void forward() {
     Channel target = to;
     if (target == null || condition.isCut()) {
       return;
     }
     long now = System.nanoTime();
-    while (!waiting.isEmpty() && waiting.element().dueNanos() - now <= 0) {
-      Piece piece = waiting.remove();
-      waitingBytes -= piece.bytes().readableBytes();
-      target.write(piece.bytes());
+    while (!queue.isEmpty() && queue.element().dueNanos() - now <= 0) {
+      Chunk chunk = queue.remove();
+      queuedBytes -= chunk.bytes().readableBytes();
+      target.write(chunk.bytes());
     }
     target.flush();
-    from.config().setAutoRead(waitingBytes < WAITING_BYTES);
-    if (!waiting.isEmpty()) {
-      plan(waiting.element().dueNanos() - now);
-    } else if (ended) {
+    from.config().setAutoRead(queuedBytes < MAX_QUEUED_BYTES);
+    if (!queue.isEmpty()) {
+      scheduleForward(queue.element().dueNanos() - now);
+    } else if (sourceClosed) {
       target.writeAndFlush(target.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
-  private void plan(long nanos) {
-    if (!planned) {
-      planned = true;
+  private void scheduleForward(long nanos) {
+    if (!scheduled) {
+      scheduled = true;
       from.eventLoop()
           .schedule(
               () -> {
-                planned = false;
-                flow();
+                scheduled = false;
+                forward();
               },
               nanos,
               TimeUnit.NANOSECONDS);
@@ -106,7 +106,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
 
   /** Discards all queued data. */
   void drop() {
-    waiting.forEach(piece -> ReferenceCountUtil.release(piece.bytes()));
-    waiting.clear();
+    queue.forEach(chunk -> ReferenceCountUtil.release(chunk.bytes()));
+    queue.clear();
   }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A TCP proxy for one target port, which injects network faults between two processes.
  *
  * <p>A direction that is cut acts as a black hole. Connections stay open, but no byte that is sent
- * after {@link #suffer} returns is delivered until the cut is repaired. All queued data is then
+ * after {@link #setFaults} returns is delivered until the cut is repaired. All queued data is then
  * delivered late, as it would be after TCP retransmissions. While either direction is cut, new
  * connections are accepted but not forwarded. A lossy link delays chunks as retransmissions would.
  *
@@ -40,8 +40,8 @@ public final class ProxyLink implements AutoCloseable {
           1, new DefaultThreadFactory("links", true), NioIoHandler.newFactory());
 
   private final InetSocketAddress target;
-  private final LinkCondition there = new LinkCondition();
-  private final LinkCondition back = new LinkCondition();
+  private final LinkCondition forwardCondition = new LinkCondition();
+  private final LinkCondition backwardCondition = new LinkCondition();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private final Channel server;
 
@@ -72,7 +72,7 @@ public final class ProxyLink implements AutoCloseable {
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(initializer(this::accepted))
+            .childHandler(initializer(this::onAccepted))
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -81,22 +81,22 @@ public final class ProxyLink implements AutoCloseable {
     return bound.channel();
   }
 
-  private void accepted(SocketChannel near) {
-    Connection connection = new Connection(near);
+  private void onAccepted(SocketChannel clientChannel) {
+    Connection connection = new Connection(clientChannel);
     connections.add(connection);
-    near.closeFuture().addListener(closed -> connections.remove(connection));
+    clientChannel.closeFuture().addListener(closed -> connections.remove(connection));
     connection.connect();
   }
 
-  private interface OnChannel {
-    void made(SocketChannel channel);
+  private interface ChannelCallback {
+    void onCreated(SocketChannel channel);
   }
 
-  private static ChannelHandler initializer(OnChannel action) {
+  private static ChannelHandler initializer(ChannelCallback action) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
-        action.made(channel);
+        action.onCreated(channel);
       }
     };
   }
@@ -107,10 +107,10 @@ public final class ProxyLink implements AutoCloseable {
   }
 
   /** Replaces the link's faults. Queued data is delivered first if the new faults allow it. */
-  public void suffer(LinkFaults trouble) {
-    there.set(trouble.cutThere(), trouble.delayMillis(), trouble.lossPercent());
-    back.set(trouble.cutBack(), trouble.delayMillis(), trouble.lossPercent());
-    onLoop(() -> connections.forEach(Connection::flow));
+  public void setFaults(LinkFaults faults) {
+    forwardCondition.set(faults.cutForward(), faults.delayMillis(), faults.lossPercent());
+    backwardCondition.set(faults.cutBackward(), faults.delayMillis(), faults.lossPercent());
+    onLoop(() -> connections.forEach(Connection::forward));
   }
 
   /** Resets all connections. */
@@ -134,20 +134,20 @@ public final class ProxyLink implements AutoCloseable {
    * event loop.
    */
   private final class Connection {
-    private final SocketChannel near;
+    private final SocketChannel clientChannel;
     private final Pipe up;
-    private @Nullable SocketChannel far;
+    private @Nullable SocketChannel targetChannel;
     private @Nullable Pipe down;
 
-    Connection(SocketChannel near) {
-      this.near = near;
-      this.up = new Pipe(there, near);
-      near.pipeline().addLast(up);
+    Connection(SocketChannel clientChannel) {
+      this.clientChannel = clientChannel;
+      this.up = new Pipe(forwardCondition, clientChannel);
+      clientChannel.pipeline().addLast(up);
     }
 
     /** Connects to the target unless the link is cut. A TCP handshake needs both directions. */
     void connect() {
-      if (far != null || there.isCut() || back.isCut()) {
+      if (targetChannel != null || forwardCondition.isCut() || backwardCondition.isCut()) {
         return;
       }
       new Bootstrap()
@@ -155,44 +155,44 @@ public final class ProxyLink implements AutoCloseable {
           .channel(NioSocketChannel.class)
           .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
           .option(ChannelOption.TCP_NODELAY, true)
-          .handler(initializer(this::made))
+          .handler(initializer(this::onCreated))
           .connect(target)
-          .addListener((ChannelFuture outcome) -> connected(outcome));
+          .addListener((ChannelFuture outcome) -> onConnected(outcome));
     }
 
-    private void made(SocketChannel channel) {
-      Pipe pipe = new Pipe(back, channel);
+    private void onCreated(SocketChannel channel) {
+      Pipe pipe = new Pipe(backwardCondition, channel);
       channel.pipeline().addLast(pipe);
-      near.closeFuture().addListener(closed -> pipe.drop());
+      clientChannel.closeFuture().addListener(closed -> pipe.drop());
       channel.closeFuture().addListener(closed -> up.drop());
-      far = channel;
+      targetChannel = channel;
       down = pipe;
     }
 
-    private void connected(ChannelFuture outcome) {
+    private void onConnected(ChannelFuture outcome) {
       Pipe pipe = down;
       if (!outcome.isSuccess() || pipe == null) {
         up.drop();
-        near.close();
+        clientChannel.close();
         return;
       }
-      pipe.connect(near);
+      pipe.connect(clientChannel);
       up.connect(outcome.channel());
-      near.config().setAutoRead(true);
+      clientChannel.config().setAutoRead(true);
     }
 
-    void flow() {
+    void forward() {
       connect();
-      up.flow();
+      up.forward();
       Pipe pipe = down;
       if (pipe != null) {
-        pipe.flow();
+        pipe.forward();
       }
     }
 
     void reset() {
-      reset(near);
-      SocketChannel other = far;
+      reset(clientChannel);
+      SocketChannel other = targetChannel;
       if (other != null) {
         reset(other);
       }

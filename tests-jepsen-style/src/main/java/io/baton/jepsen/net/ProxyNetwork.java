@@ -38,10 +38,10 @@ public final class ProxyNetwork implements TestNetwork {
    * An active fault. This is not a record, because two faults with the same effect must remain
    * distinct.
    */
-  private static final class Disturbance {
+  private static final class Fault {
     private final Function<Pair, LinkFaults> effect;
 
-    Disturbance(Function<Pair, LinkFaults> effect) {
+    Fault(Function<Pair, LinkFaults> effect) {
       this.effect = effect;
     }
   }
@@ -52,8 +52,8 @@ public final class ProxyNetwork implements TestNetwork {
   private final Map<String, Integer> coordinators = new LinkedHashMap<>();
   private final Map<String, Integer> agents = new LinkedHashMap<>();
   private final Map<Pair, List<ProxyLink>> links = new LinkedHashMap<>();
-  private final List<Disturbance> faults = new ArrayList<>();
-  private int numbers;
+  private final List<Fault> faults = new ArrayList<>();
+  private int lastHostNumber;
 
   /**
    * Creates a network with no hosts.
@@ -73,28 +73,28 @@ public final class ProxyNetwork implements TestNetwork {
   public synchronized ProcessLocation coordinator(String host) {
     if (!coordinators.containsKey(host)) {
       List<String> others = List.copyOf(coordinators.keySet());
-      coordinators.put(host, ++numbers);
+      coordinators.put(host, ++lastHostNumber);
       for (String other : others) {
         open(host, other, peerPorts());
         open(other, host, peerPorts());
       }
       agents.keySet().forEach(agent -> open(agent, host, apiPort()));
-      writeNames();
+      writeHostsFiles();
     }
-    String own = own(host);
+    String bindAddress = bindAddress(host);
     return new ProcessLocation(
-        own, host, own, ports.get(0), ports.get(1), ports.get(2), List.of(), Map.of(), names(host));
+        bindAddress, host, bindAddress, ports.get(0), ports.get(1), ports.get(2), List.of(), Map.of(), resolverOptions(host));
   }
 
   @Override
   public synchronized ProcessLocation agent(String host) {
     if (!agents.containsKey(host)) {
-      agents.put(host, ++numbers);
+      agents.put(host, ++lastHostNumber);
       coordinators.keySet().forEach(coordinator -> open(host, coordinator, apiPort()));
-      writeNames();
+      writeHostsFiles();
     }
-    String here = "127.0.0.1";
-    return new ProcessLocation(here, host, here, 0, 0, 0, List.of(), Map.of(), names(host));
+    String loopback = "127.0.0.1";
+    return new ProcessLocation(loopback, host, loopback, 0, 0, 0, List.of(), Map.of(), resolverOptions(host));
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class ProxyNetwork implements TestNetwork {
     links.keySet().removeIf(pair -> pair.touches(host));
     coordinators.remove(host);
     agents.remove(host);
-    writeNames();
+    writeHostsFiles();
   }
 
   private List<Integer> apiPort() {
@@ -124,23 +124,23 @@ public final class ProxyNetwork implements TestNetwork {
     try {
       List<ProxyLink> opened = new ArrayList<>();
       for (int port : toPorts) {
-        InetSocketAddress listen = new InetSocketAddress(between(from, to), port);
-        opened.add(ProxyLink.open(listen, new InetSocketAddress(own(to), port)));
+        InetSocketAddress listen = new InetSocketAddress(linkAddress(from, to), port);
+        opened.add(ProxyLink.open(listen, new InetSocketAddress(bindAddress(to), port)));
       }
       Pair pair = new Pair(from, to);
       links.put(pair, opened);
-      trouble(pair);
+      applyFaults(pair);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private String between(String from, String to) {
+  private String linkAddress(String from, String to) {
     return "127." + network + "." + number(from) + "." + number(to);
   }
 
   /** Returns the address that the coordinator itself listens on. */
-  private String own(String coordinator) {
+  private String bindAddress(String coordinator) {
     return "127." + network + ".0." + number(coordinator);
   }
 
@@ -149,30 +149,30 @@ public final class ProxyNetwork implements TestNetwork {
   }
 
   /** Rewrites the hosts files, which each process reads whenever it resolves a name. */
-  private void writeNames() {
-    coordinators.keySet().forEach(this::writeNames);
-    agents.keySet().forEach(this::writeNames);
+  private void writeHostsFiles() {
+    coordinators.keySet().forEach(this::writeHostsFiles);
+    agents.keySet().forEach(this::writeHostsFiles);
   }
 
-  private void writeNames(String reader) {
+  private void writeHostsFiles(String reader) {
     StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
     for (String name : coordinators.keySet()) {
-      String address = name.equals(reader) ? own(name) : between(reader, name);
+      String address = name.equals(reader) ? bindAddress(name) : linkAddress(reader, name);
       text.append(address).append(' ').append(name).append('\n');
     }
     try {
-      Files.writeString(hosts(reader), text);
+      Files.writeString(hostsFile(reader), text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private Path hosts(String host) {
+  private Path hostsFile(String host) {
     return directory.resolve(host + ".hosts");
   }
 
-  private List<String> names(String host) {
-    return List.of("-Djdk.net.hosts.file=" + hosts(host));
+  private List<String> resolverOptions(String host) {
+    return List.of("-Djdk.net.hosts.file=" + hostsFile(host));
   }
 
   @Override
@@ -182,29 +182,29 @@ public final class ProxyNetwork implements TestNetwork {
 
   @Override
   public FaultRepair cut(String from, String to) {
-    return begin(
-        new Disturbance(pair -> new LinkFaults(pair.is(from, to), pair.is(to, from), 0, 0)));
+    return addFault(
+        new Fault(pair -> new LinkFaults(pair.is(from, to), pair.is(to, from), 0, 0)));
   }
 
   @Override
   public FaultRepair slow(String host) {
-    return begin(
-        new Disturbance(
+    return addFault(
+        new Fault(
             pair -> new LinkFaults(false, false, pair.touches(host) ? SLOW_MILLIS : 0, 0)));
   }
 
   @Override
-  public FaultRepair lose(String host, int percent) {
-    return begin(
-        new Disturbance(pair -> new LinkFaults(false, false, 0, pair.touches(host) ? percent : 0)));
+  public FaultRepair dropPackets(String host, int percent) {
+    return addFault(
+        new Fault(pair -> new LinkFaults(false, false, 0, pair.touches(host) ? percent : 0)));
   }
 
   @Override
   public synchronized FaultRepair reset(String host) {
     links.forEach(
-        (pair, some) -> {
+        (pair, pairLinks) -> {
           if (pair.touches(host)) {
-            some.forEach(ProxyLink::reset);
+            pairLinks.forEach(ProxyLink::reset);
           }
         });
     return () -> {};
@@ -213,33 +213,33 @@ public final class ProxyNetwork implements TestNetwork {
   @Override
   public synchronized void heal() {
     faults.clear();
-    links.keySet().forEach(this::trouble);
+    links.keySet().forEach(this::applyFaults);
   }
 
-  private synchronized FaultRepair begin(Disturbance fault) {
+  private synchronized FaultRepair addFault(Fault fault) {
     faults.add(fault);
-    links.keySet().forEach(this::trouble);
-    return FaultRepair.once(() -> end(fault));
+    links.keySet().forEach(this::applyFaults);
+    return FaultRepair.once(() -> removeFault(fault));
   }
 
-  private synchronized void end(Disturbance fault) {
+  private synchronized void removeFault(Fault fault) {
     faults.remove(fault);
-    links.keySet().forEach(this::trouble);
+    links.keySet().forEach(this::applyFaults);
   }
 
   /** Applies the combined effect of all active faults to the links of a pair. */
-  private void trouble(Pair pair) {
+  private void applyFaults(Pair pair) {
     LinkFaults all = LinkFaults.NONE;
-    for (Disturbance fault : faults) {
+    for (Fault fault : faults) {
       all = all.and(fault.effect.apply(pair));
     }
     for (ProxyLink link : links.getOrDefault(pair, List.of())) {
-      link.suffer(all);
+      link.setFaults(all);
     }
   }
 
   @Override
   public synchronized void close() {
-    links.values().forEach(some -> some.forEach(ProxyLink::close));
+    links.values().forEach(pairLinks -> pairLinks.forEach(ProxyLink::close));
   }
 }

@@ -37,7 +37,7 @@ public interface TestNetwork extends AutoCloseable {
    * Drops the given percentage of the host's inbound and outbound packets, which are then
    * retransmitted.
    */
-  FaultRepair lose(String host, int percent);
+  FaultRepair dropPackets(String host, int percent);
 
   /**
    * Resets all of the host's connections. Depending on the implementation, this happens
@@ -49,10 +49,10 @@ public interface TestNetwork extends AutoCloseable {
   void heal();
 
   /** Blocks all traffic between the two sets of hosts, in both directions. */
-  default FaultRepair partition(List<String> these, List<String> those) {
+  default FaultRepair partition(List<String> left, List<String> right) {
     List<FaultRepair> repairs = new ArrayList<>();
-    for (String one : these) {
-      for (String other : those) {
+    for (String one : left) {
+      for (String other : right) {
         repairs.add(cut(one, other));
         repairs.add(cut(other, one));
       }

@@ -13,34 +13,34 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Clients that submit jobs, and retry each job until a scheduler accepts it. */
 final class JobClients implements AutoCloseable {
-  private static final int MANY = 16;
+  private static final int CLIENTS = 16;
   private static final int ACCEPTED = 202;
-  private static final int PATIENCE_MILLIS = 2_000;
+  private static final int TIMEOUT_MILLIS = 2_000;
   private static final long PAUSE_MILLIS = 100;
 
   private final String address;
-  private final ExecutorService threads = Executors.newFixedThreadPool(MANY);
+  private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final Set<String> accepted = new ConcurrentSkipListSet<>();
   private final AtomicInteger jobs = new AtomicInteger();
-  private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicInteger rejections = new AtomicInteger();
   private final AtomicLong lastNanos = new AtomicLong(System.nanoTime());
   private final AtomicLong longestNanos = new AtomicLong();
-  private volatile boolean ended;
+  private volatile boolean stopped;
 
   /** Starts the clients immediately. */
   JobClients(int port) {
     address = "http://127.0.0.1:" + port + "/";
-    for (int i = 0; i < MANY; i++) {
-      threads.execute(this::ask);
+    for (int i = 0; i < CLIENTS; i++) {
+      threads.execute(this::submitJobs);
     }
   }
 
-  private void ask() {
+  private void submitJobs() {
     try {
-      while (!ended) {
+      while (!stopped) {
         String job = "job-" + jobs.incrementAndGet();
-        while (!isAccepted(job)) {
-          int unused = refusals.incrementAndGet();
+        while (!trySubmit(job)) {
+          int unused = rejections.incrementAndGet();
           TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         accepted.add(job);
@@ -54,15 +54,15 @@ final class JobClients implements AutoCloseable {
     }
   }
 
-  private boolean isAccepted(String job) {
+  private boolean trySubmit(String job) {
     HttpURLConnection connection = null;
     try {
       connection = (HttpURLConnection) URI.create(address + job).toURL().openConnection();
       connection.setRequestMethod("POST");
-      connection.setConnectTimeout(PATIENCE_MILLIS);
-      connection.setReadTimeout(PATIENCE_MILLIS);
+      connection.setConnectTimeout(TIMEOUT_MILLIS);
+      connection.setReadTimeout(TIMEOUT_MILLIS);
       return connection.getResponseCode() == ACCEPTED;
-    } catch (IOException nobodyThere) {
+    } catch (IOException unreachable) {
       return false;
     } finally {
       if (connection != null) {
@@ -77,13 +77,13 @@ final class JobClients implements AutoCloseable {
   }
 
   /** Resets the rejection count and the longest pause. */
-  void begin() {
-    refusals.set(0);
+  void resetCounters() {
+    rejections.set(0);
     longestNanos.set(0);
   }
 
-  int refusals() {
-    return refusals.get();
+  int rejections() {
+    return rejections.get();
   }
 
   /** Returns the longest time in which no job was accepted. */
@@ -94,7 +94,7 @@ final class JobClients implements AutoCloseable {
   /** Stops the clients, and blocks until each client's current job has been accepted. */
   @Override
   public void close() {
-    ended = true;
+    stopped = true;
     threads.shutdown();
     try {
       if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {

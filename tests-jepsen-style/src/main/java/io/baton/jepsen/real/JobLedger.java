@@ -18,7 +18,7 @@ final class JobLedger {
   /**
    * Creates db-scheduler's table as its documentation specifies, and the table of executed jobs.
    */
-  static void open(Connection connection) throws SQLException {
+  static void createTables(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       boolean unused =
           statement.execute(
@@ -40,7 +40,7 @@ final class JobLedger {
    * Executes a job by inserting its row. Does nothing if the row exists, as it does if a scheduler
    * executed the job and died before it marked the job as complete.
    */
-  static void enter(Connection connection, String job, long epoch) throws SQLException {
+  static void recordExecution(Connection connection, String job, long epoch) throws SQLException {
     try (PreparedStatement entry =
         connection.prepareStatement(
             "INSERT INTO done (job, epoch) SELECT ?, ?"
@@ -52,7 +52,7 @@ final class JobLedger {
     }
   }
 
-  static Set<String> done(Connection connection) throws SQLException {
+  static Set<String> executedJobs(Connection connection) throws SQLException {
     Set<String> jobs = new TreeSet<>();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT job FROM done")) {
@@ -64,22 +64,22 @@ final class JobLedger {
   }
 
   /** Returns the number of duplicate executions. */
-  static long doubled(Connection connection) throws SQLException {
-    return number(connection, "SELECT count(*) - count(DISTINCT job) FROM done");
+  static long countDuplicates(Connection connection) throws SQLException {
+    return queryLong(connection, "SELECT count(*) - count(DISTINCT job) FROM done");
   }
 
   /**
    * Returns the number of jobs that were executed with an epoch after a job with a newer epoch had
    * been executed.
    */
-  static long late(Connection connection) throws SQLException {
-    return number(
+  static long countStaleExecutions(Connection connection) throws SQLException {
+    return queryLong(
         connection,
         "SELECT count(*) FROM (SELECT epoch, max(epoch) OVER (ORDER BY line) AS newest FROM done)"
             + " AS lines WHERE epoch < newest");
   }
 
-  private static long number(Connection connection, String query) throws SQLException {
+  private static long queryLong(Connection connection, String query) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(query)) {
       boolean unused = row.next();

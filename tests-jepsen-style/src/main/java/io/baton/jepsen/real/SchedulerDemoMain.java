@@ -22,15 +22,15 @@ import java.util.stream.Stream;
  * several failures, and checks that each accepted job is executed exactly once.
  */
 public final class SchedulerDemoMain {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-  private static final long EACH_SECONDS = 6;
-  private static final int SKIPPED = 77;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final long SECONDS_PER_EVENT = 6;
+  private static final int EXIT_SKIPPED = 77;
 
   private SchedulerDemoMain() {}
 
   /** A switchover or a fault that affects the active node or its database. */
   private interface Event {
-    void happen() throws InterruptedException;
+    void trigger() throws InterruptedException;
   }
 
   /**
@@ -38,13 +38,13 @@ public final class SchedulerDemoMain {
    * program is not installed.
    */
   public static void main(String[] arguments) throws Exception {
-    Optional<String> obstacle =
-        Stream.of(DatabaseServer.Kind.POSTGRESQL.obstacle(), RoutingMethod.POLLED.obstacle())
+    Optional<String> skipReason =
+        Stream.of(DatabaseServer.Kind.POSTGRESQL.skipReason(), RoutingMethod.POLLED.skipReason())
             .flatMap(Optional::stream)
             .findFirst();
-    if (obstacle.isPresent()) {
-      System.out.println("skipped: " + obstacle.get());
-      System.exit(SKIPPED);
+    if (skipReason.isPresent()) {
+      System.out.println("skipped: " + skipReason.get());
+      System.exit(EXIT_SKIPPED);
     }
     System.exit(run(System.out) ? 0 : 1);
   }
@@ -52,32 +52,32 @@ public final class SchedulerDemoMain {
   private static boolean run(PrintStream out) throws Exception {
     try (DatabaseServer database = DatabaseServer.start(DatabaseServer.Kind.POSTGRESQL)) {
       try (Connection connection = database.connect()) {
-        JobLedger.open(connection);
+        JobLedger.createTables(connection);
       }
-      try (RoutingCluster stage = RoutingCluster.open(port -> supervised(port, database.url()))) {
-        String unused = stage.settle();
-        int port = stage.lead(RoutingMethod.POLLED);
+      try (RoutingCluster cluster = RoutingCluster.open(port -> runArguments(port, database.url()))) {
+        String unused = cluster.settle();
+        int port = cluster.startRouting(RoutingMethod.POLLED);
         Set<String> accepted;
         out.println("| event | jobs accepted | rejected and retried | longest pause, s |");
         out.println("| --- | --- | --- | --- |");
-        try (JobClients customers = new JobClients(port)) {
-          tell(out, customers, "none", () -> {});
-          tell(out, customers, "switchover", stage::switchover);
-          tell(out, customers, "kill -9 of the scheduler", () -> stage.kill(stage.settle()));
-          tell(out, customers, "the active node is frozen", () -> stage.freeze(stage.settle()));
-          tell(out, customers, "PostgreSQL is restarted", database::restart);
-          accepted = customers.accepted();
+        try (JobClients clients = new JobClients(port)) {
+          runEvent(out, clients, "none", () -> {});
+          runEvent(out, clients, "switchover", cluster::switchover);
+          runEvent(out, clients, "kill -9 of the scheduler", () -> cluster.kill(cluster.settle()));
+          runEvent(out, clients, "the active node is frozen", () -> cluster.freeze(cluster.settle()));
+          runEvent(out, clients, "PostgreSQL is restarted", database::restart);
+          accepted = clients.accepted();
         }
-        boolean kept = balance(out, database, accepted);
-        if (!kept) {
-          out.println("logs are in " + stage.keepFiles());
+        boolean passed = verifyJobs(out, database, accepted);
+        if (!passed) {
+          out.println("logs are in " + cluster.keepFiles());
         }
-        return kept;
+        return passed;
       }
     }
   }
 
-  private static List<String> supervised(int port, String database) {
+  private static List<String> runArguments(int port, String database) {
     return List.of(
         "--",
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -93,41 +93,41 @@ public final class SchedulerDemoMain {
         database);
   }
 
-  private static void tell(PrintStream out, JobClients customers, String title, Event event)
+  private static void runEvent(PrintStream out, JobClients clients, String title, Event event)
       throws InterruptedException {
-    int before = customers.accepted().size();
-    customers.begin();
-    event.happen();
-    TimeUnit.SECONDS.sleep(EACH_SECONDS);
-    Await.until("a job to be accepted again", PATIENCE, () -> customers.accepted().size() > before);
+    int before = clients.accepted().size();
+    clients.resetCounters();
+    event.trigger();
+    TimeUnit.SECONDS.sleep(SECONDS_PER_EVENT);
+    Await.until("a job to be accepted again", TIMEOUT, () -> clients.accepted().size() > before);
     out.printf(
         Locale.ROOT,
         "| %s | %d | %d | %.1f |%n",
         title,
-        customers.accepted().size() - before,
-        customers.refusals(),
-        customers.longestPauseMillis() / 1e3);
+        clients.accepted().size() - before,
+        clients.rejections(),
+        clients.longestPauseMillis() / 1e3);
   }
 
   /**
    * Prints the totals, and returns whether every accepted job was executed exactly once and not
    * with a stale epoch.
    */
-  private static boolean balance(PrintStream out, DatabaseServer database, Set<String> accepted)
+  private static boolean verifyJobs(PrintStream out, DatabaseServer database, Set<String> accepted)
       throws SQLException, InterruptedException {
     try (Connection connection = database.connect()) {
-      Set<String> left = new TreeSet<>(accepted);
-      long end = System.nanoTime() + PATIENCE.toNanos();
-      while (!left.isEmpty() && System.nanoTime() - end < 0) {
-        left.removeAll(JobLedger.done(connection));
+      Set<String> missing = new TreeSet<>(accepted);
+      long end = System.nanoTime() + TIMEOUT.toNanos();
+      while (!missing.isEmpty() && System.nanoTime() - end < 0) {
+        missing.removeAll(JobLedger.executedJobs(connection));
         TimeUnit.MILLISECONDS.sleep(100);
       }
-      long doubled = JobLedger.doubled(connection);
-      long late = JobLedger.late(connection);
+      long duplicates = JobLedger.countDuplicates(connection);
+      long stale = JobLedger.countStaleExecutions(connection);
       out.printf(
           "%n%d jobs accepted: %d lost, %d duplicated, %d executed with a stale epoch.%n",
-          accepted.size(), left.size(), doubled, late);
-      return left.isEmpty() && doubled == 0 && late == 0;
+          accepted.size(), missing.size(), duplicates, stale);
+      return missing.isEmpty() && duplicates == 0 && stale == 0;
     }
   }
 }

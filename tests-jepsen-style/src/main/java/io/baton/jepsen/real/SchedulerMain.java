@@ -47,7 +47,7 @@ public final class SchedulerMain {
         Tasks.oneTime("job")
             // A job fails when the database restarts, and the default retry delay is five minutes.
             .onFailure(new FailureHandler.OnFailureRetryLater<>(Duration.ofSeconds(1)))
-            .execute((instance, context) -> work(fence, epoch, instance.getId()));
+            .execute((instance, context) -> executeJob(fence, epoch, instance.getId()));
     Scheduler scheduler =
         Scheduler.create(database, task)
             .threads(THREADS)
@@ -62,7 +62,7 @@ public final class SchedulerMain {
     Runtime.getRuntime().addShutdownHook(new Thread(scheduler::stop));
   }
 
-  private static void work(Fence fence, long epoch, String job) {
+  private static void executeJob(Fence fence, long epoch, String job) {
     if (!FAILED_ONCE.getAndSet(true)) {
       throw new IllegalStateException(
           "deliberate failure, so that every run includes a retried job");
@@ -72,7 +72,7 @@ public final class SchedulerMain {
           fence.inTransaction(
               epoch,
               connection -> {
-                JobLedger.enter(connection, job, epoch);
+                JobLedger.recordExecution(connection, job, epoch);
                 return true;
               });
     } catch (SQLException e) {
@@ -84,12 +84,12 @@ public final class SchedulerMain {
       throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-    server.createContext("/", exchange -> take(exchange, scheduler, task));
+    server.createContext("/", exchange -> handleSubmission(exchange, scheduler, task));
     server.setExecutor(Executors.newFixedThreadPool(THREADS));
     server.start();
   }
 
-  private static void take(HttpExchange exchange, Scheduler scheduler, OneTimeTask<Void> task)
+  private static void handleSubmission(HttpExchange exchange, Scheduler scheduler, OneTimeTask<Void> task)
       throws IOException {
     int status = ACCEPTED;
     try {

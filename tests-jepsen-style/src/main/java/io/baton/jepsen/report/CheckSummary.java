@@ -3,29 +3,29 @@ package io.baton.jepsen.report;
 /**
  * The result of one checker.
  *
- * @param what describes the items that were checked
+ * @param description describes the items that were checked
  * @param count the number of items that were checked; a check of no items proves nothing
  * @param details additional text for the report; may be empty
  */
-public record CheckSummary(String name, String what, long count, Verdict verdict, String details) {
+public record CheckSummary(String name, String description, long count, Verdict verdict, String details) {
   /**
    * Returns the result of a checker that ran. The check also fails if it covered too few items,
    * because the absence of violations then proves nothing.
    *
-   * @param least the minimum number of items; values below 1 count as 1
+   * @param minCount the minimum number of items; values below 1 count as 1
    * @param violations the number of violations found
    */
-  public static CheckSummary judged(
-      String name, String what, long count, long least, int violations) {
-    boolean enough = count >= Math.max(1, least);
+  public static CheckSummary of(
+      String name, String description, long count, long minCount, int violations) {
+    boolean enough = count >= Math.max(1, minCount);
     String details =
         violations > 0 ? violations + " violations" : enough ? "" : "too few items were checked";
     Verdict verdict = violations == 0 && enough ? Verdict.PASSED : Verdict.FAILED;
-    return new CheckSummary(name, what, count, verdict, details);
+    return new CheckSummary(name, description, count, verdict, details);
   }
 
   /** Returns the result of a checker that did not run. */
-  public static CheckSummary skipped(String name, String what) {
-    return new CheckSummary(name, what, 0, Verdict.SKIPPED, "");
+  public static CheckSummary skipped(String name, String description) {
+    return new CheckSummary(name, description, 0, Verdict.SKIPPED, "");
   }
 }

@@ -31,13 +31,13 @@ public record Timeline(
    * successful.
    */
   public Verdict verdict() {
-    if (!marks.isEmpty() || said(Verdict.FAILED)) {
+    if (!marks.isEmpty() || anyCheckHas(Verdict.FAILED)) {
       return Verdict.FAILED;
     }
-    return said(Verdict.PASSED) ? Verdict.PASSED : Verdict.SKIPPED;
+    return anyCheckHas(Verdict.PASSED) ? Verdict.PASSED : Verdict.SKIPPED;
   }
 
-  private boolean said(Verdict verdict) {
+  private boolean anyCheckHas(Verdict verdict) {
     return checks.stream().anyMatch(check -> check.verdict() == verdict);
   }
 

@@ -27,7 +27,7 @@ final class TimelineJson {
   private static Object check(CheckSummary check) {
     return object(
         "name", check.name(),
-        "what", check.what(),
+        "what", check.description(),
         "count", check.count(),
         "verdict", check.verdict().name(),
         "details", check.details());

@@ -28,7 +28,7 @@ final class ControlPage {
   static final int FSYNC_ERRORS = 80;
   static final int WRITE_ERRNO = 88;
   static final int WRITE_ERRORS = 96;
-  static final int WRITE_MOST = 104;
+  static final int WRITE_MAX_BYTES = 104;
   static final int FREE_BYTES = 112;
 
   static final int PID = 128;
@@ -67,15 +67,15 @@ final class ControlPage {
   }
 
   /** Writes the magic value {@code BATSHIM1}, after which a process may load the page. */
-  void declareSound() {
+  void markInitialized() {
     set(MAGIC, 0x314d494853544142L);
   }
 
-  long get(int word) {
-    return (long) WORD.getVolatile(page, word);
+  long get(int offset) {
+    return (long) WORD.getVolatile(page, offset);
   }
 
-  void set(int word, long value) {
-    WORD.setVolatile(page, word, value);
+  void set(int offset, long value) {
+    WORD.setVolatile(page, offset, value);
   }
 }

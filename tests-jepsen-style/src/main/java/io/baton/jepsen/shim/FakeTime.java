@@ -18,21 +18,21 @@ final class FakeTime {
       return fake + (rate == 1 ? elapsed : (long) (elapsed * rate));
     }
 
-    long realAt(long then) {
-      long elapsed = then - fake;
+    long realAt(long fakeNanos) {
+      long elapsed = fakeNanos - fake;
       return real + (rate == 1 ? elapsed : (long) (elapsed / rate));
     }
   }
 
-  private final List<TimeSegment> pieces = new ArrayList<>(List.of(new TimeSegment(0, 0, 1)));
+  private final List<TimeSegment> segments = new ArrayList<>(List.of(new TimeSegment(0, 0, 1)));
 
   TimeSegment last() {
-    return pieces.get(pieces.size() - 1);
+    return segments.get(segments.size() - 1);
   }
 
   /** Starts a new segment with the given rate, and steps the clock by {@code stepNanos}. */
   TimeSegment change(long now, double rate, long stepNanos) {
-    pieces.add(new TimeSegment(now, last().fakeAt(now) + stepNanos, rate));
+    segments.add(new TimeSegment(now, last().fakeAt(now) + stepNanos, rate));
     return last();
   }
 
@@ -41,12 +41,12 @@ final class FakeTime {
    * returns the later time.
    */
   long realAt(long fake) {
-    int i = pieces.size() - 1;
-    while (i > 0 && pieces.get(i).fake() > fake) {
+    int i = segments.size() - 1;
+    while (i > 0 && segments.get(i).fake() > fake) {
       i--;
     }
-    long real = pieces.get(i).realAt(fake);
+    long real = segments.get(i).realAt(fake);
     // If a step skipped the value, return the time of the step.
-    return i + 1 < pieces.size() ? Math.min(real, pieces.get(i + 1).real()) : real;
+    return i + 1 < segments.size() ? Math.min(real, segments.get(i + 1).real()) : real;
   }
 }

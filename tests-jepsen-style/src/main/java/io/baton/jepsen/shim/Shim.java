@@ -104,10 +104,10 @@ public record Shim(Path library) {
    */
   private static Optional<Path> source() {
     try {
-      Path place = Path.of(Shim.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      for (Path above = place; above != null; above = above.getParent()) {
-        if (Files.isRegularFile(above.resolve(SOURCE))) {
-          return Optional.of(above.resolve(SOURCE));
+      Path classes = Path.of(Shim.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      for (Path directory = classes; directory != null; directory = directory.getParent()) {
+        if (Files.isRegularFile(directory.resolve(SOURCE))) {
+          return Optional.of(directory.resolve(SOURCE));
         }
       }
       return Optional.empty();

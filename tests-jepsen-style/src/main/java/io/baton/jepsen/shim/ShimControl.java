@@ -20,9 +20,9 @@ public final class ShimControl {
   /** An error count that makes every call fail until the count is changed. */
   public static final long ALWAYS = -1;
 
-  private static final double SLOWEST = 0.3;
-  private static final double FASTEST = 3;
-  private static final long THE_TRUTH = -1;
+  private static final double MIN_RATE = 0.3;
+  private static final double MAX_RATE = 3;
+  private static final long NO_OVERRIDE = -1;
 
   private final Map<String, String> environment;
   private final ControlPage page;
@@ -32,12 +32,12 @@ public final class ShimControl {
     Map<String, String> variables = new TreeMap<>();
     variables.put("LD_PRELOAD", library.toString());
     variables.put("BATON_SHIM", control.toString());
-    variables.put("BATON_SHIM_DISK", disk == null ? "" : real(disk).toString());
+    variables.put("BATON_SHIM_DISK", disk == null ? "" : realPath(disk).toString());
     environment = Map.copyOf(variables);
     page = ControlPage.create(control);
     page.set(ControlPage.RATE, Double.doubleToRawLongBits(1));
-    page.set(ControlPage.FREE_BYTES, THE_TRUTH);
-    page.declareSound();
+    page.set(ControlPage.FREE_BYTES, NO_OVERRIDE);
+    page.markInitialized();
   }
 
   /** Returns the environment variables to add to the process. Its children inherit the faults. */
@@ -54,7 +54,7 @@ public final class ShimControl {
    * @throws IllegalArgumentException if the rate is not between 0.3 and 3
    */
   public synchronized void rate(double rate) {
-    if (!(rate >= SLOWEST && rate <= FASTEST)) {
+    if (!(rate >= MIN_RATE && rate <= MAX_RATE)) {
       throw new IllegalArgumentException(
           "the clock rate must be between 0.3 and 3, but is " + rate);
     }
@@ -72,18 +72,18 @@ public final class ShimControl {
    *
    * @throws IllegalArgumentException if the length is negative
    */
-  public synchronized void leap(Duration length) {
+  public synchronized void stepForward(Duration length) {
     changeClocks(rate(), notNegative(length), 0);
   }
 
   /**
    * Steps boot time and {@code /proc/uptime} ahead of monotonic time, as if the machine had just
-   * been suspended for that long. No real time passes. Use {@link #slept} for a process that was
+   * been suspended for that long. No real time passes. Use {@link #convertStopToSuspend} for a process that was
    * really stopped.
    *
    * @throws IllegalArgumentException if the length is negative
    */
-  public synchronized void suspended(Duration length) {
+  public synchronized void addSuspendedTime(Duration length) {
     changeClocks(rate(), 0, notNegative(length));
   }
 
@@ -95,7 +95,7 @@ public final class ShimControl {
    *
    * @throws IllegalArgumentException if the length is negative
    */
-  public synchronized void slept(Duration length) {
+  public synchronized void convertStopToSuspend(Duration length) {
     changeClocks(rate(), -notNegative(length), length.toNanos());
   }
 
@@ -121,9 +121,9 @@ public final class ShimControl {
   private void changeClocks(double rate, long stepNanos, long bootNanos) {
     write(
         () -> {
-          FakeTime.TimeSegment piece = time.change(System.nanoTime(), rate, stepNanos);
-          page.set(ControlPage.BASE_REAL, piece.real());
-          page.set(ControlPage.BASE_FAKE, piece.fake());
+          FakeTime.TimeSegment segment = time.change(System.nanoTime(), rate, stepNanos);
+          page.set(ControlPage.BASE_REAL, segment.real());
+          page.set(ControlPage.BASE_FAKE, segment.fake());
           page.set(ControlPage.RATE, Double.doubleToRawLongBits(rate));
           page.set(ControlPage.BOOT_AHEAD, page.get(ControlPage.BOOT_AHEAD) + bootNanos);
         });
@@ -178,8 +178,8 @@ public final class ShimControl {
    * Limits the number of bytes that each call writes, as POSIX allows. A value of 0 removes the
    * limit.
    */
-  public void shortWrites(int mostBytes) {
-    page.set(ControlPage.WRITE_MOST, mostBytes);
+  public void shortWrites(int maxBytes) {
+    page.set(ControlPage.WRITE_MAX_BYTES, maxBytes);
   }
 
   /**
@@ -195,8 +195,8 @@ public final class ShimControl {
   }
 
   /** Reports the real free disk space to the process again. */
-  public void trueFreeSpace() {
-    page.set(ControlPage.FREE_BYTES, THE_TRUTH);
+  public void resetFreeSpace() {
+    page.set(ControlPage.FREE_BYTES, NO_OVERRIDE);
   }
 
   // ------------------------------------------------------------------ reset and counters
@@ -212,7 +212,7 @@ public final class ShimControl {
     failFsyncs(0);
     failWrites(DiskError.EIO, 0);
     shortWrites(0);
-    trueFreeSpace();
+    resetFreeSpace();
   }
 
   /** Returns the counters of the faults that were actually injected. */
@@ -237,7 +237,7 @@ public final class ShimControl {
   }
 
   /** Resolves symbolic links, because the library compares real paths. */
-  private static Path real(Path directory) {
+  private static Path realPath(Path directory) {
     try {
       return directory.toRealPath();
     } catch (IOException e) {

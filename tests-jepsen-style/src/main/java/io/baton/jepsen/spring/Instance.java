@@ -99,7 +99,7 @@ final class Instance implements AutoCloseable {
 
   /** Sends SIGSTOP. Releasing the result sends SIGCONT. */
   ProcessSuspension freeze() {
-    return process.hold();
+    return process.freeze();
   }
 
   boolean hasExited() {

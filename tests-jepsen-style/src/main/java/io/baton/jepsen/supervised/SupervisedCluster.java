@@ -29,7 +29,7 @@ public final class SupervisedCluster implements AutoCloseable {
   /** For whatever has to come. */
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final Path directory = TemporaryDirectories.temporary("baton-supervised.");
+  private final Path directory = TemporaryDirectories.create("baton-supervised.");
   private final ProxyNetwork network = new ProxyNetwork(directory);
   private final Optional<Shim> shim = shim(directory);
   private final List<ShimControl> disks = new ArrayList<>();

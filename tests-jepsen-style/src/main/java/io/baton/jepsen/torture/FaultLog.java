@@ -11,7 +11,7 @@ final class FaultLog {
   /** A fault, with its times in nanoseconds since the start of the run. */
   record LoggedFault(String name, String detail, long from, long until) {}
 
-  private static final int OFTEN = 3;
+  private static final int MIN_FAILED_ATTEMPTS = 3;
 
   private final HistoryFile history;
   private final List<LoggedFault> faults = new ArrayList<>();
@@ -23,14 +23,14 @@ final class FaultLog {
   }
 
   /** Records that a nemesis could not inject its fault into the target that it picked. */
-  void hindered(String name) {
+  void recordFailedAttempt(String name) {
     failedAttempts.merge(name, 1, Integer::sum);
   }
 
   /** Describes each nemesis that was selected several times but never injected a fault. */
-  List<String> inVain() {
+  List<String> findIneffectiveNemeses() {
     return failedAttempts.entrySet().stream()
-        .filter(kind -> kind.getValue() >= OFTEN && !counts.containsKey(kind.getKey()))
+        .filter(kind -> kind.getValue() >= MIN_FAILED_ATTEMPTS && !counts.containsKey(kind.getKey()))
         .map(
             kind ->
                 kind.getKey()
@@ -40,13 +40,13 @@ final class FaultLog {
         .toList();
   }
 
-  void begun(String name, String detail, long nanos) {
+  void recordStart(String name, String detail, long nanos) {
     counts.merge(name, 1, Integer::sum);
     history.add("fault", nanos, Map.of("name", name, "detail", detail, "is", "begun"));
   }
 
-  void ended(String name, String detail, long fromNanos, long untilNanos) {
-    faults.add(new LoggedFault(name, detail, history.since(fromNanos), history.since(untilNanos)));
+  void recordEnd(String name, String detail, long fromNanos, long untilNanos) {
+    faults.add(new LoggedFault(name, detail, history.sinceStart(fromNanos), history.sinceStart(untilNanos)));
     history.add("fault", untilNanos, Map.of("name", name, "detail", detail, "is", "ended"));
   }
 

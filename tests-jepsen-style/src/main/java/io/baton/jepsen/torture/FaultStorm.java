@@ -16,50 +16,50 @@ import java.util.concurrent.TimeUnit;
  * fault are chosen at random before the storm begins. Not thread-safe.
  */
 final class FaultStorm {
-  private static final int FEWEST_FAULTS = 2;
-  private static final int MOST_FAULTS = 6;
-  private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final int MIN_FAULTS = 2;
+  private static final int MAX_FAULTS = 6;
+  private static final long NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
   /** A planned fault, with its times in milliseconds since the start of the storm. */
-  private record Planned(Nemesis nemesis, long fromMillis, long untilMillis, long seed) {}
+  private record PlannedFault(Nemesis nemesis, long fromMillis, long untilMillis, long seed) {}
 
   /** A fault that has been injected. */
-  private record Begun(Planned planned, ActiveFault stroke, long nanos) {}
+  private record RunningFault(PlannedFault planned, ActiveFault active, long nanos) {}
 
-  private final List<Planned> plan = new ArrayList<>();
-  private final List<Begun> begun = new ArrayList<>();
-  private final List<Begun> settling = new ArrayList<>();
+  private final List<PlannedFault> plan = new ArrayList<>();
+  private final List<RunningFault> running = new ArrayList<>();
+  private final List<RunningFault> settling = new ArrayList<>();
   private final List<String> descriptions = new ArrayList<>();
-  private final TestEnvironment scene;
+  private final TestEnvironment env;
   private final FaultLog log;
-  private long beginNanos;
+  private long startNanos;
 
   /** Plans a random storm with the given nemeses. */
   FaultStorm(
-      TestEnvironment scene,
+      TestEnvironment env,
       FaultLog log,
-      List<Nemesis> kinds,
+      List<Nemesis> nemeses,
       long millis,
       SplittableRandom random) {
-    this.scene = scene;
+    this.env = env;
     this.log = log;
-    int faults = random.nextInt(FEWEST_FAULTS, MOST_FAULTS + 1);
+    int faults = random.nextInt(MIN_FAULTS, MAX_FAULTS + 1);
     for (int i = 0; i < faults; i++) {
       long from = random.nextLong(millis * 2 / 3);
-      long lasts = 500 + random.nextLong(millis - from - 500);
-      Nemesis kind = kinds.get(random.nextInt(kinds.size()));
-      plan.add(new Planned(kind, from, from + lasts, random.nextLong()));
+      long duration = 500 + random.nextLong(millis - from - 500);
+      Nemesis kind = nemeses.get(random.nextInt(nemeses.size()));
+      plan.add(new PlannedFault(kind, from, from + duration, random.nextLong()));
     }
-    plan.sort(Comparator.comparingLong(Planned::fromMillis));
+    plan.sort(Comparator.comparingLong(PlannedFault::fromMillis));
   }
 
   /**
    * Runs the storm, and blocks until its last fault has ended. Background faults may still be
    * running (see {@link #settle}).
    */
-  void rage() throws InterruptedException {
-    beginNanos = System.nanoTime();
-    for (Planned next : plan) {
+  void run() throws InterruptedException {
+    startNanos = System.nanoTime();
+    for (PlannedFault next : plan) {
       endUntil(next.fromMillis);
       sleepUntil(next.fromMillis);
       begin(next);
@@ -73,51 +73,51 @@ final class FaultStorm {
   }
 
   /** Describes the faults that were injected. */
-  String words() {
+  String describe() {
     return String.join(", ", descriptions);
   }
 
-  private void begin(Planned next) throws InterruptedException {
+  private void begin(PlannedFault next) throws InterruptedException {
     long nanos = System.nanoTime();
     try {
-      ActiveFault stroke = next.nemesis.strike(scene, new SplittableRandom(next.seed));
-      Begun fault = new Begun(next, stroke, nanos);
-      descriptions.add(next.nemesis.name() + " (" + stroke.detail() + ")");
-      log.begun(next.nemesis.name(), stroke.detail(), nanos);
-      switch (stroke.extent()) {
+      ActiveFault active = next.nemesis.inject(env, new SplittableRandom(next.seed));
+      RunningFault fault = new RunningFault(next, active, nanos);
+      descriptions.add(next.nemesis.name() + " (" + active.detail() + ")");
+      log.recordStart(next.nemesis.name(), active.detail(), nanos);
+      switch (active.extent()) {
         case MOMENT -> end(fault);
-        case UNTIL_ENDED -> begun.add(fault);
+        case UNTIL_ENDED -> running.add(fault);
         case UNTIL_SETTLED -> settling.add(fault);
       }
-    } catch (IllegalStateException | UncheckedIOException hindered) {
+    } catch (IllegalStateException | UncheckedIOException e) {
       // Another fault is already affecting the target.
-      log.hindered(next.nemesis.name());
-      scene
+      log.recordFailedAttempt(next.nemesis.name());
+      env
           .history()
           .add(
               "note",
               nanos,
-              Map.of("by", next.nemesis.name(), "says", String.valueOf(hindered.getMessage())));
+              Map.of("by", next.nemesis.name(), "says", String.valueOf(e.getMessage())));
     }
   }
 
   /** Ends each fault that is due to end by the given time, at its planned time. */
   private void endUntil(long millis) throws InterruptedException {
-    begun.sort(Comparator.comparingLong(fault -> fault.planned.untilMillis));
-    while (!begun.isEmpty() && begun.get(0).planned.untilMillis <= millis) {
-      Begun fault = begun.remove(0);
+    running.sort(Comparator.comparingLong(fault -> fault.planned.untilMillis));
+    while (!running.isEmpty() && running.get(0).planned.untilMillis <= millis) {
+      RunningFault fault = running.remove(0);
       sleepUntil(fault.planned.untilMillis);
       end(fault);
     }
   }
 
-  private void end(Begun fault) {
-    fault.stroke.end().run();
-    log.ended(fault.planned.nemesis.name(), fault.stroke.detail(), fault.nanos, System.nanoTime());
+  private void end(RunningFault fault) {
+    fault.active.end().run();
+    log.recordEnd(fault.planned.nemesis.name(), fault.active.detail(), fault.nanos, System.nanoTime());
   }
 
   private void sleepUntil(long millis) throws InterruptedException {
-    long left = beginNanos + millis * MILLI - System.nanoTime();
+    long left = startNanos + millis * NANOS_PER_MILLI - System.nanoTime();
     if (left > 0) {
       TimeUnit.NANOSECONDS.sleep(left);
     }

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
  * few seconds to clean up its processes, networks and files, and produces no verdict.
  */
 final class InterruptHandler {
-  private static final long PATIENCE_SECONDS = 20;
+  private static final long CLEANUP_TIMEOUT_SECONDS = 20;
 
-  private final Thread run = Thread.currentThread();
+  private final Thread runThread = Thread.currentThread();
   private final PrintStream out;
   private final Path folder;
   private final Thread hook = new Thread(this::interrupt, "interruption");
@@ -22,17 +22,17 @@ final class InterruptHandler {
   }
 
   /** Installs the hook for the calling thread, until the handler is closed. */
-  static InterruptHandler reportedTo(PrintStream out, Path folder) {
-    InterruptHandler interruption = new InterruptHandler(out, folder);
-    Runtime.getRuntime().addShutdownHook(interruption.hook);
-    return interruption;
+  static InterruptHandler install(PrintStream out, Path folder) {
+    InterruptHandler handler = new InterruptHandler(out, folder);
+    Runtime.getRuntime().addShutdownHook(handler.hook);
+    return handler;
   }
 
   private void interrupt() {
     out.println("interrupted without a verdict; the results so far are in " + folder);
-    run.interrupt();
+    runThread.interrupt();
     try {
-      run.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+      runThread.join(TimeUnit.SECONDS.toMillis(CLEANUP_TIMEOUT_SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -42,7 +42,7 @@ final class InterruptHandler {
   void close() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException already) {
+    } catch (IllegalStateException shuttingDown) {
       // The JVM is already shutting down, and the hook is what stopped this run.
     }
   }

@@ -23,14 +23,14 @@ final class LeaderLog implements AutoCloseable {
    * A term and its leader, with the time at which it was first observed, in nanoseconds since the
    * start of the run.
    */
-  record Reign(long term, String leader, long from) {}
+  record LeaderTerm(long term, String leader, long from) {}
 
-  private static final int PATIENCE_MILLIS = 400;
-  private static final long PAUSE_MILLIS = 200;
+  private static final int TIMEOUT_MILLIS = 400;
+  private static final long POLL_INTERVAL_MILLIS = 200;
 
   private final TargetCluster target;
   private final HistoryFile history;
-  private final TreeMap<Long, Reign> reigns = new TreeMap<>();
+  private final TreeMap<Long, LeaderTerm> terms = new TreeMap<>();
   private final Thread thread = new Thread(this::run, "leader-log");
 
   LeaderLog(TargetCluster target) {
@@ -41,8 +41,8 @@ final class LeaderLog implements AutoCloseable {
   }
 
   /** Returns the observed terms in ascending order. */
-  synchronized List<Reign> reigns() {
-    return new ArrayList<>(reigns.values());
+  synchronized List<LeaderTerm> terms() {
+    return new ArrayList<>(terms.values());
   }
 
   private void run() {
@@ -50,32 +50,32 @@ final class LeaderLog implements AutoCloseable {
       while (true) {
         for (TargetCoordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
-              .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-              .hello(HelloRequest.getDefaultInstance(), new Hello());
+              .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+              .hello(HelloRequest.getDefaultInstance(), new HelloObserver());
         }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private synchronized void heard(LeaderAddress leader) {
-    if (!leader.getId().isEmpty() && !reigns.containsKey(leader.getTerm())) {
+  private synchronized void recordLeader(LeaderAddress leader) {
+    if (!leader.getId().isEmpty() && !terms.containsKey(leader.getTerm())) {
       long now = System.nanoTime();
-      reigns.put(leader.getTerm(), new Reign(leader.getTerm(), leader.getId(), history.since(now)));
+      terms.put(leader.getTerm(), new LeaderTerm(leader.getTerm(), leader.getId(), history.sinceStart(now)));
       history.add("leader", now, Map.of("term", leader.getTerm(), "coordinator", leader.getId()));
     }
   }
 
-  private final class Hello implements StreamObserver<HelloResponse> {
+  private final class HelloObserver implements StreamObserver<HelloResponse> {
     @Override
     public void onNext(HelloResponse hello) {
-      heard(hello.getLeader());
+      recordLeader(hello.getLeader());
     }
 
     @Override
-    public void onError(Throwable silent) {}
+    public void onError(Throwable ignored) {}
 
     @Override
     public void onCompleted() {}

@@ -22,24 +22,24 @@ record NemesisSelection(List<Nemesis> nemeses, List<String> skipped) {
    * @param names the requested nemeses, or empty for all that keep clocks within the drift bound
    */
   static NemesisSelection of(Set<String> names, HostFaults hosts, List<Mode> modes) {
-    List<Nemesis> able = new ArrayList<>();
+    List<Nemesis> available = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
-    for (Nemesis nemesis : names.isEmpty() ? Nemeses.usual() : Nemeses.all()) {
+    for (Nemesis nemesis : names.isEmpty() ? Nemeses.defaults() : Nemeses.all()) {
       if (names.isEmpty() || names.contains(nemesis.name())) {
-        String obstacle = obstacle(nemesis, hosts, modes);
-        if (obstacle.isEmpty()) {
-          able.add(nemesis);
+        String unavailableReason = unavailableReason(nemesis, hosts, modes);
+        if (unavailableReason.isEmpty()) {
+          available.add(nemesis);
         } else {
-          skipped.add(nemesis.name() + ": " + obstacle);
+          skipped.add(nemesis.name() + ": " + unavailableReason);
         }
       }
     }
-    return new NemesisSelection(List.copyOf(able), List.copyOf(skipped));
+    return new NemesisSelection(List.copyOf(available), List.copyOf(skipped));
   }
 
-  private static String obstacle(Nemesis nemesis, HostFaults hosts, List<Mode> modes) {
+  private static String unavailableReason(Nemesis nemesis, HostFaults hosts, List<Mode> modes) {
     return Collections.disjoint(nemesis.modes(), modes)
         ? "does not apply to groups of this mode"
-        : nemesis.obstacle(hosts);
+        : nemesis.unavailableReason(hosts);
   }
 }

@@ -35,107 +35,107 @@ final class ResourceLeakChecker {
    */
   private static final long TEMPORARY_MEGABYTES = 60;
 
-  private static final int MORE_THREADS = 40;
-  private static final int MORE_DESCRIPTORS = 100;
-  private static final long YOUTH_NANOS = TimeUnit.MINUTES.toNanos(3);
+  private static final int MAX_THREAD_GROWTH = 40;
+  private static final int MAX_DESCRIPTOR_GROWTH = 100;
+  private static final long BASELINE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
   /**
    * The peak usage of a process in its first minutes, during which it gradually creates threads and
    * connections.
    */
-  private record Youth(long bornNanos, int threads, int descriptors) {
-    Youth with(ProcessUsage usage) {
-      return new Youth(
-          bornNanos,
+  private record Baseline(long firstSeenNanos, int threads, int descriptors) {
+    Baseline with(ProcessUsage usage) {
+      return new Baseline(
+          firstSeenNanos,
           Math.max(threads, usage.threads()),
           Math.max(descriptors, usage.descriptors()));
     }
   }
 
-  private final TestEnvironment scene;
-  private final Map<Long, Youth> youths = new HashMap<>();
+  private final TestEnvironment env;
+  private final Map<Long, Baseline> baselines = new HashMap<>();
   private final ThreadCounts threadCounts = new ThreadCounts();
-  private long looks;
-  private ProcessUsage most = new ProcessUsage(0, 0, 0, 0);
-  private long mostDisk;
+  private long samples;
+  private ProcessUsage peakUsage = new ProcessUsage(0, 0, 0, 0);
+  private long peakDiskMegabytes;
 
-  ResourceLeakChecker(TestEnvironment scene) {
-    this.scene = scene;
+  ResourceLeakChecker(TestEnvironment env) {
+    this.env = env;
   }
 
   /** Returns the number of usage samples that were taken. */
-  long looks() {
-    return looks;
+  long samples() {
+    return samples;
   }
 
   /** Describes the peak usage of any coordinator. */
-  String most() {
+  String peakUsage() {
     return "%d threads, %d descriptors, %d MB resident, %d MB on disk"
-        .formatted(most.threads(), most.descriptors(), most.residentMegabytes(), mostDisk);
+        .formatted(peakUsage.threads(), peakUsage.descriptors(), peakUsage.residentMegabytes(), peakDiskMegabytes);
   }
 
   /** Samples all processes, and describes each limit that is exceeded. */
-  List<String> look() {
-    List<String> wrong = new ArrayList<>();
-    for (int i : scene.coordinators().present()) {
-      String id = scene.cluster().id(i);
-      ProcessUsage usage = judge(id, scene.cluster().pid(i), COORDINATOR, wrong);
-      long disk = TemporaryDirectories.size(scene.cluster().dataDirectory(i)) >> 20;
-      most =
+  List<String> check() {
+    List<String> violations = new ArrayList<>();
+    for (int i : env.coordinators().present()) {
+      String id = env.cluster().id(i);
+      ProcessUsage usage = checkProcess(id, env.cluster().pid(i), COORDINATOR, violations);
+      long disk = TemporaryDirectories.size(env.cluster().dataDirectory(i)) >> 20;
+      peakUsage =
           new ProcessUsage(
               0,
-              Math.max(most.residentMegabytes(), usage.residentMegabytes()),
-              Math.max(most.threads(), usage.threads()),
-              Math.max(most.descriptors(), usage.descriptors()));
-      mostDisk = Math.max(mostDisk, disk);
+              Math.max(peakUsage.residentMegabytes(), usage.residentMegabytes()),
+              Math.max(peakUsage.threads(), usage.threads()),
+              Math.max(peakUsage.descriptors(), usage.descriptors()));
+      peakDiskMegabytes = Math.max(peakDiskMegabytes, disk);
       if (disk > DISK_MEGABYTES) {
-        wrong.add(id + " uses " + disk + " MB of disk space");
+        violations.add(id + " uses " + disk + " MB of disk space");
       }
     }
-    long temporary = TemporaryDirectories.size(scene.cluster().temporaryDirectory()) >> 20;
+    long temporary = TemporaryDirectories.size(env.cluster().temporaryDirectory()) >> 20;
     if (temporary > TEMPORARY_MEGABYTES) {
-      wrong.add("coordinators left " + temporary + " MB of temporary files");
+      violations.add("coordinators left " + temporary + " MB of temporary files");
     }
-    for (MemberProcess member : scene.members()) {
-      judge(member.id(), member.process().pid(), MEMBER, wrong);
+    for (MemberProcess member : env.members()) {
+      checkProcess(member.id(), member.process().pid(), MEMBER, violations);
     }
-    return wrong;
+    return violations;
   }
 
-  private ProcessUsage judge(String who, long pid, Limits bounds, List<String> wrong) {
+  private ProcessUsage checkProcess(String name, long pid, Limits limits, List<String> violations) {
     ProcessUsage now;
     try {
       now = ProcessUsage.of(pid);
     } catch (UncheckedIOException justDied) {
-      return most;
+      return peakUsage;
     }
-    looks++;
+    samples++;
     long time = System.nanoTime();
-    Youth youth = youths.computeIfAbsent(pid, p -> new Youth(time, 0, 0));
-    if (time - youth.bornNanos < YOUTH_NANOS) {
-      youths.put(pid, youth.with(now));
-    } else if (now.threads() > youth.threads + MORE_THREADS) {
-      wrong.add(threads(who, now, pid) + ", up from " + youth.threads);
-    } else if (now.descriptors() > youth.descriptors + MORE_DESCRIPTORS) {
-      wrong.add(who + " has " + now.descriptors() + " descriptors, up from " + youth.descriptors);
+    Baseline baseline = baselines.computeIfAbsent(pid, p -> new Baseline(time, 0, 0));
+    if (time - baseline.firstSeenNanos < BASELINE_NANOS) {
+      baselines.put(pid, baseline.with(now));
+    } else if (now.threads() > baseline.threads + MAX_THREAD_GROWTH) {
+      violations.add(threads(name, now, pid) + ", up from " + baseline.threads);
+    } else if (now.descriptors() > baseline.descriptors + MAX_DESCRIPTOR_GROWTH) {
+      violations.add(name + " has " + now.descriptors() + " descriptors, up from " + baseline.descriptors);
     }
-    if (tooMany(now.threads(), bounds, pid, time)) {
-      wrong.add(threads(who, now, pid));
+    if (hasTooManyThreads(now.threads(), limits, pid, time)) {
+      violations.add(threads(name, now, pid));
     }
-    if (now.descriptors() > bounds.descriptors) {
-      wrong.add(who + " has " + now.descriptors() + " descriptors");
+    if (now.descriptors() > limits.descriptors) {
+      violations.add(name + " has " + now.descriptors() + " descriptors");
     }
-    if (now.residentMegabytes() > bounds.megabytes) {
-      wrong.add(who + " uses " + now.residentMegabytes() + " MB of memory");
+    if (now.residentMegabytes() > limits.megabytes) {
+      violations.add(name + " uses " + now.residentMegabytes() + " MB of memory");
     }
     return now;
   }
 
-  private boolean tooMany(int threads, Limits bounds, long pid, long now) {
-    return threadCounts.lasts(pid, threads > bounds.threads, now) || threads > bounds.burst;
+  private boolean hasTooManyThreads(int threads, Limits limits, long pid, long now) {
+    return threadCounts.isOverLimitTooLong(pid, threads > limits.threads, now) || threads > limits.burst;
   }
 
-  private static String threads(String who, ProcessUsage now, long pid) {
-    return who + " has " + now.threads() + " threads (" + ProcessUsage.threadKinds(pid) + ")";
+  private static String threads(String name, ProcessUsage now, long pid) {
+    return name + " has " + now.threads() + " threads (" + ProcessUsage.threadKinds(pid) + ")";
   }
 }

@@ -14,31 +14,31 @@ import java.util.stream.Collectors;
 final class ResultSummary {
   private static final String NOT_MEASURED = "not measured without --workload exclusion";
 
-  private final TortureResult outcome;
+  private final TortureResult result;
 
-  ResultSummary(TortureResult outcome) {
-    this.outcome = outcome;
+  ResultSummary(TortureResult result) {
+    this.result = result;
   }
 
   /** Returns the result of every checker. */
   List<CheckSummary> checks() {
-    boolean exclusion = outcome.options().has(Workload.EXCLUSION);
-    boolean linear = outcome.options().has(Workload.LINEARIZABILITY);
-    boolean watch = outcome.options().has(Workload.WATCH);
-    boolean weak = outcome.options().isWeak();
-    int storms = outcome.storms();
+    boolean exclusion = result.options().has(Workload.EXCLUSION);
+    boolean linear = result.options().has(Workload.LINEARIZABILITY);
+    boolean watch = result.options().has(Workload.WATCH);
+    boolean beyondDriftBound = result.options().exceedsDriftBound();
+    int storms = result.storms();
     return List.of(
-        exclusion && weak
+        exclusion && beyondDriftBound
             ? CheckSummary.skipped(
                 TortureRun.EXCLUSION, "clocks exceeded the drift bound, so only fencing is checked")
             : check(
                 exclusion,
                 TortureRun.EXCLUSION,
                 "times that a member found its lease valid on its own clock",
-                outcome.beliefs().count(),
+                result.activeIntervals().count(),
                 storms),
         check(
-            exclusion, TortureRun.FENCE, "leases under which a database was written", tenures(), 1),
+            exclusion, TortureRun.FENCE, "leases under which a database was written", activeIntervalCount(), 1),
         check(
             true,
             TortureRun.CALLBACKS,
@@ -49,86 +49,86 @@ final class ResultSummary {
             linear,
             TortureRun.LINEARIZABILITY,
             "client operations checked",
-            outcome.loads().judged(),
+            result.workloads().checkedCount(),
             storms),
         check(
             linear,
             TortureRun.STALE_READS,
             "reads pinned to one coordinator",
-            outcome.loads().reads(),
+            result.workloads().reads(),
             storms),
-        check(watch, TortureRun.EPOCHS, "grants in the history", outcome.deliveries().grants(), 1),
+        check(watch, TortureRun.EPOCHS, "grants in the history", result.watchChecker().grants(), 1),
         check(
             watch,
             TortureRun.WATCH,
             "events delivered to watchers",
-            outcome.deliveries().delivered(),
+            result.watchChecker().delivered(),
             storms),
         check(
             watch,
             TortureRun.POLICY,
             "grants and revocations in the history",
-            outcome.policy().judged(),
+            result.policy().checkedCount(),
             1),
         check(
             watch,
             TortureRun.STOPS,
             "stops that the history records as clean",
-            outcome.stops().clean(),
+            result.stops().clean(),
             0),
         check(
             watch && linear,
             TortureRun.LOST,
             "acknowledged changes looked up in the history",
-            outcome.deliveries().acknowledged(),
+            result.watchChecker().acknowledged(),
             storms),
         check(true, TortureRun.PROGRESS, "times that the cluster had to recover", storms, 1),
         check(
             true,
             TortureRun.AGENTS,
             "times that a member had to recover",
-            (long) storms * outcome.scene().members().size(),
+            (long) storms * result.env().members().size(),
             1),
         check(
             true,
             TortureRun.REPLICAS,
             "coordinators whose state was compared at the end",
-            outcome.whole() ? outcome.scene().coordinators().present().size() : 0,
+            result.recovered() ? result.env().coordinators().present().size() : 0,
             1),
         check(
             true,
             TortureRun.RESOURCES,
             "samples of a process's resource usage",
-            outcome.resources().looks(),
+            result.resources().samples(),
             1),
         check(
             true,
             TortureRun.PROCESSES,
             "processes monitored; %d expected exits"
-                .formatted(outcome.scene().deaths().explained()),
-            (long) outcome.scene().cluster().size() + outcome.scene().members().size(),
+                .formatted(result.env().exits().expectedCount()),
+            (long) result.env().cluster().size() + result.env().members().size(),
             1),
-        check(true, TortureRun.FAULTS, "faults injected", outcome.faults().count(), storms),
+        check(true, TortureRun.FAULTS, "faults injected", result.faults().count(), storms),
         check(
             true, TortureRun.HARNESS, "storms checked for errors in the test harness", storms, 1));
   }
 
-  private long tenures() {
-    return outcome.beliefs().slots().stream()
-        .mapToLong(slot -> outcome.beliefs().tenures(slot).size())
+  private long activeIntervalCount() {
+    return result.activeIntervals().slots().stream()
+        .mapToLong(slot -> result.activeIntervals().intervals(slot).size())
         .sum();
   }
 
   private long activations() {
-    return outcome.scene().members().stream()
-        .flatMap(member -> member.lives().stream())
+    return result.env().members().stream()
+        .flatMap(member -> member.lifetimes().stream())
         .flatMap(life -> life.events().stream())
         .filter(event -> event.kind() == AgentEvent.Kind.ACTIVATING)
         .count();
   }
 
   private String overlaps() {
-    List<ActiveIntervals.Overlap> overlaps = outcome.beliefs().overlaps();
+    List<ActiveIntervals.Overlap> overlaps = result.activeIntervals().overlaps();
     long longest = overlaps.stream().mapToLong(ActiveIntervals.Overlap::nanos).max().orElse(0);
     return overlaps.isEmpty() ? "0" : "%d, up to %.0f ms".formatted(overlaps.size(), longest / 1e6);
   }
@@ -136,18 +136,18 @@ final class ResultSummary {
   /**
    * Returns the result of one checker.
    *
-   * @param wanted whether the workload that the checker needs was enabled
+   * @param enabled whether the workload that the checker needs was enabled
    */
-  private CheckSummary check(boolean wanted, String name, String what, long count, long least) {
-    int found = outcome.findings().count(name);
-    return wanted || found > 0
-        ? CheckSummary.judged(name, what, count, least, found)
-        : CheckSummary.skipped(name, what);
+  private CheckSummary check(boolean enabled, String name, String description, long count, long minCount) {
+    int found = result.findings().count(name);
+    return enabled || found > 0
+        ? CheckSummary.of(name, description, count, minCount, found)
+        : CheckSummary.skipped(name, description);
   }
 
-  private String operators() {
-    Map<String, Integer> decisions = outcome.policy().decisions();
-    return outcome.options().has(Workload.WATCH)
+  private String operatorDecisions() {
+    Map<String, Integer> decisions = result.policy().decisions();
+    return result.options().has(Workload.WATCH)
         ? decisions.isEmpty() ? "none" : counts(decisions)
         : "not known without --workload watch";
   }
@@ -159,43 +159,43 @@ final class ResultSummary {
   }
 
   /** Returns the summary lines of the report. */
-  List<SummaryLine> facts(String network, NemesisSelection choice) {
-    boolean writes = outcome.options().has(Workload.EXCLUSION);
+  List<SummaryLine> summaryLines(String network, NemesisSelection selection) {
+    boolean writes = result.options().has(Workload.EXCLUSION);
     return List.of(
-        new SummaryLine("run", outcome.options().words()),
-        new SummaryLine("groups", GroupPlans.words(outcome.scene().teams())),
+        new SummaryLine("run", result.options().toCommandLine()),
+        new SummaryLine("groups", GroupPlans.describe(result.env().groupPlans())),
         new SummaryLine("network", network),
         new SummaryLine(
-            "skipped", choice.skipped().isEmpty() ? "none" : String.join("; ", choice.skipped())),
-        new SummaryLine("duration", "%.1f min".formatted(outcome.durationNanos() / 60e9)),
+            "skipped", selection.skipped().isEmpty() ? "none" : String.join("; ", selection.skipped())),
+        new SummaryLine("duration", "%.1f min".formatted(result.durationNanos() / 60e9)),
         new SummaryLine(
             "operations",
             "%d client operations, %d pinned reads, %d writes"
                 .formatted(
-                    outcome.loads().operations(),
-                    outcome.loads().reads(),
-                    outcome.beliefs().count())),
-        new SummaryLine("faults", outcome.faults().count() + " in " + outcome.storms() + " storms"),
-        new SummaryLine("faults by kind", counts(outcome.faults().counts())),
-        new SummaryLine("grants by cause", counts(outcome.policy().causes())),
-        new SummaryLine("planned handovers", counts(outcome.stops().counts())),
-        new SummaryLine("failovers left to operators", operators()),
+                    result.workloads().operations(),
+                    result.workloads().reads(),
+                    result.activeIntervals().count())),
+        new SummaryLine("faults", result.faults().count() + " in " + result.storms() + " storms"),
+        new SummaryLine("faults by kind", counts(result.faults().counts())),
+        new SummaryLine("grants by cause", counts(result.policy().causes())),
+        new SummaryLine("planned handovers", counts(result.stops().counts())),
+        new SummaryLine("failovers left to operators", operatorDecisions()),
         new SummaryLine(
-            "leader changes", Integer.toString(Math.max(0, outcome.reigns().size() - 1))),
+            "leader changes", Integer.toString(Math.max(0, result.leaderTerms().size() - 1))),
         new SummaryLine(
-            "lease changes", writes ? Long.toString(outcome.handovers()) : NOT_MEASURED),
+            "lease changes", writes ? Long.toString(result.handovers()) : NOT_MEASURED),
         new SummaryLine(
             "longest gap without an active member",
-            writes ? "%.1f s".formatted(outcome.longestGapNanos() / 1e9) : NOT_MEASURED),
+            writes ? "%.1f s".formatted(result.longestGapNanos() / 1e9) : NOT_MEASURED),
         new SummaryLine("overlaps", writes ? overlaps() : NOT_MEASURED),
         new SummaryLine(
             "stale writes that reached the fence",
-            writes ? outcome.scene().fencing().words() : NOT_MEASURED),
+            writes ? result.env().fencing().describe() : NOT_MEASURED),
         new SummaryLine(
-            "watches interrupted by compaction", Long.toString(outcome.loads().compactions())),
-        new SummaryLine("longest recovery", "%.1f s".formatted(outcome.longestRepairNanos() / 1e9)),
+            "watches interrupted by compaction", Long.toString(result.workloads().compactions())),
+        new SummaryLine("longest recovery", "%.1f s".formatted(result.longestRecoveryNanos() / 1e9)),
         new SummaryLine(
-            "maximum harness scheduling delay", "%.0f ms".formatted(outcome.latestMillis())),
-        new SummaryLine("peak usage of a coordinator", outcome.resources().most()));
+            "maximum harness scheduling delay", "%.0f ms".formatted(result.maxSchedulingDelayMillis())),
+        new SummaryLine("peak usage of a coordinator", result.resources().peakUsage()));
   }
 }

@@ -15,8 +15,8 @@ final class SlotBars {
    * An interval in which the process served the given slots. It uses the same clock as the
    * process's events.
    */
-  record Served(long fromNanos, long untilNanos, List<Integer> slots) {
-    String words() {
+  record Interval(long fromNanos, long untilNanos, List<Integer> slots) {
+    String describe() {
       return SlotRanges.text(slots);
     }
   }
@@ -25,18 +25,18 @@ final class SlotBars {
    * Shorter intervals are dropped, because slots that change together are reported in separate
    * events.
    */
-  private static final long SHORTEST_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private SlotBars() {}
 
   /** Returns the intervals in order, omitting those in which the process served no slot. */
-  static List<Served> of(ProcessLifetime life, long endNanos) {
-    List<Served> served = new ArrayList<>();
+  static List<Interval> of(ProcessLifetime lifetime, long endNanos) {
+    List<Interval> served = new ArrayList<>();
     NavigableSet<Integer> slots = new TreeSet<>();
     long since = 0;
-    for (AgentEvent event : life.events()) {
+    for (AgentEvent event : lifetime.events()) {
       List<Integer> before = List.copyOf(slots);
-      if (change(slots, event)) {
+      if (applyEvent(slots, event)) {
         add(served, since, event.nanos(), before);
         since = event.nanos();
       }
@@ -45,7 +45,7 @@ final class SlotBars {
     return served;
   }
 
-  private static boolean change(NavigableSet<Integer> slots, AgentEvent event) {
+  private static boolean applyEvent(NavigableSet<Integer> slots, AgentEvent event) {
     return switch (event.kind()) {
       case ACTIVE -> slots.add(event.slot());
       case PASSIVATING -> slots.remove(event.slot());
@@ -53,9 +53,9 @@ final class SlotBars {
     };
   }
 
-  private static void add(List<Served> served, long from, long until, List<Integer> slots) {
-    if (!slots.isEmpty() && until - from >= SHORTEST_NANOS) {
-      served.add(new Served(from, until, slots));
+  private static void add(List<Interval> served, long from, long until, List<Integer> slots) {
+    if (!slots.isEmpty() && until - from >= MIN_INTERVAL_NANOS) {
+      served.add(new Interval(from, until, slots));
     }
   }
 }

@@ -11,20 +11,20 @@ import java.util.concurrent.TimeUnit;
  */
 final class ThreadCounts {
   /** Covers the one-minute idle timeout, plus a margin for further bursts. */
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
+  private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-  private final Map<Long, Long> since = new HashMap<>();
+  private final Map<Long, Long> overLimitSince = new HashMap<>();
 
   /**
    * Records a sample, and returns whether the process has been over the limit continuously for too
    * long.
    */
-  boolean lasts(long pid, boolean crowded, long nowNanos) {
-    if (!crowded) {
-      since.remove(pid);
+  boolean isOverLimitTooLong(long pid, boolean overLimit, long nowNanos) {
+    if (!overLimit) {
+      overLimitSince.remove(pid);
       return false;
     }
-    long began = since.computeIfAbsent(pid, p -> nowNanos);
-    return nowNanos - began > PATIENCE_NANOS;
+    long began = overLimitSince.computeIfAbsent(pid, p -> nowNanos);
+    return nowNanos - began > GRACE_NANOS;
   }
 }

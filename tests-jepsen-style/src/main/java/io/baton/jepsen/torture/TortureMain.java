@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
  * host is a namespace. Otherwise, the processes communicate through proxies.
  */
 public final class TortureMain {
-  private static final int BROKEN = 1;
-  private static final int USAGE = 2;
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_USAGE = 2;
 
   private TortureMain() {}
 
@@ -44,10 +44,10 @@ public final class TortureMain {
     TortureOptions options;
     try {
       options = TortureOptions.parse(arguments);
-    } catch (IllegalArgumentException wrong) {
-      System.err.println("torture: " + wrong.getMessage());
+    } catch (IllegalArgumentException e) {
+      System.err.println("torture: " + e.getMessage());
       System.err.print(TortureOptions.USAGE);
-      System.exit(USAGE);
+      System.exit(EXIT_USAGE);
       return;
     }
     try {
@@ -56,9 +56,9 @@ public final class TortureMain {
       // The JVM is already shutting down. Cleanup is complete, and the shutdown hook has printed a
       // message.
       return;
-    } catch (UncheckedIOException | IOException wrong) {
-      System.err.println("torture: aborted without a verdict: " + wrong.getMessage());
-      System.exit(BROKEN);
+    } catch (UncheckedIOException | IOException e) {
+      System.err.println("torture: aborted without a verdict: " + e.getMessage());
+      System.exit(EXIT_FAILED);
     }
   }
 
@@ -66,7 +66,7 @@ public final class TortureMain {
    * Returns the nemesis's name, followed by its group modes if it does not apply to all of them.
    */
   private static String line(Nemesis nemesis) {
-    return nemesis.modes().equals(Nemesis.EVERY_MODE)
+    return nemesis.modes().equals(Nemesis.ALL_MODES)
         ? nemesis.name()
         : nemesis.name()
             + " (group modes: "
@@ -81,55 +81,55 @@ public final class TortureMain {
   static int run(TortureOptions options, PrintStream out) throws InterruptedException, IOException {
     Files.createDirectories(options.folder());
     boolean namespaces = Boolean.getBoolean("baton.torture.namespaces");
-    InterruptHandler interruption = InterruptHandler.reportedTo(out, options.folder());
+    InterruptHandler interruptHandler = InterruptHandler.install(out, options.folder());
     try (HistoryFile history = new HistoryFile(options.folder().resolve("history.jsonl"))) {
-      TestNetwork fabric =
+      TestNetwork testNetwork =
           namespaces ? new NamespaceNetwork(options.folder()) : new ProxyNetwork(options.folder());
-      out.printf("%s, %s%n", options.words(), fabric.kind());
+      out.printf("%s, %s%n", options.toCommandLine(), testNetwork.kind());
       if (!namespaces) {
         out.println(
             "skipped: network namespaces: not root, tools missing, or disabled with --proxies");
       }
       HostFaults hosts = new HostFaults(Boolean.getBoolean("baton.torture.mounts"));
-      NemesisSelection choice = NemesisSelection.of(options.nemeses(), hosts, options.modes());
-      choice.skipped().forEach(what -> out.println("skipped: " + what));
-      if (choice.nemeses().isEmpty()) {
+      NemesisSelection selection = NemesisSelection.of(options.nemeses(), hosts, options.modes());
+      selection.skipped().forEach(reason -> out.println("skipped: " + reason));
+      if (selection.nemeses().isEmpty()) {
         hosts.close();
         System.err.println("torture: none of the selected nemeses can run here");
-        return USAGE;
+        return EXIT_USAGE;
       }
-      TortureResult outcome =
-          TortureRun.run(options, choice.nemeses(), fabric, hosts, history, out);
-      return report(options, outcome, choice, history, fabric.kind(), out) ? 0 : BROKEN;
+      TortureResult result =
+          TortureRun.run(options, selection.nemeses(), testNetwork, hosts, history, out);
+      return report(options, result, selection, history, testNetwork.kind(), out) ? 0 : EXIT_FAILED;
     } finally {
-      interruption.close();
+      interruptHandler.close();
     }
   }
 
   private static boolean report(
       TortureOptions options,
-      TortureResult outcome,
-      NemesisSelection choice,
+      TortureResult result,
+      NemesisSelection selection,
       HistoryFile history,
       String network,
       PrintStream out)
       throws IOException {
-    ResultSummary verdicts = new ResultSummary(outcome);
-    List<SummaryLine> facts = verdicts.facts(network, choice);
-    List<CheckSummary> checks = verdicts.checks();
+    ResultSummary summary = new ResultSummary(result);
+    List<SummaryLine> summaryLines = summary.summaryLines(network, selection);
+    List<CheckSummary> checks = summary.checks();
     Path page = options.folder().resolve("report.html");
-    Files.writeString(page, HtmlReport.render(TorturePage.of(outcome, history, facts, checks)));
-    facts.forEach(fact -> out.printf("%-36s %s%n", fact.name(), fact.value()));
+    Files.writeString(page, HtmlReport.render(TorturePage.of(result, history, summaryLines, checks)));
+    summaryLines.forEach(summaryLine -> out.printf("%-36s %s%n", summaryLine.name(), summaryLine.value()));
     for (CheckSummary check : checks) {
       out.printf(
-          "%-8s %-24s %,12d %s%n", check.verdict(), check.name(), check.count(), check.what());
+          "%-8s %-24s %,12d %s%n", check.verdict(), check.name(), check.count(), check.description());
     }
-    outcome
+    result
         .findings()
         .violations()
         .forEach(v -> out.printf("violation of %s: %s%n", v.checker(), v.text()));
     out.println("report: " + page.toAbsolutePath());
-    return outcome.findings().none()
+    return result.findings().isEmpty()
         && checks.stream().noneMatch(check -> check.verdict() == Verdict.FAILED);
   }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * @param nemeses the names of the nemeses, or empty for all that keep clocks within the drift bound
  * @param coordinators the number of coordinators
  * @param members the number of members per group
- * @param bound the maximum time allowed for recovery after the faults have stopped
- * @param stopsWhenBroken whether to stop at the first violation
+ * @param recoveryTimeout the maximum time allowed for recovery after the faults have stopped
+ * @param stopOnViolation whether to stop at the first violation
  * @param folder the directory for the report, which is created if necessary
  */
 public record TortureOptions(
@@ -36,8 +36,8 @@ public record TortureOptions(
     Set<Workload> workloads,
     int coordinators,
     int members,
-    Duration bound,
-    boolean stopsWhenBroken,
+    Duration recoveryTimeout,
+    boolean stopOnViolation,
     Path folder) {
   /** A workload that runs against the cluster during the faults. */
   public enum Workload {
@@ -72,7 +72,7 @@ public record TortureOptions(
    * Returns the arguments that reproduce the same storms, provided that the same nemeses are
    * available.
    */
-  String words() {
+  String toCommandLine() {
     return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s"
         .formatted(
             seed,
@@ -97,8 +97,8 @@ public record TortureOptions(
    * Returns whether clocks may exceed the drift bound. Two members may then be active at once, and
    * only fencing is guaranteed.
    */
-  boolean isWeak() {
-    return nemeses.contains(Nemeses.BEYOND_THE_BOUND);
+  boolean exceedsDriftBound() {
+    return nemeses.contains(Nemeses.BEYOND_DRIFT_BOUND);
   }
 
   /**
@@ -114,14 +114,14 @@ public record TortureOptions(
     Set<Workload> workloads = EnumSet.allOf(Workload.class);
     int coordinators = 3;
     int members = 3;
-    Duration bound = Duration.ofSeconds(60);
+    Duration recoveryTimeout = Duration.ofSeconds(60);
     Path folder = Path.of("target", "torture");
-    boolean stopsWhenBroken = false;
+    boolean stopOnViolation = false;
     Iterator<String> rest = arguments.iterator();
     while (rest.hasNext()) {
       String name = rest.next();
       if (name.equals("--until-broken")) {
-        stopsWhenBroken = true;
+        stopOnViolation = true;
         continue;
       }
       if (!rest.hasNext()) {
@@ -132,11 +132,11 @@ public record TortureOptions(
         case "--minutes" -> minutes = number(name, value, 0.1, 10_000);
         case "--seed" -> seed = (long) number(name, value, 0, 1L << 52);
         case "--mode" -> modes = modes(value);
-        case "--nemesis" -> nemeses = known(value);
+        case "--nemesis" -> nemeses = parseNemeses(value);
         case "--workload" -> workloads = workloads(value);
         case "--coordinators" -> coordinators = (int) number(name, value, 3, 5);
         case "--members" -> members = (int) number(name, value, 2, 5);
-        case "--bound-seconds" -> bound = Duration.ofSeconds((long) number(name, value, 1, 3_600));
+        case "--bound-seconds" -> recoveryTimeout = Duration.ofSeconds((long) number(name, value, 1, 3_600));
         case "--folder" -> folder = Path.of(value);
         default -> throw new IllegalArgumentException("unknown option " + name);
       }
@@ -149,15 +149,15 @@ public record TortureOptions(
         workloads,
         coordinators,
         members,
-        bound,
-        stopsWhenBroken,
+        recoveryTimeout,
+        stopOnViolation,
         folder);
   }
 
-  private static double number(String name, String text, double least, double most) {
+  private static double number(String name, String text, double min, double max) {
     try {
       double value = Double.parseDouble(text);
-      if (value >= least && value <= most) {
+      if (value >= min && value <= max) {
         return value;
       }
     } catch (NumberFormatException e) {
@@ -177,7 +177,7 @@ public record TortureOptions(
     return chosen.isEmpty() ? MODES : chosen;
   }
 
-  private static Set<String> known(String list) {
+  private static Set<String> parseNemeses(String list) {
     Set<String> all = Nemeses.all().stream().map(Nemesis::name).collect(Collectors.toSet());
     List<String> chosen = List.of(list.split(",", -1));
     for (String name : chosen) {

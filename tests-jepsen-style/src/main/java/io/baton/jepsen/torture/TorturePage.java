@@ -24,86 +24,86 @@ import java.util.TreeMap;
  * the violations over time. Performs no I/O.
  */
 final class TorturePage {
-  private final TortureResult outcome;
+  private final TortureResult result;
   private final HistoryFile history;
   private final List<Lane> lanes = new ArrayList<>();
 
-  private TorturePage(TortureResult outcome, HistoryFile history) {
-    this.outcome = outcome;
+  private TorturePage(TortureResult result, HistoryFile history) {
+    this.result = result;
     this.history = history;
   }
 
   static Timeline of(
-      TortureResult outcome,
+      TortureResult result,
       HistoryFile history,
-      List<SummaryLine> facts,
+      List<SummaryLine> summaryLines,
       List<CheckSummary> checks) {
-    TorturePage page = new TorturePage(outcome, history);
-    page.leaders();
-    outcome.scene().members().forEach(page::addMemberLane);
-    outcome.scene().twins().forEach(page::addMemberLane);
+    TorturePage page = new TorturePage(result, history);
+    page.addCoordinatorLanes();
+    result.env().members().forEach(page::addMemberLane);
+    result.env().twins().forEach(page::addMemberLane);
     return new Timeline(
         "Baton torture test",
-        outcome.durationNanos(),
-        facts,
+        result.durationNanos(),
+        summaryLines,
         checks,
         page.lanes,
-        outcome.faults().faults().stream()
+        result.faults().faults().stream()
             .map(f -> new FaultBand(f.name(), f.detail(), f.from(), f.until()))
             .toList(),
-        outcome.findings().violations().stream()
+        result.findings().violations().stream()
             .map(
                 v ->
                     new ViolationMark(
-                        v.checker(), v.text(), within(outcome, v.at()), within(outcome, v.at())))
+                        v.checker(), v.text(), clamp(result, v.at()), clamp(result, v.at())))
             .toList());
   }
 
-  private static long within(TortureResult outcome, long at) {
-    return Math.max(0, Math.min(outcome.durationNanos(), at));
+  private static long clamp(TortureResult result, long at) {
+    return Math.max(0, Math.min(result.durationNanos(), at));
   }
 
-  private void leaders() {
+  private void addCoordinatorLanes() {
     TreeMap<String, List<Bar>> bars = new TreeMap<>();
-    List<LeaderLog.Reign> reigns = outcome.reigns();
-    for (int i = 0; i < reigns.size(); i++) {
-      LeaderLog.Reign reign = reigns.get(i);
-      long until = i + 1 < reigns.size() ? reigns.get(i + 1).from() : outcome.durationNanos();
-      bars.computeIfAbsent(reign.leader(), id -> new ArrayList<>())
+    List<LeaderLog.LeaderTerm> terms = result.leaderTerms();
+    for (int i = 0; i < terms.size(); i++) {
+      LeaderLog.LeaderTerm term = terms.get(i);
+      long until = i + 1 < terms.size() ? terms.get(i + 1).from() : result.durationNanos();
+      bars.computeIfAbsent(term.leader(), id -> new ArrayList<>())
           .add(
               new Bar(
-                  within(outcome, reign.from()),
-                  Math.max(within(outcome, reign.from()), within(outcome, until)),
+                  clamp(result, term.from()),
+                  Math.max(clamp(result, term.from()), clamp(result, until)),
                   BarKind.LEADER,
-                  "term " + reign.term(),
+                  "term " + term.term(),
                   ""));
     }
-    for (int i = 0; i < outcome.scene().cluster().size(); i++) {
-      String id = outcome.scene().cluster().id(i);
+    for (int i = 0; i < result.env().cluster().size(); i++) {
+      String id = result.env().cluster().id(i);
       List<Bar> all = bars.getOrDefault(id, new ArrayList<>());
-      outages(id, all);
+      addOutageBars(id, all);
       lanes.add(new Lane(id, "coordinators", all));
     }
   }
 
-  private void outages(String host, List<Bar> bars) {
-    for (OutageLog.Outage outage : outcome.scene().outages().of(host)) {
+  private void addOutageBars(String host, List<Bar> bars) {
+    for (OutageLog.Outage outage : result.env().outages().of(host)) {
       long until =
           outage.untilNanos() == Long.MAX_VALUE
-              ? outcome.durationNanos()
-              : since(outage.untilNanos());
+              ? result.durationNanos()
+              : sinceStart(outage.untilNanos());
       BarKind kind = outage.frozen() ? BarKind.FROZEN : BarKind.DOWN;
-      bars.add(bar(since(outage.fromNanos()), until, kind, "", ""));
+      bars.add(bar(sinceStart(outage.fromNanos()), until, kind, "", ""));
     }
   }
 
   private void addMemberLane(MemberProcess member) {
     List<Bar> bars = new ArrayList<>();
-    for (ProcessLifetime life : member.lives()) {
-      addLifetimeBars(life, member.team(), bars);
+    for (ProcessLifetime lifetime : member.lifetimes()) {
+      addLifetimeBars(lifetime, member.groupPlan(), bars);
     }
-    outages(member.host(), bars);
-    String heading = member.group() + " (" + GroupPlans.name(member.team().mode()) + ")";
+    addOutageBars(member.host(), bars);
+    String heading = member.group() + " (" + GroupPlans.name(member.groupPlan().mode()) + ")";
     lanes.add(new Lane(member.host(), "members of " + heading, bars));
   }
 
@@ -111,50 +111,50 @@ final class TorturePage {
    * Adds a WAITING bar from the process's first event to its exit, and the bars for its leases on
    * top.
    */
-  private void addLifetimeBars(ProcessLifetime life, GroupPlan team, List<Bar> bars) {
-    if (life.events().isEmpty()) {
+  private void addLifetimeBars(ProcessLifetime lifetime, GroupPlan groupPlan, List<Bar> bars) {
+    if (lifetime.events().isEmpty()) {
       return;
     }
-    long end = life.endNanos() == Long.MAX_VALUE ? outcome.durationNanos() : since(life.endNanos());
-    bars.add(bar(since(life.events().get(0).nanos()), end, BarKind.WAITING, "", ""));
-    if (team.isShared()) {
-      shared(life, bars);
+    long end = lifetime.endNanos() == Long.MAX_VALUE ? result.durationNanos() : sinceStart(lifetime.endNanos());
+    bars.add(bar(sinceStart(lifetime.events().get(0).nanos()), end, BarKind.WAITING, "", ""));
+    if (groupPlan.isSharded()) {
+      addShardBars(lifetime, bars);
     } else {
-      role(life, end, bars);
+      addRoleBars(lifetime, end, bars);
     }
   }
 
   /** Adds the bars for each lease that the process held. */
-  private void role(ProcessLifetime life, long end, List<Bar> bars) {
-    AgentEvent begun = null;
-    for (AgentEvent event : life.events()) {
-      if (begun != null) {
-        bars.add(during(begun, since(event.nanos())));
+  private void addRoleBars(ProcessLifetime lifetime, long end, List<Bar> bars) {
+    AgentEvent startEvent = null;
+    for (AgentEvent event : lifetime.events()) {
+      if (startEvent != null) {
+        bars.add(roleBar(startEvent, sinceStart(event.nanos())));
       }
-      begun = isRole(event) ? event : begun;
+      startEvent = isRole(event) ? event : startEvent;
       if (event.kind() == AgentEvent.Kind.PASSIVE) {
-        begun = null;
+        startEvent = null;
       }
     }
-    if (begun != null) {
-      bars.add(during(begun, end));
+    if (startEvent != null) {
+      bars.add(roleBar(startEvent, end));
     }
   }
 
   /** Adds one bar for each interval in which the process served the same set of slots. */
-  private void shared(ProcessLifetime life, List<Bar> bars) {
-    for (SlotBars.Served served : SlotBars.of(life, life.endNanos())) {
+  private void addShardBars(ProcessLifetime lifetime, List<Bar> bars) {
+    for (SlotBars.Interval served : SlotBars.of(lifetime, lifetime.endNanos())) {
       long until =
           served.untilNanos() == Long.MAX_VALUE
-              ? outcome.durationNanos()
-              : since(served.untilNanos());
+              ? result.durationNanos()
+              : sinceStart(served.untilNanos());
       int count = served.slots().size();
       bars.add(
           bar(
-              since(served.fromNanos()),
+              sinceStart(served.fromNanos()),
               until,
               BarKind.ACTIVE,
-              served.words(),
+              served.describe(),
               count + (count == 1 ? " slot" : " slots")));
     }
   }
@@ -166,22 +166,22 @@ final class TorturePage {
     };
   }
 
-  private Bar during(AgentEvent begun, long until) {
-    BarKind kind = begun.kind() == AgentEvent.Kind.ACTIVE ? BarKind.ACTIVE : BarKind.CHANGING;
+  private Bar roleBar(AgentEvent startEvent, long until) {
+    BarKind kind = startEvent.kind() == AgentEvent.Kind.ACTIVE ? BarKind.ACTIVE : BarKind.CHANGING;
     return bar(
-        since(begun.nanos()),
+        sinceStart(startEvent.nanos()),
         until,
         kind,
-        (begun.slot() == 0 ? "" : "slot " + begun.slot() + ", ") + "epoch " + begun.epoch(),
-        begun.kind() + " " + begun.detail("cause"));
+        (startEvent.slot() == 0 ? "" : "slot " + startEvent.slot() + ", ") + "epoch " + startEvent.epoch(),
+        startEvent.kind() + " " + startEvent.detail("cause"));
   }
 
   private Bar bar(long from, long until, BarKind kind, String label, String tooltip) {
-    long begin = within(outcome, from);
-    return new Bar(begin, Math.max(begin, within(outcome, until)), kind, label, tooltip);
+    long begin = clamp(result, from);
+    return new Bar(begin, Math.max(begin, clamp(result, until)), kind, label, tooltip);
   }
 
-  private long since(long nanos) {
-    return history.since(nanos);
+  private long sinceStart(long nanos) {
+    return history.sinceStart(nanos);
   }
 }

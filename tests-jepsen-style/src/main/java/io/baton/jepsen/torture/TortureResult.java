@@ -14,34 +14,34 @@ import java.util.stream.Collectors;
 /**
  * The result of a torture run.
  *
- * @param whole whether the cluster recovered after the last storm
- * @param longestRepairNanos the longest time from the end of a storm until recovery
+ * @param recovered whether the cluster recovered after the last storm
+ * @param longestRecoveryNanos the longest time from the end of a storm until recovery
  * @param durationNanos the duration of the whole run
- * @param latestMillis the harness's maximum scheduling delay, which indicates how busy the machine
+ * @param maxSchedulingDelayMillis the harness's maximum scheduling delay, which indicates how busy the machine
  *     was
  */
 record TortureResult(
     TortureOptions options,
-    TestEnvironment scene,
+    TestEnvironment env,
     CheckerFindings findings,
     FaultLog faults,
-    List<LeaderLog.Reign> reigns,
-    ActiveIntervals beliefs,
-    WatchChecker deliveries,
+    List<LeaderLog.LeaderTerm> leaderTerms,
+    ActiveIntervals activeIntervals,
+    WatchChecker watchChecker,
     PolicyChecker policy,
     CleanStopChecker stops,
-    Workloads loads,
+    Workloads workloads,
     ResourceLeakChecker resources,
     int storms,
-    long longestRepairNanos,
-    boolean whole,
+    long longestRecoveryNanos,
+    boolean recovered,
     long durationNanos,
-    double latestMillis) {
+    double maxSchedulingDelayMillis) {
   /**
    * Returns how often a slot got a new lease after its first one, for the same or another holder.
    */
   long handovers() {
-    return beliefs.slots().stream().mapToLong(s -> beliefs.tenures(s).size() - 1L).sum();
+    return activeIntervals.slots().stream().mapToLong(s -> activeIntervals.intervals(s).size() - 1L).sum();
   }
 
   /**
@@ -50,14 +50,14 @@ record TortureResult(
    * operator.
    */
   long longestGapNanos() {
-    Set<String> missed =
-        scene.teams().stream()
-            .filter(team -> team.mode() != Mode.MODE_ALL_ACTIVE && !team.mayWaitForOperator())
+    Set<String> relevantGroups =
+        env.groupPlans().stream()
+            .filter(groupPlan -> groupPlan.mode() != Mode.MODE_ALL_ACTIVE && !groupPlan.mayWaitForOperator())
             .map(GroupPlan::name)
             .collect(Collectors.toSet());
-    return beliefs.slots().stream()
-        .filter(slot -> missed.contains(slot.group()))
-        .mapToLong(beliefs::longestGapNanos)
+    return activeIntervals.slots().stream()
+        .filter(slot -> relevantGroups.contains(slot.group()))
+        .mapToLong(activeIntervals::longestGapNanos)
         .max()
         .orElse(0);
   }

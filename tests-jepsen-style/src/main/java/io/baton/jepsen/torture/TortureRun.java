@@ -60,44 +60,44 @@ public final class TortureRun {
   static final String HARNESS = "harness";
 
   private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-  private static final long SHORTEST_STORM_MILLIS = 8_000;
-  private static final long LONGEST_STORM_MILLIS = 22_000;
+  private static final long MIN_STORM_MILLIS = 8_000;
+  private static final long MAX_STORM_MILLIS = 22_000;
   private static final long CALM_MILLIS = 2_000;
 
   private final TortureOptions options;
   private final List<Nemesis> nemeses;
-  private final TestEnvironment scene;
+  private final TestEnvironment env;
   private final PrintStream out;
   private final SplittableRandom random;
   private final HistoryFile history;
-  private final ActiveIntervals beliefs;
+  private final ActiveIntervals activeIntervals;
   private final UncaughtExceptions uncaught;
-  private final WatchChecker deliveries = new WatchChecker();
+  private final WatchChecker watchChecker = new WatchChecker();
   private final PolicyChecker policy;
   private final CleanStopChecker stops = new CleanStopChecker();
   private final CheckerFindings findings;
   private final FaultLog faults;
   private final AtomicLong newest = new AtomicLong();
-  private final Set<Long> overlapsTold = new HashSet<>();
+  private final Set<Long> reportedOverlaps = new HashSet<>();
   private int storms;
-  private long longestRepairNanos;
+  private long longestRecoveryNanos;
 
   private TortureRun(
       TortureOptions options,
       List<Nemesis> nemeses,
-      TestEnvironment scene,
-      ActiveIntervals beliefs,
+      TestEnvironment env,
+      ActiveIntervals activeIntervals,
       UncaughtExceptions uncaught,
       PrintStream out) {
     this.options = options;
     this.nemeses = nemeses;
-    this.scene = scene;
-    this.beliefs = beliefs;
+    this.env = env;
+    this.activeIntervals = activeIntervals;
     this.uncaught = uncaught;
     this.out = out;
     this.random = new SplittableRandom(options.seed());
-    this.history = scene.history();
-    this.policy = policyOf(scene.teams());
+    this.history = env.history();
+    this.policy = policyOf(env.groupPlans());
     this.findings = new CheckerFindings(history);
     this.faults = new FaultLog(history);
   }
@@ -110,58 +110,58 @@ public final class TortureRun {
   static TortureResult run(
       TortureOptions options,
       List<Nemesis> nemeses,
-      TestNetwork fabric,
+      TestNetwork network,
       HostFaults hosts,
       HistoryFile history,
       PrintStream out)
       throws InterruptedException {
-    Topology cast =
+    Topology topology =
         new Topology(
             options.coordinators(),
-            GroupPlans.draw(
+            GroupPlans.generate(
                 options.modes(), options.members(), new SplittableRandom(options.seed())),
             options.has(Workload.EXCLUSION),
-            options.bound());
-    ActiveIntervals beliefs = new ActiveIntervals(TOLERANCE_NANOS);
+            options.recoveryTimeout());
+    ActiveIntervals activeIntervals = new ActiveIntervals(TOLERANCE_NANOS);
     try (UncaughtExceptions uncaught = new UncaughtExceptions();
-        TestEnvironment scene = TestEnvironment.open(cast, fabric, hosts, history, beliefs)) {
-      return new TortureRun(options, nemeses, scene, beliefs, uncaught, out).run();
+        TestEnvironment env = TestEnvironment.open(topology, network, hosts, history, activeIntervals)) {
+      return new TortureRun(options, nemeses, env, activeIntervals, uncaught, out).run();
     }
   }
 
-  private static PolicyChecker policyOf(List<GroupPlan> teams) {
+  private static PolicyChecker policyOf(List<GroupPlan> groupPlans) {
     Map<String, String> hosts = new HashMap<>();
-    teams.forEach(t -> t.seats().forEach(seat -> hosts.put(seat.member(), seat.machine())));
+    groupPlans.forEach(t -> t.members().forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
     return new PolicyChecker(
-        hosts, teams.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
+        hosts, groupPlans.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
   }
 
   private TortureResult run() throws InterruptedException {
-    TargetCluster target = new TargetCluster(scene.coordinators()::targets, newest, history);
-    ResourceLeakChecker resources = new ResourceLeakChecker(scene);
+    TargetCluster target = new TargetCluster(env.coordinators()::targets, newest, history);
+    ResourceLeakChecker resources = new ResourceLeakChecker(env);
     try (LeaderLog leaders = new LeaderLog(target);
-        SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
-      Workloads loads =
-          new Workloads(options, target, scene.teams().get(0).name(), deliveries, random);
-      boolean whole = runStorms(loads, resources);
-      end(loads, whole);
+        SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
+      Workloads workloads =
+          new Workloads(options, target, env.groupPlans().get(0).name(), watchChecker, random);
+      boolean recovered = runStorms(workloads, resources);
+      end(workloads, recovered);
       return new TortureResult(
           options,
-          scene,
+          env,
           findings,
           faults,
-          leaders.reigns(),
-          beliefs,
-          deliveries,
+          leaders.terms(),
+          activeIntervals,
+          watchChecker,
           policy,
           stops,
-          loads,
+          workloads,
           resources,
           storms,
-          longestRepairNanos,
-          whole,
+          longestRecoveryNanos,
+          recovered,
           history.now(),
-          canary.worstMillis());
+          delayProbe.maxDelayMillis());
     }
   }
 
@@ -169,42 +169,42 @@ public final class TortureRun {
    * Runs storms until the time is up. Returns false if the cluster did not recover after the last
    * one.
    */
-  private boolean runStorms(Workloads loads, ResourceLeakChecker resources)
+  private boolean runStorms(Workloads workloads, ResourceLeakChecker resources)
       throws InterruptedException {
     long end = System.nanoTime() + (long) (options.minutes() * 60e9);
-    boolean whole = true;
+    boolean recovered = true;
     try {
-      while (whole && !isEnough() && System.nanoTime() - end < 0) {
-        whole = runStorm(loads, resources);
+      while (recovered && !shouldStopEarly() && System.nanoTime() - end < 0) {
+        recovered = runStorm(workloads, resources);
       }
-      return whole;
-    } catch (RuntimeException broken) {
-      findings.add(HARNESS, List.of(UncaughtExceptions.words(broken)));
+      return recovered;
+    } catch (RuntimeException error) {
+      findings.add(HARNESS, List.of(UncaughtExceptions.describe(error)));
       return false;
     }
   }
 
-  private boolean isEnough() {
-    return options.stopsWhenBroken() && !findings.none();
+  private boolean shouldStopEarly() {
+    return options.stopOnViolation() && !findings.isEmpty();
   }
 
-  private void end(Workloads loads, boolean whole) throws InterruptedException {
+  private void end(Workloads workloads, boolean recovered) throws InterruptedException {
     try {
-      loads.end(whole, findings);
-      for (List<MemberProcess> all : List.of(scene.members(), scene.twins())) {
-        all.forEach(member -> findings.add(CALLBACKS, brokenRoles(member)));
+      workloads.stop(recovered, findings);
+      for (List<MemberProcess> all : List.of(env.members(), env.twins())) {
+        all.forEach(member -> findings.add(CALLBACKS, findRoleViolations(member)));
       }
-      judge(loads);
-      judgePolicy();
-      scene.members().forEach(member -> findings.add(STOPS, stops.brokenIn(member.lives())));
-      findings.add(FAULTS, faults.inVain());
-      if (whole) {
-        findings.add(REPLICAS, scene.compareReplicas(options.bound()));
+      check(workloads);
+      checkPolicy();
+      env.members().forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
+      findings.add(FAULTS, faults.findIneffectiveNemeses());
+      if (recovered) {
+        findings.add(REPLICAS, env.compareReplicas(options.recoveryTimeout()));
       }
-    } catch (IllegalStateException inVain) {
-      findings.add(REPLICAS, List.of(String.valueOf(inVain.getMessage())));
-    } catch (RuntimeException broken) {
-      findings.add(HARNESS, List.of(UncaughtExceptions.words(broken)));
+    } catch (IllegalStateException failure) {
+      findings.add(REPLICAS, List.of(String.valueOf(failure.getMessage())));
+    } catch (RuntimeException error) {
+      findings.add(HARNESS, List.of(UncaughtExceptions.describe(error)));
     } finally {
       keepLogs();
     }
@@ -216,38 +216,38 @@ public final class TortureRun {
    * Runs one storm, heals the faults, and runs the checkers. Returns false if the cluster did not
    * recover.
    */
-  private boolean runStorm(Workloads loads, ResourceLeakChecker resources)
+  private boolean runStorm(Workloads workloads, ResourceLeakChecker resources)
       throws InterruptedException {
     storms++;
-    long millis = random.nextLong(SHORTEST_STORM_MILLIS, LONGEST_STORM_MILLIS);
-    FaultStorm storm = new FaultStorm(scene, faults, nemeses, millis, random.split());
-    rage(storm);
+    long millis = random.nextLong(MIN_STORM_MILLIS, MAX_STORM_MILLIS);
+    FaultStorm storm = new FaultStorm(env, faults, nemeses, millis, random.split());
+    injectFaults(storm);
     long stopped = System.nanoTime();
     try {
-      scene.mend();
+      env.heal();
       storm.settle();
-      scene.awaitWhole(options.bound());
-    } catch (NotRecoveredException inVain) {
+      env.awaitRecovery(options.recoveryTimeout());
+    } catch (NotRecoveredException failure) {
       findings.add(
-          inVain.isMember() ? AGENTS : PROGRESS, List.of(String.valueOf(inVain.getMessage())));
+          failure.isMember() ? AGENTS : PROGRESS, List.of(String.valueOf(failure.getMessage())));
       return false;
-    } catch (IllegalStateException inVain) {
-      findings.add(PROGRESS, List.of(String.valueOf(inVain.getMessage())));
+    } catch (IllegalStateException failure) {
+      findings.add(PROGRESS, List.of(String.valueOf(failure.getMessage())));
       return false;
     } finally {
-      judge(loads);
+      check(workloads);
       history.flush();
     }
-    long repair = System.nanoTime() - stopped;
-    longestRepairNanos = Math.max(longestRepairNanos, repair);
+    long recoveryNanos = System.nanoTime() - stopped;
+    longestRecoveryNanos = Math.max(longestRecoveryNanos, recoveryNanos);
     TimeUnit.MILLISECONDS.sleep(CALM_MILLIS);
-    findings.add(RESOURCES, resources.look());
-    loads.judgeAll(findings);
-    judge(loads);
-    judgePolicy();
+    findings.add(RESOURCES, resources.check());
+    workloads.checkWhenHealthy(findings);
+    check(workloads);
+    checkPolicy();
     out.printf(
         "%5.1f min  storm %d: %s; recovered after %.1f s; %d violations%n",
-        history.now() / 60e9, storms, storm.words(), repair / 1e9, findings.violations().size());
+        history.now() / 60e9, storms, storm.describe(), recoveryNanos / 1e9, findings.violations().size());
     return true;
   }
 
@@ -255,64 +255,64 @@ public final class TortureRun {
    * Runs the storm's faults. A simulated operator is on call during every second storm. In the
    * others, pending decisions wait until the storm is over.
    */
-  private void rage(FaultStorm storm) throws InterruptedException {
+  private void injectFaults(FaultStorm storm) throws InterruptedException {
     if (storms % 2 == 0) {
-      storm.rage();
+      storm.run();
     } else {
-      OnCallOperator duty = scene.beginDuty();
+      OnCallOperator operator = env.startOperator();
       try {
-        storm.rage();
+        storm.run();
       } finally {
-        duty.close();
+        operator.close();
       }
     }
   }
 
   /** Runs the checks that are valid at any time, even while the cluster is unhealthy. */
-  private void judge(Workloads loads) {
-    for (ActiveIntervals.Overlap overlap : beliefs.overlaps()) {
-      if (!options.isWeak() && overlapsTold.add(overlap.newer().epoch())) {
-        findings.add(EXCLUSION, overlap.words(), overlap.newer().fromNanos());
+  private void check(Workloads workloads) {
+    for (ActiveIntervals.Overlap overlap : activeIntervals.overlaps()) {
+      if (!options.exceedsDriftBound() && reportedOverlaps.add(overlap.newer().epoch())) {
+        findings.add(EXCLUSION, overlap.describe(), overlap.newer().fromNanos());
       }
     }
-    findings.addNew(FENCE, "epochs of two", beliefs.shared());
-    findings.addNew(FENCE, "let through", scene.fencing().letThrough());
-    scene
+    findings.addNew(FENCE, "epochs of two", activeIntervals.sharedEpochs());
+    findings.addNew(FENCE, "let through", env.fencing().acceptedStaleWrites());
+    env
         .databases()
-        .forEach((group, database) -> findings.addNew(FENCE, group, database.broken()));
-    findings.add(PROCESSES, scene.deaths().drain());
+        .forEach((group, database) -> findings.addNew(FENCE, group, database.violations()));
+    findings.add(PROCESSES, env.exits().drain());
     findings.add(HARNESS, uncaught.drain());
-    loads.judge(findings);
+    workloads.check(findings);
   }
 
-  private static List<String> brokenRoles(MemberProcess member) {
-    return member.team().isShared()
-        ? RoleChecker.brokenInSlots(member.lives())
-        : RoleChecker.brokenIn(member.lives());
+  private static List<String> findRoleViolations(MemberProcess member) {
+    return member.groupPlan().isSharded()
+        ? RoleChecker.findViolationsPerSlot(member.lifetimes())
+        : RoleChecker.findViolations(member.lifetimes());
   }
 
   /**
    * Checks the new events against the policy. Call this only after the watchers have caught up,
    * because events that are missing now are never checked.
    */
-  private void judgePolicy() {
-    for (ObservedEvent change : deliveries.after(policy.last())) {
-      policy.happened(change);
-      stops.happened(change);
+  private void checkPolicy() {
+    for (ObservedEvent change : watchChecker.eventsAfter(policy.lastRevision())) {
+      policy.onEvent(change);
+      stops.onEvent(change);
     }
-    findings.addNew(POLICY, "decisions", policy.wrong());
+    findings.addNew(POLICY, "decisions", policy.violations());
   }
 
   private void keepLogs() {
     try {
       TemporaryDirectories.copy(
-          scene.cluster().directory(), ".log", options.folder().resolve("logs"));
+          env.cluster().directory(), ".log", options.folder().resolve("logs"));
     } catch (UncheckedIOException e) {
       findings.add(HARNESS, List.of("cannot copy the logs: " + e.getMessage()));
     }
-    if (!findings.none()) {
-      scene.keepFiles();
-      out.println("the cluster's files were kept in " + scene.cluster().directory());
+    if (!findings.isEmpty()) {
+      env.keepFiles();
+      out.println("the cluster's files were kept in " + env.cluster().directory());
     }
   }
 }

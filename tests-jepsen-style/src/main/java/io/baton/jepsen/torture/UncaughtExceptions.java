@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * watcher that has died would look like one that finds no violations. Thread-safe.
  */
 final class UncaughtExceptions implements AutoCloseable {
-  private final @Nullable UncaughtExceptionHandler before;
-  private final ConcurrentLinkedQueue<String> deaths = new ConcurrentLinkedQueue<>();
+  private final @Nullable UncaughtExceptionHandler previousHandler;
+  private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
 
   /** Installs itself as the default uncaught exception handler until it is closed. */
   UncaughtExceptions() {
-    before = Thread.getDefaultUncaughtExceptionHandler();
+    previousHandler = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler(
-        (thread, death) ->
-            deaths.add("thread " + thread.getName() + " failed with " + words(death)));
+        (thread, exception) ->
+            failures.add("thread " + thread.getName() + " failed with " + describe(exception)));
   }
 
   /** Describes an exception and the place where it was thrown. */
-  static String words(Throwable thrown) {
+  static String describe(Throwable thrown) {
     StackTraceElement[] trace = thrown.getStackTrace();
     return trace.length == 0 ? thrown.toString() : thrown + " at " + trace[0];
   }
@@ -31,7 +31,7 @@ final class UncaughtExceptions implements AutoCloseable {
   /** Describes the uncaught exceptions since the last call. */
   List<String> drain() {
     List<String> all = new ArrayList<>();
-    for (String next = deaths.poll(); next != null; next = deaths.poll()) {
+    for (String next = failures.poll(); next != null; next = failures.poll()) {
       all.add(next);
     }
     return all;
@@ -39,6 +39,6 @@ final class UncaughtExceptions implements AutoCloseable {
 
   @Override
   public void close() {
-    Thread.setDefaultUncaughtExceptionHandler(before);
+    Thread.setDefaultUncaughtExceptionHandler(previousHandler);
   }
 }

@@ -18,11 +18,11 @@ import java.util.SplittableRandom;
  */
 final class Workloads {
   private static final int CLIENTS = 4;
-  private static final long READ_MILLIS = 40;
+  private static final long READ_INTERVAL_MILLIS = 40;
 
   private final TortureOptions options;
   private final TargetCluster target;
-  private final WatchChecker deliveries;
+  private final WatchChecker watchChecker;
   private final List<EventWatcher> watchers = new ArrayList<>();
   private Optional<RegisterLoad> registers = Optional.empty();
   private Optional<PinnedReaders> readers = Optional.empty();
@@ -36,16 +36,16 @@ final class Workloads {
       TortureOptions options,
       TargetCluster target,
       String group,
-      WatchChecker deliveries,
+      WatchChecker watchChecker,
       SplittableRandom random) {
     this.options = options;
     this.target = target;
-    this.deliveries = deliveries;
+    this.watchChecker = watchChecker;
     if (options.has(Workload.LINEARIZABILITY)) {
       registers =
           Optional.of(
-              new RegisterLoad(target, CLIENTS, random.nextLong(), deliveries::acknowledged));
-      readers = Optional.of(new PinnedReaders(target, group, READ_MILLIS));
+              new RegisterLoad(target, CLIENTS, random.nextLong(), watchChecker::acknowledged));
+      readers = Optional.of(new PinnedReaders(target, group, READ_INTERVAL_MILLIS));
     }
     if (options.has(Workload.WATCH)) {
       for (int i = 0; i < options.coordinators(); i++) {
@@ -65,30 +65,30 @@ final class Workloads {
           List<TargetCoordinator> all = target.coordinators().get();
           return all.get(number % all.size());
         },
-        deliveries,
+        watchChecker,
         random);
   }
 
   /** Runs the checks that are valid at any time, even while the cluster is unhealthy. */
-  void judge(CheckerFindings findings) {
+  void check(CheckerFindings findings) {
     readers.ifPresent(all -> findings.add(TortureRun.STALE_READS, all.drainStale()));
-    findings.add(TortureRun.WATCH, deliveries.drainWrong());
+    findings.add(TortureRun.WATCH, watchChecker.drainViolations());
   }
 
   /** Runs the checks that require a healthy cluster. Blocks for several seconds. */
-  void judgeAll(CheckerFindings findings) throws InterruptedException {
+  void checkWhenHealthy(CheckerFindings findings) throws InterruptedException {
     if (registers.isPresent()) {
       try {
-        findings.add(TortureRun.LINEARIZABILITY, registers.get().judge());
-      } catch (IllegalStateException inVain) {
-        findings.add(TortureRun.LINEARIZABILITY, List.of(String.valueOf(inVain.getMessage())));
+        findings.add(TortureRun.LINEARIZABILITY, registers.get().check());
+      } catch (IllegalStateException failure) {
+        findings.add(TortureRun.LINEARIZABILITY, List.of(String.valueOf(failure.getMessage())));
       }
     }
-    long revision = target.newest().get();
+    long revision = target.highestRevision().get();
     for (EventWatcher watcher : watchers) {
       try {
-        Await.until("a watcher to catch up", options.bound(), () -> watcher.next() > revision);
-      } catch (IllegalStateException inVain) {
+        Await.until("a watcher to catch up", options.recoveryTimeout(), () -> watcher.next() > revision);
+      } catch (IllegalStateException failure) {
         findings.add(
             TortureRun.WATCH,
             List.of(
@@ -104,17 +104,17 @@ final class Workloads {
    * Stops all workloads and runs the final checks. Those that need a healthy cluster are skipped if
    * it has not recovered.
    */
-  void end(boolean well, CheckerFindings findings) throws InterruptedException {
+  void stop(boolean recovered, CheckerFindings findings) throws InterruptedException {
     readers.ifPresent(PinnedReaders::close);
     registers.ifPresent(RegisterLoad::close);
-    if (well) {
-      judgeAll(findings);
+    if (recovered) {
+      checkWhenHealthy(findings);
     }
     watchers.forEach(EventWatcher::close);
-    judge(findings);
+    check(findings);
     if (!watchers.isEmpty()) {
-      findings.add(TortureRun.EPOCHS, deliveries.epochsThatFell());
-      findings.add(TortureRun.LOST, deliveries.lost(target.newest().get()));
+      findings.add(TortureRun.EPOCHS, watchChecker.findEpochViolations());
+      findings.add(TortureRun.LOST, watchChecker.findLostChanges(target.highestRevision().get()));
     }
   }
 
@@ -124,13 +124,13 @@ final class Workloads {
   }
 
   /** Returns the number of register operations that were checked for linearizability. */
-  long judged() {
-    return registers.map(RegisterLoad::judged).orElse(0L);
+  long checkedCount() {
+    return registers.map(RegisterLoad::checkedCount).orElse(0L);
   }
 
   /** Returns the number of pinned reads that succeeded. */
   long reads() {
-    return readers.map(PinnedReaders::answered).orElse(0L);
+    return readers.map(PinnedReaders::succeeded).orElse(0L);
   }
 
   /** Returns how often a watcher had to skip compacted events. */

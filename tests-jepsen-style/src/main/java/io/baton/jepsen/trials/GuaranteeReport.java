@@ -5,11 +5,11 @@ import java.util.Collection;
 
 /** Prints one line per guarantee that shows whether the guarantee held. Not thread-safe. */
 public final class GuaranteeReport {
-  private static final int PRINTED = 20;
+  private static final int MAX_PRINTED = 20;
 
   private final PrintStream out;
-  private int kept;
-  private int broken;
+  private int passedCount;
+  private int failedCount;
 
   public GuaranteeReport(PrintStream out) {
     this.out = out;
@@ -20,33 +20,33 @@ public final class GuaranteeReport {
    *
    * @param violations descriptions of the observed violations; empty if the guarantee held
    */
-  public void judge(String promise, Collection<String> violations) {
-    out.println((violations.isEmpty() ? "ok      " : "FAILED  ") + promise);
-    violations.stream().limit(PRINTED).forEach(this::say);
-    if (violations.size() > PRINTED) {
-      say("and " + (violations.size() - PRINTED) + " more");
+  public void check(String guarantee, Collection<String> violations) {
+    out.println((violations.isEmpty() ? "ok      " : "FAILED  ") + guarantee);
+    violations.stream().limit(MAX_PRINTED).forEach(this::printDetail);
+    if (violations.size() > MAX_PRINTED) {
+      printDetail("and " + (violations.size() - MAX_PRINTED) + " more");
     }
     if (violations.isEmpty()) {
-      kept++;
+      passedCount++;
     } else {
-      broken++;
+      failedCount++;
     }
     out.flush();
   }
 
   /** Prints an indented detail line under the last guarantee. */
-  public void say(String line) {
+  public void printDetail(String line) {
     out.println("          " + line);
   }
 
   /** Returns the number of violated guarantees so far. */
-  public int broken() {
-    return broken;
+  public int failedCount() {
+    return failedCount;
   }
 
   /** Prints the summary line, and returns the exit status. */
-  public int conclude() {
-    out.println(kept + " passed, " + broken + " failed");
-    return broken > 0 ? Experiment.BROKEN : Experiment.KEPT;
+  public int finish() {
+    out.println(passedCount + " passed, " + failedCount + " failed");
+    return failedCount > 0 ? Experiment.FAILED : Experiment.PASSED;
   }
 }

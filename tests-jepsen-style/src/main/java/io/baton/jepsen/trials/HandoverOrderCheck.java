@@ -19,40 +19,40 @@ public final class HandoverOrderCheck {
    * The period in which a member held a slot, until its {@code onPassive} returned or its process
    * died.
    */
-  private record Stay(String member, int slot, long from, long until) {}
+  private record Holding(String member, int slot, long from, long until) {}
 
   private HandoverOrderCheck() {}
 
   /** Returns a description of each activation after the given time that came too early. */
-  public static List<String> brokenIn(List<ProcessLifetime> lives, long sinceNanos) {
-    List<Stay> stays = new ArrayList<>();
-    lives.forEach(life -> collect(life, stays));
-    stays.sort(Comparator.comparingInt(Stay::slot).thenComparingLong(Stay::from));
-    List<String> broken = new ArrayList<>();
-    for (int i = 1; i < stays.size(); i++) {
-      Stay last = stays.get(i - 1);
-      Stay next = stays.get(i);
+  public static List<String> violationsIn(List<ProcessLifetime> lifetimes, long sinceNanos) {
+    List<Holding> holdings = new ArrayList<>();
+    lifetimes.forEach(lifetime -> collect(lifetime, holdings));
+    holdings.sort(Comparator.comparingInt(Holding::slot).thenComparingLong(Holding::from));
+    List<String> violations = new ArrayList<>();
+    for (int i = 1; i < holdings.size(); i++) {
+      Holding last = holdings.get(i - 1);
+      Holding next = holdings.get(i);
       if (last.slot == next.slot && next.from > sinceNanos && next.from < last.until) {
-        broken.add(
+        violations.add(
             "%s was activated for slot %d before onPassive of %s had returned"
                 .formatted(next.member, next.slot, last.member));
       }
     }
-    return broken;
+    return violations;
   }
 
-  private static void collect(ProcessLifetime life, List<Stay> stays) {
+  private static void collect(ProcessLifetime lifetime, List<Holding> holdings) {
     Map<Integer, Long> since = new HashMap<>();
-    for (AgentEvent event : life.events()) {
+    for (AgentEvent event : lifetime.events()) {
       if (event.kind() == Kind.ACTIVATING) {
         since.put(event.slot(), event.nanos());
       } else if (event.kind() == Kind.PASSIVE) {
         Long from = since.remove(event.slot());
         if (from != null) {
-          stays.add(new Stay(life.member(), event.slot(), from, event.nanos()));
+          holdings.add(new Holding(lifetime.member(), event.slot(), from, event.nanos()));
         }
       }
     }
-    since.forEach((slot, from) -> stays.add(new Stay(life.member(), slot, from, life.endNanos())));
+    since.forEach((slot, from) -> holdings.add(new Holding(lifetime.member(), slot, from, lifetime.endNanos())));
   }
 }

@@ -18,15 +18,15 @@ public final class ReplicaComparison {
    * @throws IllegalStateException if they do not reach the same entry in time
    */
   public static void compare(
-      LocalCluster cluster, Collection<Integer> nodes, Duration patience, TrialLog transcript)
+      LocalCluster cluster, Collection<Integer> nodes, Duration timeout, TrialLog log)
       throws InterruptedException {
-    List<GetStatusResponse> same = ReplicaComparator.atOneEntry(cluster, nodes, patience);
-    String summary = ReplicaComparator.words(same);
-    if (!ReplicaComparator.areEqual(same)) {
-      transcript.broken("states differ at entry %d: %s", same.get(0).getAppliedIndex(), summary);
+    List<GetStatusResponse> statuses = ReplicaComparator.atSameIndex(cluster, nodes, timeout);
+    String summary = ReplicaComparator.describe(statuses);
+    if (!ReplicaComparator.areEqual(statuses)) {
+      log.recordViolation("states differ at entry %d: %s", statuses.get(0).getAppliedIndex(), summary);
     }
-    transcript.say(
+    log.print(
         "  state hashes at entry %d, revision %d: %s",
-        same.get(0).getAppliedIndex(), same.get(0).getRevision(), summary);
+        statuses.get(0).getAppliedIndex(), statuses.get(0).getRevision(), summary);
   }
 }

@@ -25,14 +25,14 @@ import java.util.TreeMap;
  * same request id until the outcome is known, for up to a minute. Not thread-safe.
  */
 public final class RetryingAdminClient implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Actor ACTOR = Actor.newBuilder().setName("trials").build();
 
   private final ClusterClient client;
 
   public RetryingAdminClient(Collection<String> endpoints) {
     this.client =
-        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), PATIENCE, notice -> {});
+        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), TIMEOUT, notice -> {});
   }
 
   /** Creates a group with the given TTL, and returns the revision of its creation. */
@@ -58,7 +58,7 @@ public final class RetryingAdminClient implements AutoCloseable {
   /**
    * Sets a group's promote deadline, which moves no lease, and returns the revision of the change.
    */
-  public long change(String group, long promoteMillis) {
+  public long updatePromoteDeadline(String group, long promoteMillis) {
     return client
         .command(
             (stub, id) ->

@@ -8,14 +8,14 @@ import java.util.List;
  * Repeatedly injects a fault into a {@link TrialCluster}, and checks the measured times against
  * bounds. The variants run one after the other.
  *
- * @param setting the cluster's setup; a TTL in the options overrides its TTL
+ * @param setup the cluster's setup; a TTL in the options overrides its TTL
  */
-public record TimedExperiment(ClusterSetup setting, List<Variant> variants) implements Experiment {
+public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implements Experiment {
   /** One repetition of a fault. */
   @FunctionalInterface
   public interface Trial {
     /** Runs the trial on a cluster that has settled. */
-    TrialResult on(TrialCluster stage) throws InterruptedException;
+    TrialResult on(TrialCluster trialCluster) throws InterruptedException;
   }
 
   /** Computes time bounds from the TTL. */
@@ -38,48 +38,48 @@ public record TimedExperiment(ClusterSetup setting, List<Variant> variants) impl
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
-        TrialCluster stage = TrialCluster.open(setting.withTtl(options.ttl()))) {
-      int worst = KEPT;
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
+        TrialCluster trialCluster = TrialCluster.open(setup.withTtl(options.ttl()))) {
+      int worst = PASSED;
       for (Variant variant : variants) {
-        worst = Experiment.worse(worst, run(variant, options.trials(), stage, canary, out));
+        worst = Experiment.worse(worst, run(variant, options.trials(), trialCluster, delayProbe, out));
       }
-      if (worst == BROKEN) {
-        stage.keepFiles();
-        out.println("logs are in " + stage.cluster().directory());
+      if (worst == FAILED) {
+        trialCluster.keepFiles();
+        out.println("logs are in " + trialCluster.cluster().directory());
       }
       return worst;
     }
   }
 
   private static int run(
-      Variant variant, int trials, TrialCluster stage, SchedulingDelayProbe canary, PrintStream out)
+      Variant variant, int trials, TrialCluster trialCluster, SchedulingDelayProbe delayProbe, PrintStream out)
       throws InterruptedException {
-    out.println(variant.title() + " (TTL " + stage.ttlMillis() + " ms)");
-    TrialEvaluation judgement = new TrialEvaluation(variant.bounds().of(stage.ttlMillis()));
-    for (int i = 0; i < variant.warmUps() && !judgement.isBroken(); i++) {
-      out.println(judgement.addWarmUp(findings(variant, stage, canary), canary.worstMillis()));
+    out.println(variant.title() + " (TTL " + trialCluster.ttlMillis() + " ms)");
+    TrialEvaluation evaluation = new TrialEvaluation(variant.bounds().of(trialCluster.ttlMillis()));
+    for (int i = 0; i < variant.warmUps() && !evaluation.hasViolations(); i++) {
+      out.println(evaluation.addWarmUp(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
     }
-    for (int i = 0; i < trials && !judgement.isBroken(); i++) {
-      out.println(judgement.add(findings(variant, stage, canary), canary.worstMillis()));
+    for (int i = 0; i < trials && !evaluation.hasViolations(); i++) {
+      out.println(evaluation.add(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
     }
-    judgement.summary().forEach(out::println);
+    evaluation.summary().forEach(out::println);
     out.println();
-    return judgement.verdict();
+    return evaluation.exitStatus();
   }
 
-  private static TrialResult findings(
-      Variant variant, TrialCluster stage, SchedulingDelayProbe canary)
+  private static TrialResult runTrial(
+      Variant variant, TrialCluster trialCluster, SchedulingDelayProbe delayProbe)
       throws InterruptedException {
     try {
-      stage.settle();
-      canary.begin();
-      return variant.trial().on(stage);
-    } catch (IllegalStateException inVain) {
+      trialCluster.settle();
+      delayProbe.reset();
+      return variant.trial().on(trialCluster);
+    } catch (IllegalStateException failure) {
       return new TrialResult(
-          TrialCluster.PATIENCE.toSeconds() * 1e3,
+          TrialCluster.TIMEOUT.toSeconds() * 1e3,
           "",
-          List.of(String.valueOf(inVain.getMessage())));
+          List.of(String.valueOf(failure.getMessage())));
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.Locale;
  * member other than the holder and the possible successors may change its role.
  */
 public final class TimedHandover {
-  private final TrialCluster stage;
+  private final TrialCluster trialCluster;
   private final TrialMember from;
   private final List<TrialMember> to;
   private final int position;
@@ -23,35 +23,35 @@ public final class TimedHandover {
    *
    * @param to the possible successors
    */
-  public TimedHandover(TrialCluster stage, TrialMember from, List<TrialMember> to) {
-    this.stage = stage;
+  public TimedHandover(TrialCluster trialCluster, TrialMember from, List<TrialMember> to) {
+    this.trialCluster = trialCluster;
     this.from = from;
     this.to = to;
     this.position = from.process().position();
     this.others =
         new UnaffectedMembers(
-            stage.members().stream().filter(m -> m != from && !to.contains(m)).toList());
+            trialCluster.members().stream().filter(m -> m != from && !to.contains(m)).toList());
   }
 
   /** Runs the command that starts the handover, and measures from that moment. */
-  public TrialResult by(Runnable command) throws InterruptedException {
-    long asked = System.nanoTime();
+  public TrialResult measure(Runnable command) throws InterruptedException {
+    long requestedNanos = System.nanoTime();
     command.run();
-    return since(asked);
+    return measureSince(requestedNanos);
   }
 
   /** Waits for the handover to finish, and returns its result, measured from the given time. */
-  public TrialResult since(long nanos) throws InterruptedException {
-    long activated = stage.awaitActivation(to, nanos);
-    AgentEvent told = from.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
-    AgentEvent stopped = from.process().await(Kind.PASSIVE, TrialCluster.PATIENCE, position);
-    List<String> broken = new ArrayList<>(stage.broken());
-    broken.addAll(HandoverOrderCheck.brokenIn(stage.lives(), nanos));
-    broken.addAll(others.disturbed());
+  public TrialResult measureSince(long nanos) throws InterruptedException {
+    long activated = trialCluster.awaitActivation(to, nanos);
+    AgentEvent passivating = from.process().await(Kind.PASSIVATING, TrialCluster.TIMEOUT, position);
+    AgentEvent stopped = from.process().await(Kind.PASSIVE, TrialCluster.TIMEOUT, position);
+    List<String> violations = new ArrayList<>(trialCluster.violations());
+    violations.addAll(HandoverOrderCheck.violationsIn(trialCluster.lifetimes(), nanos));
+    violations.addAll(others.roleChanges());
     String gap =
         String.format(
             Locale.ROOT, "no active member for %.1f ms", (activated - stopped.nanos()) / 1e6);
-    long leaving = stopped.nanos() - told.nanos();
-    return TrialResult.of(activated - nanos - leaving, gap, broken);
+    long onPassiveNanos = stopped.nanos() - passivating.nanos();
+    return TrialResult.of(activated - nanos - onPassiveNanos, gap, violations);
   }
 }

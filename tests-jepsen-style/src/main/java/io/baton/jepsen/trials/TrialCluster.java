@@ -32,13 +32,13 @@ import java.util.stream.Collectors;
  */
 public final class TrialCluster implements AutoCloseable {
   public static final String GROUP = "service";
-  public static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * The duration of a member's {@code onPassive}. It is long enough to detect a handover that does
    * not wait for it.
    */
-  public static final long LEAVE_MILLIS = 20;
+  public static final long ON_PASSIVE_MILLIS = 20;
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final long QUIET_MILLIS = 500;
@@ -48,26 +48,26 @@ public final class TrialCluster implements AutoCloseable {
   private final ClusterClient client;
   private final TrialOperator operator;
   private final List<TrialMember> members = new ArrayList<>();
-  private final List<ProcessLifetime> ended = new ArrayList<>();
-  private final ClusterSetup setting;
+  private final List<ProcessLifetime> pastLifetimes = new ArrayList<>();
+  private final ClusterSetup setup;
   private final long ttlMillis;
   private String memberClasses;
 
-  private TrialCluster(LocalCluster cluster, ClusterSetup setting, String memberClasses) {
+  private TrialCluster(LocalCluster cluster, ClusterSetup setup, String memberClasses) {
     this.cluster = cluster;
-    this.setting = setting;
+    this.setup = setup;
     this.memberClasses = memberClasses;
     this.client =
         new ClusterClient(
-            Endpoint.parseList(String.join(",", cluster.endpoints())), PATIENCE, notice -> {});
+            Endpoint.parseList(String.join(",", cluster.endpoints())), TIMEOUT, notice -> {});
     this.operator = new TrialOperator(cluster, () -> status().getRevision());
     this.ttlMillis =
-        setting.ttl().map(Duration::toMillis).orElseGet(() -> status().getSafeTtlMillis());
+        setup.ttl().map(Duration::toMillis).orElseGet(() -> status().getSafeTtlMillis());
   }
 
   /** Starts the cluster, which takes about 20 s. */
-  static TrialCluster open(ClusterSetup setting) throws InterruptedException {
-    return open(setting, ClusterPlan.of(3), System.getProperty("java.class.path"));
+  static TrialCluster open(ClusterSetup setup) throws InterruptedException {
+    return open(setup, ClusterPlan.of(3), System.getProperty("java.class.path"));
   }
 
   /**
@@ -75,19 +75,19 @@ public final class TrialCluster implements AutoCloseable {
    *
    * @param memberClasses the class path of the members
    */
-  public static TrialCluster open(ClusterSetup setting, ClusterPlan plan, String memberClasses)
+  public static TrialCluster open(ClusterSetup setup, ClusterPlan plan, String memberClasses)
       throws InterruptedException {
-    TrialCluster stage = new TrialCluster(LocalCluster.started(plan), setting, memberClasses);
+    TrialCluster trialCluster = new TrialCluster(LocalCluster.started(plan), setup, memberClasses);
     try {
-      stage.createGroup(GROUP, setting.spec());
-      for (int i = 1; i <= setting.members(); i++) {
-        stage.members.add(stage.start("m" + i));
+      trialCluster.createGroup(GROUP, setup.spec());
+      for (int i = 1; i <= setup.members(); i++) {
+        trialCluster.members.add(trialCluster.start("m" + i));
       }
-      stage.settle();
-      return stage;
+      trialCluster.settle();
+      return trialCluster;
     } catch (RuntimeException | InterruptedException e) {
-      stage.keepFiles();
-      stage.close();
+      trialCluster.keepFiles();
+      trialCluster.close();
       throw e;
     }
   }
@@ -138,14 +138,14 @@ public final class TrialCluster implements AutoCloseable {
         ttlMillis,
         0,
         "",
-        LEAVE_MILLIS,
+        ON_PASSIVE_MILLIS,
         0,
-        setting.isShared() ? 1 : 0,
+        setup.isSharded() ? 1 : 0,
         hostOf(id),
         "",
-        setting.peersAgree() ? LOOPBACK : "",
+        setup.usesPeerAgreement() ? LOOPBACK : "",
         false,
-        setting.checked());
+        setup.healthChecked());
   }
 
   /** Returns the host name that the member reports. Each member has its own. */
@@ -162,18 +162,18 @@ public final class TrialCluster implements AutoCloseable {
     for (int i = 0; i < members.size(); i++) {
       TrialMember member = members.get(i);
       if (!member.process().isRunning()) {
-        ended.add(member.life());
+        pastLifetimes.add(member.lifetime());
         members.set(i, start(member.id()));
       }
     }
     for (TrialMember member : members) {
-      member.process().await(Kind.READY, PATIENCE, 0);
+      member.process().await(Kind.READY, TIMEOUT, 0);
     }
-    Await.until("all members to be ready and all slots to be filled", PATIENCE, this::isWhole);
+    Await.until("all members to be ready and all slots to be filled", TIMEOUT, this::isRecovered);
     awaitQuiet();
   }
 
-  private boolean isWhole() {
+  private boolean isRecovered() {
     GetStatusResponse status = status();
     List<io.baton.proto.v1.Member> ready =
         status.getMembersList().stream()
@@ -186,19 +186,19 @@ public final class TrialCluster implements AutoCloseable {
     boolean connected =
         status.getCoordinatorsList().stream().allMatch(c -> c.getLastContactMillis() < 500);
     Group group = groupIn(status);
-    int told = members.stream().mapToInt(m -> m.process().serving().size()).sum();
+    int eventCount = members.stream().mapToInt(m -> m.process().serving().size()).sum();
     return connected
         && ready.size() == members.size()
-        && GroupFilledCheck.missing(group, ready).isEmpty()
-        && told == GroupFilledCheck.serving(group).size()
-        && (!setting.peersAgree() || reliesOnAll(group));
+        && GroupFilledCheck.mismatch(group, ready).isEmpty()
+        && eventCount == GroupFilledCheck.serving(group).size()
+        && (!setup.usesPeerAgreement() || hasAgreementWithAllPeers(group));
   }
 
   /**
    * Returns whether the active member's peer agreement includes all other members, so that any of
    * them could take over regardless of what the active member does.
    */
-  private boolean reliesOnAll(Group group) {
+  private boolean hasAgreementWithAllPeers(Group group) {
     return group.getLeases(0).getEpoch() == group.getAgreement().getEpoch()
         && group.getAgreement().getPeersCount() == members.size() - 1;
   }
@@ -210,12 +210,12 @@ public final class TrialCluster implements AutoCloseable {
   private void awaitQuiet() throws InterruptedException {
     int before;
     do {
-      before = told();
+      before = eventCount();
       TimeUnit.MILLISECONDS.sleep(QUIET_MILLIS);
-    } while (told() != before);
+    } while (eventCount() != before);
   }
 
-  private int told() {
+  private int eventCount() {
     return members.stream().mapToInt(m -> m.process().position()).sum();
   }
 
@@ -251,7 +251,7 @@ public final class TrialCluster implements AutoCloseable {
       throws InterruptedException {
     return Await.value(
         "onActive of " + candidates.stream().map(TrialMember::id).collect(Collectors.joining(", ")),
-        PATIENCE,
+        TIMEOUT,
         () ->
             candidates.stream()
                 .flatMap(m -> m.process().events().stream())
@@ -266,7 +266,7 @@ public final class TrialCluster implements AutoCloseable {
   public TrialMember awaitActive(List<TrialMember> candidates) throws InterruptedException {
     return Await.value(
         "an active member",
-        PATIENCE,
+        TIMEOUT,
         () -> candidates.stream().filter(m -> m.process().active().isPresent()).findFirst());
   }
 
@@ -293,17 +293,17 @@ public final class TrialCluster implements AutoCloseable {
   }
 
   /** Returns the lifetime and events of every past and current member process. */
-  public List<ProcessLifetime> lives() {
-    List<ProcessLifetime> lives = new ArrayList<>(ended);
-    members.forEach(member -> lives.add(member.life()));
-    return lives;
+  public List<ProcessLifetime> lifetimes() {
+    List<ProcessLifetime> lifetimes = new ArrayList<>(pastLifetimes);
+    members.forEach(member -> lifetimes.add(member.lifetime()));
+    return lifetimes;
   }
 
   /** Returns all guarantee violations since this cluster was started. */
-  public List<String> broken() {
-    List<String> broken = new ArrayList<>(RoleChecker.brokenInSlots(lives()));
-    broken.addAll(register.broken());
-    return broken;
+  public List<String> violations() {
+    List<String> violations = new ArrayList<>(RoleChecker.findViolationsPerSlot(lifetimes()));
+    violations.addAll(register.violations());
+    return violations;
   }
 
   /** Keeps the log files after {@link #close}. */

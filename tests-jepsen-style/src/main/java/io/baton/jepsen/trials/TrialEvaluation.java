@@ -14,7 +14,7 @@ public final class TrialEvaluation {
 
   private final TimeBounds bounds;
   private final List<Double> counted = new ArrayList<>();
-  private final List<String> broken = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
   private int warmUps;
   private int trials;
 
@@ -25,62 +25,62 @@ public final class TrialEvaluation {
   /**
    * Adds the result of a warm-up trial, whose time is not counted, and returns the line to print.
    */
-  String addWarmUp(TrialResult finding, double canaryMillis) {
+  String addWarmUp(TrialResult result, double schedulingDelayMillis) {
     warmUps++;
-    return line("warm-up " + warmUps, finding, canaryMillis, "not counted");
+    return line("warm-up " + warmUps, result, schedulingDelayMillis, "not counted");
   }
 
   /** Adds the result of a trial, and returns the line to print. */
-  public String add(TrialResult finding, double canaryMillis) {
+  public String add(TrialResult result, double schedulingDelayMillis) {
     trials++;
-    boolean counts = canaryMillis < QUIET_MILLIS;
+    boolean counts = schedulingDelayMillis < QUIET_MILLIS;
     if (counts) {
-      counted.add(finding.millis());
+      counted.add(result.millis());
     }
-    return line("trial " + trials, finding, canaryMillis, counts ? "counted" : "too busy to count");
+    return line("trial " + trials, result, schedulingDelayMillis, counts ? "counted" : "too busy to count");
   }
 
-  private String line(String which, TrialResult finding, double canaryMillis, String counts) {
-    finding.broken().forEach(what -> broken.add(which + ": " + what));
+  private String line(String label, TrialResult result, double schedulingDelayMillis, String counts) {
+    result.violations().forEach(violation -> violations.add(label + ": " + violation));
     return String.format(
         Locale.ROOT,
         "%-10s %8.1f ms  scheduling delay %5.1f ms  %s%s%s",
-        which,
-        finding.millis(),
-        canaryMillis,
+        label,
+        result.millis(),
+        schedulingDelayMillis,
         counts,
-        finding.note().isEmpty() ? "" : "  " + finding.note(),
-        finding.broken().isEmpty() ? "" : "  VIOLATION: " + String.join("; ", finding.broken()));
+        result.note().isEmpty() ? "" : "  " + result.note(),
+        result.violations().isEmpty() ? "" : "  VIOLATION: " + String.join("; ", result.violations()));
   }
 
   /** Returns whether a guarantee was violated. */
-  public boolean isBroken() {
-    return !broken.isEmpty();
+  public boolean hasViolations() {
+    return !violations.isEmpty();
   }
 
   /** Returns the exit status for {@link Experiment#run}. */
-  public int verdict() {
-    if (isBroken()) {
-      return Experiment.BROKEN;
+  public int exitStatus() {
+    if (hasViolations()) {
+      return Experiment.FAILED;
     }
     if (counted.size() * 4 < trials * 3) {
       return Experiment.TOO_BUSY;
     }
     boolean within =
         median() <= (double) bounds.medianMillis() && maximum() <= (double) bounds.maximumMillis();
-    return within ? Experiment.KEPT : Experiment.BROKEN;
+    return within ? Experiment.PASSED : Experiment.FAILED;
   }
 
   /** Returns the summary lines to print after the last trial. */
   public List<String> summary() {
     List<String> lines = new ArrayList<>();
     lines.add(counted.isEmpty() ? "no trial counted" : times());
-    broken.forEach(what -> lines.add("VIOLATION in " + what));
+    violations.forEach(violation -> lines.add("VIOLATION in " + violation));
     lines.add(
-        switch (verdict()) {
-          case Experiment.KEPT -> "passed";
+        switch (exitStatus()) {
+          case Experiment.PASSED -> "passed";
           case Experiment.TOO_BUSY -> "machine too busy to judge";
-          default -> broken.isEmpty() ? "a time bound was exceeded" : "a guarantee was violated";
+          default -> violations.isEmpty() ? "a time bound was exceeded" : "a guarantee was violated";
         });
     return lines;
   }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Prints the progress of a trial, and records guarantee violations. Thread-safe. */
 public final class TrialLog {
-  private static final int PRINTED = 20;
+  private static final int MAX_PRINTED = 20;
 
   private final PrintStream out;
   private final List<String> violations = new ArrayList<>();
@@ -19,28 +19,28 @@ public final class TrialLog {
 
   /** Prints a formatted line immediately. */
   @FormatMethod
-  public synchronized void say(String line, Object... values) {
+  public synchronized void print(String line, Object... values) {
     out.println(line.formatted(values));
     out.flush();
   }
 
   /** Records a violation, and prints it unless too many have been printed already. */
   @FormatMethod
-  public synchronized void broken(String promise, Object... values) {
-    String violation = promise.formatted(values);
+  public synchronized void recordViolation(String message, Object... values) {
+    String violation = message.formatted(values);
     violations.add(violation);
-    if (violations.size() <= PRINTED) {
-      say("VIOLATION: %s", violation);
+    if (violations.size() <= MAX_PRINTED) {
+      print("VIOLATION: %s", violation);
     }
   }
 
   /** Records several violations. */
-  public void broken(Collection<String> promises) {
-    promises.forEach(promise -> broken("%s", promise));
+  public void recordViolation(Collection<String> messages) {
+    messages.forEach(message -> recordViolation("%s", message));
   }
 
   /** Returns the number of violations so far. */
-  public synchronized int count() {
+  public synchronized int violationCount() {
     return violations.size();
   }
 
@@ -48,10 +48,10 @@ public final class TrialLog {
    * Prints the summary line, and returns the exit status. {@code scripts/mutants} parses the line
    * that reports violations.
    */
-  public synchronized int conclude(String trial) {
-    say(
+  public synchronized int finish(String trial) {
+    print(
         "%s: %s",
         trial, violations.isEmpty() ? "all guarantees held" : violations.size() + " were broken");
-    return violations.isEmpty() ? Experiment.KEPT : Experiment.BROKEN;
+    return violations.isEmpty() ? Experiment.PASSED : Experiment.FAILED;
   }
 }

@@ -36,12 +36,12 @@ public final class TrialMember {
    */
   public long freeze() {
     long now = System.nanoTime();
-    var unused = process.hold();
+    var unused = process.freeze();
     freezeNanos.add(System.nanoTime());
     return now;
   }
 
-  ProcessLifetime life() {
+  ProcessLifetime lifetime() {
     return new ProcessLifetime(process.member(), process.events(), endNanos, freezeNanos);
   }
 }

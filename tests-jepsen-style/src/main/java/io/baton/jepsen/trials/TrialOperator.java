@@ -32,7 +32,7 @@ public final class TrialOperator {
   public Runnable switchover(int slot, TrialMember to) throws InterruptedException {
     SwitchoverRequest.Builder request =
         SwitchoverRequest.newBuilder().setGroup(TrialCluster.GROUP).setSlot(slot).setTo(to.id());
-    return order(
+    return prepare(
         (stub, id) -> {
           var unused = stub.switchover(request.setId(id).build());
         });
@@ -41,7 +41,7 @@ public final class TrialOperator {
   /** Prepares a failover to the best candidate. */
   public Runnable failover() throws InterruptedException {
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(TrialCluster.GROUP);
-    return order(
+    return prepare(
         (stub, id) -> {
           var unused = stub.failover(request.setId(id).build());
         });
@@ -59,26 +59,26 @@ public final class TrialOperator {
     return DrainRequest.newBuilder().setHost(TrialCluster.hostOf(member.id())).build();
   }
 
-  public Runnable drain(DrainRequest what) throws InterruptedException {
-    return order(
+  public Runnable drain(DrainRequest target) throws InterruptedException {
+    return prepare(
         (stub, id) -> {
-          var unused = stub.drain(what.toBuilder().setId(id).build());
+          var unused = stub.drain(target.toBuilder().setId(id).build());
         });
   }
 
-  public Runnable undrain(DrainRequest what) throws InterruptedException {
-    return drain(what.toBuilder().setUndrain(true).build());
+  public Runnable undrain(DrainRequest target) throws InterruptedException {
+    return drain(target.toBuilder().setUndrain(true).build());
   }
 
-  private Runnable order(BiConsumer<AdminServiceBlockingStub, RequestId> request)
+  private Runnable prepare(BiConsumer<AdminServiceBlockingStub, RequestId> request)
       throws InterruptedException {
-    int leader = cluster.awaitLeader(TrialCluster.PATIENCE);
+    int leader = cluster.awaitLeader(TrialCluster.TIMEOUT);
     RequestId id =
         RequestId.newBuilder()
             .setClient(UUID.randomUUID().toString())
             .setSequence(1)
             .setBaseRevision(revision.getAsLong())
             .build();
-    return () -> request.accept(cluster.admin(leader, TrialCluster.PATIENCE), id);
+    return () -> request.accept(cluster.admin(leader, TrialCluster.TIMEOUT), id);
   }
 }

@@ -43,12 +43,12 @@ public record TrialOptions(int trials, Optional<Duration> ttl) {
   }
 
   private static Duration duration(String text) {
-    Matcher form = DURATION.matcher(text);
-    if (!form.matches()) {
+    Matcher matcher = DURATION.matcher(text);
+    if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "--ttl: '" + text + "' is not a duration such as 3s or 3500ms");
     }
-    long number = Long.parseLong(form.group(1));
-    return form.group(2).equals("s") ? Duration.ofSeconds(number) : Duration.ofMillis(number);
+    long number = Long.parseLong(matcher.group(1));
+    return matcher.group(2).equals("s") ? Duration.ofSeconds(number) : Duration.ofMillis(number);
   }
 }

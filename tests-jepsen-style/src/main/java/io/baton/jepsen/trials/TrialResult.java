@@ -7,14 +7,14 @@ import java.util.List;
  *
  * @param millis the measured time
  * @param note additional information to print, or an empty string
- * @param broken descriptions of the guarantee violations
+ * @param violations descriptions of the guarantee violations
  */
-public record TrialResult(double millis, String note, List<String> broken) {
+public record TrialResult(double millis, String note, List<String> violations) {
   public TrialResult {
-    broken = List.copyOf(broken);
+    violations = List.copyOf(violations);
   }
 
-  public static TrialResult of(long nanos, String note, List<String> broken) {
-    return new TrialResult(nanos / 1e6, note, broken);
+  public static TrialResult of(long nanos, String note, List<String> violations) {
+    return new TrialResult(nanos / 1e6, note, violations);
   }
 }

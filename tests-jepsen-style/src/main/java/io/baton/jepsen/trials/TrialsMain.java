@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 
 /** The entry point of {@code scripts/trials EXPERIMENT [-n N] [--ttl DURATION]}. */
 public final class TrialsMain {
-  private static final int USAGE = 2;
+  private static final int EXIT_USAGE = 2;
 
   private static final Map<String, Supplier<Experiment>> EXPERIMENTS =
       new TreeMap<>(
@@ -88,15 +88,15 @@ public final class TrialsMain {
     if (experiment == null) {
       System.err.println(
           "usage: trials " + String.join("|", EXPERIMENTS.keySet()) + " [-n N] [--ttl DURATION]");
-      System.exit(USAGE);
+      System.exit(EXIT_USAGE);
       return;
     }
     TrialOptions options;
     try {
       options = TrialOptions.parse(args);
-    } catch (IllegalArgumentException wrong) {
-      System.err.println("trials: " + wrong.getMessage());
-      System.exit(USAGE);
+    } catch (IllegalArgumentException e) {
+      System.err.println("trials: " + e.getMessage());
+      System.exit(EXIT_USAGE);
       return;
     }
     System.exit(experiment.get().run(options, System.out));

@@ -16,21 +16,21 @@ public final class UnaffectedMembers {
   }
 
   /** Returns a description of each role change that happened nevertheless. */
-  public List<String> disturbed() {
+  public List<String> roleChanges() {
     return positions.entrySet().stream()
         .flatMap(
             each ->
                 each.getKey().process().eventsAfter(each.getValue()).stream()
-                    .filter(UnaffectedMembers::isChange)
-                    .map(event -> words(each.getKey(), event)))
+                    .filter(UnaffectedMembers::isRoleChange)
+                    .map(event -> describe(each.getKey(), event)))
         .toList();
   }
 
-  private static boolean isChange(AgentEvent event) {
+  private static boolean isRoleChange(AgentEvent event) {
     return event.kind() == Kind.ACTIVATING || event.kind() == Kind.PASSIVATING;
   }
 
-  private static String words(TrialMember member, AgentEvent event) {
+  private static String describe(TrialMember member, AgentEvent event) {
     return member.id() + " changed its role: " + event.kind() + " " + event.details();
   }
 }

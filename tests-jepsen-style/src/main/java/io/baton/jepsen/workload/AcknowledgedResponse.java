@@ -6,12 +6,12 @@ package io.baton.jepsen.workload;
  *
  * @param node the coordinator that received the request and responded
  * @param sentNanos a time just before the request was sent
- * @param answeredNanos the time at which the response was received
+ * @param receivedNanos the time at which the response was received
  * @param floor the highest revision that any client had seen when the request was sent
  * @param revision the revision in the response
  */
 public record AcknowledgedResponse(
-    Kind kind, String node, long sentNanos, long answeredNanos, long floor, long revision) {
+    Kind kind, String node, long sentNanos, long receivedNanos, long floor, long revision) {
   /** The type of a request. */
   public enum Kind {
     /** A linearizable read. */

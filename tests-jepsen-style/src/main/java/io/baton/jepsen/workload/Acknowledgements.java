@@ -8,43 +8,43 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Records all requests and responses, and the highest revision in any response. Thread-safe. */
 public final class Acknowledgements {
   /** A request that was sent. */
-  public record Sent(Kind kind, String node, long nanos, long floor) {}
+  public record SentRequest(Kind kind, String node, long nanos, long floor) {}
 
-  private final ConcurrentLinkedQueue<Sent> requests = new ConcurrentLinkedQueue<>();
-  private final ConcurrentLinkedQueue<AcknowledgedResponse> answers = new ConcurrentLinkedQueue<>();
-  private final AtomicLong newest = new AtomicLong();
+  private final ConcurrentLinkedQueue<SentRequest> requests = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<AcknowledgedResponse> responses = new ConcurrentLinkedQueue<>();
+  private final AtomicLong highestRevision = new AtomicLong();
 
   /**
    * Records a request, with the highest revision seen so far as its floor. Call this before sending
    * the request.
    */
-  public Sent sending(Kind kind, String node) {
-    long floor = newest.get();
-    Sent request = new Sent(kind, node, System.nanoTime(), floor);
+  public SentRequest recordRequest(Kind kind, String node) {
+    long floor = highestRevision.get();
+    SentRequest request = new SentRequest(kind, node, System.nanoTime(), floor);
     requests.add(request);
     return request;
   }
 
   /** Records the response to a request. */
-  public void acknowledged(Sent request, long revision) {
-    answers.add(
+  public void recordResponse(SentRequest request, long revision) {
+    responses.add(
         new AcknowledgedResponse(
             request.kind, request.node, request.nanos, System.nanoTime(), request.floor, revision));
-    newest.accumulateAndGet(revision, Math::max);
+    highestRevision.accumulateAndGet(revision, Math::max);
   }
 
   /** Returns the highest revision in any response. */
-  public long newest() {
-    return newest.get();
+  public long highestRevision() {
+    return highestRevision.get();
   }
 
   /** Returns all requests so far. */
-  public List<Sent> requests() {
+  public List<SentRequest> requests() {
     return List.copyOf(requests);
   }
 
   /** Returns all responses so far. */
-  public List<AcknowledgedResponse> answers() {
-    return List.copyOf(answers);
+  public List<AcknowledgedResponse> responses() {
+    return List.copyOf(responses);
   }
 }

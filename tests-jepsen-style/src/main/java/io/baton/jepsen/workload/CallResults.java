@@ -19,18 +19,18 @@ public final class CallResults {
   private CallResults() {}
 
   /** Executes a blocking call and classifies its outcome. */
-  public static <T> CallResult<T> ask(Supplier<T> request) {
+  public static <T> CallResult<T> call(Supplier<T> request) {
     try {
       return new CallResult.Done<>(request.get());
     } catch (StatusRuntimeException failure) {
-      return sort(failure);
+      return classify(failure);
     }
   }
 
-  private static <T> CallResult<T> sort(StatusRuntimeException failure) {
+  private static <T> CallResult<T> classify(StatusRuntimeException failure) {
     ErrorDetail detail = detail(failure);
     return switch (detail.getCode()) {
-      case ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> withoutWord(failure);
+      case ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> classifyWithoutDetail(failure);
       case ERROR_CODE_NOT_LEADER, ERROR_CODE_OVERLOADED, ERROR_CODE_READ_ONLY ->
           new CallResult.NotTried<>(detail.getCode().name());
       case ERROR_CODE_OUTCOME_UNKNOWN -> new CallResult.Unknown<>(detail.getCode().name());
@@ -52,7 +52,7 @@ public final class CallResults {
     return detail(failure).getCode() == ErrorCode.ERROR_CODE_COMPACTED;
   }
 
-  private static <T> CallResult<T> withoutWord(StatusRuntimeException failure) {
+  private static <T> CallResult<T> classifyWithoutDetail(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException) {

@@ -1,7 +1,7 @@
 package io.baton.jepsen.workload;
 
 import io.baton.jepsen.workload.AcknowledgedResponse.Kind;
-import io.baton.jepsen.workload.Acknowledgements.Sent;
+import io.baton.jepsen.workload.Acknowledgements.SentRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,31 +17,31 @@ import java.util.Optional;
  */
 public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos) {
   /** Describes each violation. */
-  public List<String> violations(List<AcknowledgedResponse> answers) {
+  public List<String> violations(List<AcknowledgedResponse> responses) {
     List<String> violations = new ArrayList<>();
-    for (AcknowledgedResponse answer : answers) {
-      if (isConfirmedAlone(answer)) {
+    for (AcknowledgedResponse response : responses) {
+      if (isAcknowledgedWithoutQuorum(response)) {
         violations.add(
             "%s acknowledged a %s that was sent %.1f ms after it was partitioned"
-                .formatted(leader, answer.kind(), sinceCut(answer.sentNanos())));
+                .formatted(leader, response.kind(), millisSinceCut(response.sentNanos())));
       }
-      if (answer.isStale()) {
+      if (response.isStale()) {
         violations.add(
             "%s returned revision %d for a read sent %.1f ms after the partition, when %d had already been acknowledged"
                 .formatted(
-                    answer.node(),
-                    answer.revision(),
-                    sinceCut(answer.sentNanos()),
-                    answer.floor()));
+                    response.node(),
+                    response.revision(),
+                    millisSinceCut(response.sentNanos()),
+                    response.floor()));
       }
     }
     return violations;
   }
 
   /** Returns how many requests of the given kind were sent to the leader during the partition. */
-  public long sentMeanwhile(List<Sent> requests, Kind kind) {
+  public long countSentDuringPartition(List<SentRequest> requests, Kind kind) {
     return requests.stream()
-        .filter(r -> r.kind() == kind && r.node().equals(leader) && isMeanwhile(r.nanos()))
+        .filter(r -> r.kind() == kind && r.node().equals(leader) && isDuringPartition(r.nanos()))
         .count();
   }
 
@@ -49,25 +49,25 @@ public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos)
    * Returns the first command that was sent to another coordinator and acknowledged during the
    * partition.
    */
-  public Optional<AcknowledgedResponse> firstCommandElsewhere(List<AcknowledgedResponse> answers) {
-    return answers.stream()
+  public Optional<AcknowledgedResponse> firstCommandElsewhere(List<AcknowledgedResponse> responses) {
+    return responses.stream()
         .filter(a -> a.kind() == Kind.COMMAND && !a.node().equals(leader))
-        .filter(a -> isMeanwhile(a.sentNanos()) && a.answeredNanos() - healNanos < 0)
+        .filter(a -> isDuringPartition(a.sentNanos()) && a.receivedNanos() - healNanos < 0)
         .findFirst();
   }
 
   /** Returns the milliseconds from the start of the partition to the given time. */
-  public double sinceCut(long nanos) {
+  public double millisSinceCut(long nanos) {
     return (nanos - cutNanos) / 1e6;
   }
 
-  private boolean isConfirmedAlone(AcknowledgedResponse answer) {
-    return answer.node().equals(leader)
-        && isMeanwhile(answer.sentNanos())
-        && answer.answeredNanos() - healNanos < 0;
+  private boolean isAcknowledgedWithoutQuorum(AcknowledgedResponse response) {
+    return response.node().equals(leader)
+        && isDuringPartition(response.sentNanos())
+        && response.receivedNanos() - healNanos < 0;
   }
 
-  private boolean isMeanwhile(long nanos) {
+  private boolean isDuringPartition(long nanos) {
     return nanos - cutNanos >= 0 && nanos - healNanos < 0;
   }
 }

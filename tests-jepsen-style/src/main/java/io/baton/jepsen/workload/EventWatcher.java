@@ -22,28 +22,28 @@ import java.util.random.RandomGenerator;
  * the beginning of the history.
  */
 public final class EventWatcher implements AutoCloseable {
-  private static final int LONGEST_STAY_MILLIS = 15_000;
-  private static final int LONGEST_SLEEP_MILLIS = 5_000;
-  private static final int PATIENCE_MILLIS = 2_000;
+  private static final int MAX_WATCH_MILLIS = 15_000;
+  private static final int MAX_SLEEP_MILLIS = 5_000;
+  private static final int TIMEOUT_MILLIS = 2_000;
 
   private final String name;
   private final Supplier<TargetCoordinator> coordinator;
-  private final WatchChecker deliveries;
+  private final WatchChecker watchChecker;
   private final RandomGenerator random;
   private final Thread thread;
   private volatile long next = 1;
   private final AtomicLong skips = new AtomicLong();
-  private volatile boolean ended;
+  private volatile boolean closed;
 
   /** Starts watching. */
   public EventWatcher(
       String name,
       Supplier<TargetCoordinator> coordinator,
-      WatchChecker deliveries,
+      WatchChecker watchChecker,
       RandomGenerator random) {
     this.name = name;
     this.coordinator = coordinator;
-    this.deliveries = deliveries;
+    this.watchChecker = watchChecker;
     this.random = random;
     this.thread = new Thread(this::run, name);
     thread.setDaemon(true);
@@ -62,9 +62,9 @@ public final class EventWatcher implements AutoCloseable {
 
   private void run() {
     try {
-      while (!ended) {
+      while (!closed) {
         watch();
-        rest();
+        pauseBeforeReconnect();
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
@@ -77,23 +77,23 @@ public final class EventWatcher implements AutoCloseable {
     try {
       Iterator<WatchResponse> responses =
           WatchServiceGrpc.newBlockingStub(watched.channel())
-              .withDeadlineAfter(500 + random.nextInt(LONGEST_STAY_MILLIS), TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(500 + random.nextInt(MAX_WATCH_MILLIS), TimeUnit.MILLISECONDS)
               .watch(request);
-      while (!ended && responses.hasNext()) {
-        responses.next().getEventsList().forEach(this::take);
+      while (!closed && responses.hasNext()) {
+        responses.next().getEventsList().forEach(this::onEvent);
       }
     } catch (StatusRuntimeException end) {
       if (CallResults.isCompacted(end)) {
-        skip(watched);
+        skipCompacted(watched);
       }
     }
   }
 
-  private void take(Event event) {
-    next = deliveries.delivered(name, next, new WatchChecker.Seen(change(event), event.hashCode()));
+  private void onEvent(Event event) {
+    next = watchChecker.delivered(name, next, new WatchChecker.ReceivedEvent(toObservedEvent(event), event.hashCode()));
   }
 
-  private static ObservedEvent change(Event event) {
+  private static ObservedEvent toObservedEvent(Event event) {
     return new ObservedEvent(
         event.getRevision(),
         event.getType(),
@@ -105,7 +105,7 @@ public final class EventWatcher implements AutoCloseable {
         cause(event.getCause()),
         event.getDetailsMap(),
         event.getCandidatesList().stream()
-            .map(c -> new ObservedEvent.Considered(c.getMember(), c.getRule(), c.getPosition()))
+            .map(c -> new ObservedEvent.Candidate(c.getMember(), c.getRule(), c.getPosition()))
             .toList(),
         event.getHandover().getPosition());
   }
@@ -114,34 +114,34 @@ public final class EventWatcher implements AutoCloseable {
     return cause == Cause.CAUSE_UNSPECIFIED ? "" : cause.name().substring("CAUSE_".length());
   }
 
-  private void skip(TargetCoordinator watched) {
+  private void skipCompacted(TargetCoordinator watched) {
     ListEventsRequest request = ListEventsRequest.newBuilder().setLocal(true).setLimit(1).build();
     try {
       long compacted =
           AdminServiceGrpc.newBlockingStub(watched.channel())
-              .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
               .listEvents(request)
               .getCompactedRevision();
       if (compacted >= next) {
         next = compacted + 1;
         skips.incrementAndGet();
       }
-    } catch (StatusRuntimeException silent) {
+    } catch (StatusRuntimeException unavailable) {
       // This is retried the next time that the watch is rejected.
     }
   }
 
-  private void rest() throws InterruptedException {
-    int lot = random.nextInt(20);
-    if (lot == 0) {
+  private void pauseBeforeReconnect() throws InterruptedException {
+    int choice = random.nextInt(20);
+    if (choice == 0) {
       next = 1;
     }
-    TimeUnit.MILLISECONDS.sleep(lot == 1 ? random.nextInt(LONGEST_SLEEP_MILLIS) : 100);
+    TimeUnit.MILLISECONDS.sleep(choice == 1 ? random.nextInt(MAX_SLEEP_MILLIS) : 100);
   }
 
   @Override
   public void close() {
-    ended = true;
+    closed = true;
     thread.interrupt();
   }
 }

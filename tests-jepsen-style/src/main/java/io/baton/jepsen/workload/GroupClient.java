@@ -30,16 +30,16 @@ import java.util.random.RandomGenerator;
  */
 final class GroupClient {
   private static final Actor ACTOR = Actor.newBuilder().setName("torture").build();
-  private static final int PATIENCE_MILLIS = 700;
-  private static final int REPETITIONS = 6;
+  private static final int TIMEOUT_MILLIS = 700;
+  private static final int MAX_RETRIES = 6;
 
   private final String name;
   private final TargetCluster target;
   private final RandomGenerator random;
-  private final Listener observer;
+  private final Listener listener;
   private final String client = UUID.randomUUID().toString();
   private long sequence;
-  private int favourite;
+  private int assumedLeader;
 
   /** Receives acknowledged changes. */
   interface Listener {
@@ -47,21 +47,21 @@ final class GroupClient {
     void acknowledged(String group, long revision);
   }
 
-  GroupClient(String name, TargetCluster target, RandomGenerator random, Listener observer) {
+  GroupClient(String name, TargetCluster target, RandomGenerator random, Listener listener) {
     this.name = name;
     this.target = target;
     this.random = random;
-    this.observer = observer;
+    this.listener = listener;
   }
 
   /** Performs one random operation. Blocks for a few seconds at most. */
-  void act(GroupRegister register) {
-    int lot = random.nextInt(100);
-    if (lot < 40) {
+  void performRandomOperation(GroupRegister register) {
+    int choice = random.nextInt(100);
+    if (choice < 40) {
       read(register);
-    } else if (lot < 60) {
+    } else if (choice < 60) {
       create(register);
-    } else if (lot < 90) {
+    } else if (choice < 90) {
       update(register);
     } else {
       delete(register);
@@ -71,17 +71,17 @@ final class GroupClient {
   void read(GroupRegister register) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(register.name()).build();
     long called = System.nanoTime();
-    CallResult<Group> reply = ask(stub -> stub.getGroup(request).getGroup());
+    CallResult<Group> reply = call(stub -> stub.getGroup(request).getGroup());
     if (reply instanceof CallResult.Done<Group> done) {
-      Group group = done.answer();
-      register.told(group.getSpecRevision());
-      note(
+      Group group = done.response();
+      register.recordRevision(group.getSpecRevision());
+      recordCompleted(
           register,
           called,
           "read",
           new GroupAction.Read(group.getSpec().getTtlMillis(), group.getSpecRevision()));
     } else if (refusal(reply) == ErrorCode.ERROR_CODE_NOT_FOUND) {
-      note(register, called, "read", new GroupAction.Read(0, 0));
+      recordCompleted(register, called, "read", new GroupAction.Read(0, 0));
     }
   }
 
@@ -99,12 +99,12 @@ final class GroupClient {
                             .setSpec(GroupSpec.newBuilder().setTtlMillis(ttl))
                             .build())
                     .getSpecRevision());
-    written(register, called, "create", reply, at -> new GroupAction.Create(ttl, at));
+    recordWrite(register, called, "create", reply, at -> new GroupAction.Create(ttl, at));
   }
 
   private void update(GroupRegister register) {
     long ttl = register.nextTtlMillis();
-    long ifRevision = random.nextBoolean() ? register.someRevision() : 0;
+    long ifRevision = random.nextBoolean() ? register.randomRecentRevision() : 0;
     long called = System.nanoTime();
     CallResult<Long> reply =
         command(
@@ -121,7 +121,7 @@ final class GroupClient {
     if (ifRevision == 0 && refusal(reply) == ErrorCode.ERROR_CODE_CONFLICT) {
       return; // The update kept losing to concurrent ones. It had no effect, and reveals nothing.
     }
-    written(register, called, "update", reply, at -> new GroupAction.Update(ttl, ifRevision, at));
+    recordWrite(register, called, "update", reply, at -> new GroupAction.Update(ttl, ifRevision, at));
   }
 
   /** Deletes the group unconditionally. */
@@ -138,32 +138,32 @@ final class GroupClient {
                             .build())
                     .getRevision());
     if (reply instanceof CallResult.Done<Long> done) {
-      target.told(done.answer());
-      observer.acknowledged(register.name(), done.answer());
-      note(register, called, "delete", new GroupAction.Delete(true));
+      target.recordRevision(done.response());
+      listener.acknowledged(register.name(), done.response());
+      recordCompleted(register, called, "delete", new GroupAction.Delete(true));
     } else if (refusal(reply) == ErrorCode.ERROR_CODE_NOT_FOUND) {
-      note(register, called, "delete", new GroupAction.Delete(false));
+      recordCompleted(register, called, "delete", new GroupAction.Delete(false));
     } else if (reply instanceof CallResult.Unknown<Long>) {
-      open(register, called, "delete", new GroupAction.Delete(false));
+      recordUnknown(register, called, "delete", new GroupAction.Delete(false));
     }
   }
 
-  private void written(
+  private void recordWrite(
       GroupRegister register,
       long called,
-      String what,
+      String operation,
       CallResult<Long> reply,
       Function<Long, GroupAction> action) {
     if (reply instanceof CallResult.Done<Long> done) {
-      long revision = done.answer();
-      target.told(revision);
-      register.told(revision);
-      observer.acknowledged(register.name(), revision);
-      note(register, called, what, action.apply(revision));
+      long revision = done.response();
+      target.recordRevision(revision);
+      register.recordRevision(revision);
+      listener.acknowledged(register.name(), revision);
+      recordCompleted(register, called, operation, action.apply(revision));
     } else if (reply instanceof CallResult.Refused<Long>) {
-      note(register, called, what, action.apply(0L));
+      recordCompleted(register, called, operation, action.apply(0L));
     } else if (reply instanceof CallResult.Unknown<Long>) {
-      open(register, called, what, action.apply(0L));
+      recordUnknown(register, called, operation, action.apply(0L));
     }
   }
 
@@ -180,36 +180,36 @@ final class GroupClient {
         RequestId.newBuilder()
             .setClient(client)
             .setSequence(++sequence)
-            .setBaseRevision(target.newest().get())
+            .setBaseRevision(target.highestRevision().get())
             .build();
-    CallResult<T> first = ask(stub -> request.apply(stub, id));
+    CallResult<T> first = call(stub -> request.apply(stub, id));
     if (!(first instanceof CallResult.Unknown<T>) || random.nextInt(3) == 0) {
       return first;
     }
-    for (int i = 0; i < REPETITIONS; i++) {
+    for (int i = 0; i < MAX_RETRIES; i++) {
       pause(50L << i);
-      CallResult<T> again = ask(stub -> request.apply(stub, id));
-      boolean tooLate = refusal(again) == ErrorCode.ERROR_CODE_STALE_REQUEST;
-      if (again instanceof CallResult.Done<T>
-          || (again instanceof CallResult.Refused<T> && !tooLate)) {
-        return again;
+      CallResult<T> retry = call(stub -> request.apply(stub, id));
+      boolean tooLate = refusal(retry) == ErrorCode.ERROR_CODE_STALE_REQUEST;
+      if (retry instanceof CallResult.Done<T>
+          || (retry instanceof CallResult.Refused<T> && !tooLate)) {
+        return retry;
       }
     }
     return first;
   }
 
-  private <T> CallResult<T> ask(Function<AdminServiceBlockingStub, T> request) {
+  private <T> CallResult<T> call(Function<AdminServiceBlockingStub, T> request) {
     List<TargetCoordinator> all = target.coordinators().get();
     if (random.nextInt(10) == 0) {
-      favourite = random.nextInt(all.size());
+      assumedLeader = random.nextInt(all.size());
     }
-    TargetCoordinator asked = all.get(favourite % all.size());
+    TargetCoordinator coordinator = all.get(assumedLeader % all.size());
     AdminServiceBlockingStub stub =
-        AdminServiceGrpc.newBlockingStub(asked.channel())
-            .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-    CallResult<T> reply = CallResults.ask(() -> request.apply(stub));
+        AdminServiceGrpc.newBlockingStub(coordinator.channel())
+            .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    CallResult<T> reply = CallResults.call(() -> request.apply(stub));
     if (!(reply instanceof CallResult.Done<T>) && !(reply instanceof CallResult.Refused<T>)) {
-      favourite++;
+      assumedLeader++;
       pause(20);
     }
     return reply;
@@ -225,31 +225,31 @@ final class GroupClient {
 
   // ------------------------------------------------------------------ history
 
-  private void note(GroupRegister register, long called, String what, GroupAction action) {
+  private void recordCompleted(GroupRegister register, long called, String operation, GroupAction action) {
     long returned = System.nanoTime();
     register.add(Operation.of(name, called, returned, action));
-    write(register, called, what, "ok", action, returned);
+    appendToHistory(register, called, operation, "ok", action, returned);
   }
 
-  private void open(GroupRegister register, long called, String what, GroupAction action) {
+  private void recordUnknown(GroupRegister register, long called, String operation, GroupAction action) {
     register.add(Operation.open(name, called, action));
-    write(register, called, what, "unknown", action, System.nanoTime());
+    appendToHistory(register, called, operation, "unknown", action, System.nanoTime());
   }
 
-  private void write(
+  private void appendToHistory(
       GroupRegister register,
       long called,
-      String what,
+      String operation,
       String outcome,
       GroupAction action,
       long returned) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("client", name);
     fields.put("key", register.name());
-    fields.put("does", what);
+    fields.put("does", operation);
     fields.put("outcome", outcome);
     fields.put("action", action.toString());
-    fields.put("returned", target.history().since(returned));
+    fields.put("returned", target.history().sinceStart(returned));
     target.history().add("operation", called, fields);
   }
 }

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * on it. Thread-safe.
  */
 final class GroupRegister {
-  private static final long SMALLEST_TTL_MILLIS = 1_000L;
+  private static final long MIN_TTL_MILLIS = 1_000L;
 
   private final String name;
   private final AtomicInteger writes = new AtomicInteger();
   private final List<Operation<GroupAction>> operations = new ArrayList<>();
   private final List<Long> seenRevisions = new ArrayList<>();
   private int unknown;
-  private int users;
+  private int operationsInProgress;
 
   GroupRegister(String name) {
     this.name = name;
@@ -31,7 +31,7 @@ final class GroupRegister {
 
   /** Returns a TTL that has not been written before. */
   long nextTtlMillis() {
-    return SMALLEST_TTL_MILLIS + writes.incrementAndGet();
+    return MIN_TTL_MILLIS + writes.incrementAndGet();
   }
 
   synchronized void add(Operation<GroupAction> operation) {
@@ -40,14 +40,14 @@ final class GroupRegister {
   }
 
   /** Records a spec revision that a client received. Ignores 0. */
-  synchronized void told(long revision) {
+  synchronized void recordRevision(long revision) {
     if (revision > 0 && !seenRevisions.contains(revision)) {
       seenRevisions.add(revision);
     }
   }
 
   /** Returns one of the most recently received revisions at random, or 0 if there is none. */
-  synchronized long someRevision() {
+  synchronized long randomRecentRevision() {
     if (seenRevisions.isEmpty()) {
       return 0;
     }
@@ -57,17 +57,17 @@ final class GroupRegister {
 
   /** Records that a client has started an operation. */
   synchronized void enter() {
-    users++;
+    operationsInProgress++;
   }
 
   /** Records that a client has finished an operation. */
   synchronized void leave() {
-    users--;
+    operationsInProgress--;
   }
 
   /** Returns whether no operation is in progress. */
-  synchronized boolean isQuiet() {
-    return users == 0;
+  synchronized boolean isIdle() {
+    return operationsInProgress == 0;
   }
 
   synchronized List<Operation<GroupAction>> operations() {
@@ -78,7 +78,7 @@ final class GroupRegister {
    * Returns whether the history has reached its limit. A longer history would take too long to
    * check.
    */
-  synchronized boolean isFull(int mostOperations, int mostUnknown) {
-    return operations.size() >= mostOperations || unknown >= mostUnknown;
+  synchronized boolean isFull(int maxOperations, int maxUnknown) {
+    return operations.size() >= maxOperations || unknown >= maxUnknown;
   }
 }

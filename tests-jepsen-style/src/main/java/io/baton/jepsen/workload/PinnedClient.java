@@ -1,7 +1,7 @@
 package io.baton.jepsen.workload;
 
 import io.baton.jepsen.workload.AcknowledgedResponse.Kind;
-import io.baton.jepsen.workload.Acknowledgements.Sent;
+import io.baton.jepsen.workload.Acknowledgements.SentRequest;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceStub;
@@ -23,7 +23,7 @@ import java.util.function.ToLongFunction;
  * followed the leader would not detect stale reads. Not thread-safe.
  */
 public final class PinnedClient {
-  private static final int PATIENCE_SECONDS = 8;
+  private static final int TIMEOUT_SECONDS = 8;
   private static final int PROMOTE_MILLIS = 30_000;
 
   private final String node;
@@ -57,8 +57,8 @@ public final class PinnedClient {
   /** Sends a read. */
   public void read() {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).setLocal(local).build();
-    Sent sent = acknowledgements.sending(Kind.READ, node);
-    patient().getGroup(request, new Recorder<>(sent, GetGroupResponse::getRevision));
+    SentRequest sent = acknowledgements.recordRequest(Kind.READ, node);
+    stubWithDeadline().getGroup(request, new Recorder<>(sent, GetGroupResponse::getRevision));
   }
 
   /** Sends a command that creates a new revision. */
@@ -68,7 +68,7 @@ public final class PinnedClient {
         RequestId.newBuilder()
             .setClient(client)
             .setSequence(sequence)
-            .setBaseRevision(acknowledgements.newest())
+            .setBaseRevision(acknowledgements.highestRevision())
             .build();
     UpdateGroupRequest request =
         UpdateGroupRequest.newBuilder()
@@ -77,12 +77,12 @@ public final class PinnedClient {
             .setName(group)
             .setSpec(GroupSpec.newBuilder().setPromoteMillis(PROMOTE_MILLIS + sequence % 1_000))
             .build();
-    Sent sent = acknowledgements.sending(Kind.COMMAND, node);
-    patient().updateGroup(request, new Recorder<>(sent, UpdateGroupResponse::getRevision));
+    SentRequest sent = acknowledgements.recordRequest(Kind.COMMAND, node);
+    stubWithDeadline().updateGroup(request, new Recorder<>(sent, UpdateGroupResponse::getRevision));
   }
 
-  private AdminServiceStub patient() {
-    return stub.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+  private AdminServiceStub stubWithDeadline() {
+    return stub.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /**
@@ -90,21 +90,21 @@ public final class PinnedClient {
    * behaviour here.
    */
   private final class Recorder<T> implements StreamObserver<T> {
-    private final Sent sent;
+    private final SentRequest sent;
     private final ToLongFunction<T> revision;
 
-    Recorder(Sent sent, ToLongFunction<T> revision) {
+    Recorder(SentRequest sent, ToLongFunction<T> revision) {
       this.sent = sent;
       this.revision = revision;
     }
 
     @Override
-    public void onNext(T answer) {
-      acknowledgements.acknowledged(sent, revision.applyAsLong(answer));
+    public void onNext(T response) {
+      acknowledgements.recordResponse(sent, revision.applyAsLong(response));
     }
 
     @Override
-    public void onError(Throwable refusal) {}
+    public void onError(Throwable error) {}
 
     @Override
     public void onCompleted() {}

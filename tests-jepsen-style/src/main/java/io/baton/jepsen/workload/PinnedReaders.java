@@ -17,38 +17,38 @@ import java.util.concurrent.atomic.AtomicLong;
  * would not detect this. Runs on its own thread.
  */
 public final class PinnedReaders implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 4_000;
+  private static final int TIMEOUT_MILLIS = 4_000;
 
   private final TargetCluster target;
   private final String group;
-  private final long everyMillis;
-  private final AtomicLong answered = new AtomicLong();
-  private final AtomicLong refused = new AtomicLong();
+  private final long intervalMillis;
+  private final AtomicLong succeeded = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
   private final ConcurrentLinkedQueue<String> stale = new ConcurrentLinkedQueue<>();
   private final Thread thread = new Thread(this::run, "pinned-readers");
-  private volatile boolean ended;
+  private volatile boolean closed;
 
   /**
    * Starts reading.
    *
    * @param group an existing group to read
    */
-  public PinnedReaders(TargetCluster target, String group, long everyMillis) {
+  public PinnedReaders(TargetCluster target, String group, long intervalMillis) {
     this.target = target;
     this.group = group;
-    this.everyMillis = everyMillis;
+    this.intervalMillis = intervalMillis;
     thread.setDaemon(true);
     thread.start();
   }
 
   /** Returns the number of reads that succeeded. */
-  public long answered() {
-    return answered.get();
+  public long succeeded() {
+    return succeeded.get();
   }
 
   /** Returns the number of reads that failed. Most reads fail, because they go to followers. */
-  public long refused() {
-    return refused.get();
+  public long failed() {
+    return failed.get();
   }
 
   /** Describes the stale reads since the last call. */
@@ -63,13 +63,13 @@ public final class PinnedReaders implements AutoCloseable {
   private void run() {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).build();
     try {
-      while (!ended) {
+      while (!closed) {
         for (TargetCoordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
-              .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-              .getGroup(request, new ReadObserver(coordinator.id(), target.newest().get()));
+              .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+              .getGroup(request, new ReadObserver(coordinator.id(), target.highestRevision().get()));
         }
-        TimeUnit.MILLISECONDS.sleep(everyMillis);
+        TimeUnit.MILLISECONDS.sleep(intervalMillis);
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
@@ -86,22 +86,22 @@ public final class PinnedReaders implements AutoCloseable {
     }
 
     @Override
-    public void onNext(GetGroupResponse answer) {
-      answered.incrementAndGet();
-      if (answer.getRevision() < floor) {
+    public void onNext(GetGroupResponse response) {
+      succeeded.incrementAndGet();
+      if (response.getRevision() < floor) {
         stale.add(
             node
                 + " returned revision "
-                + answer.getRevision()
+                + response.getRevision()
                 + " after a client had seen revision "
                 + floor);
       }
-      target.told(answer.getRevision());
+      target.recordRevision(response.getRevision());
     }
 
     @Override
-    public void onError(Throwable refusal) {
-      refused.incrementAndGet();
+    public void onError(Throwable error) {
+      failed.incrementAndGet();
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class PinnedReaders implements AutoCloseable {
 
   @Override
   public void close() {
-    ended = true;
+    closed = true;
     thread.interrupt();
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.jepsen.workload;
 
 import io.baton.jepsen.workload.AcknowledgedResponse.Kind;
-import io.baton.jepsen.workload.Acknowledgements.Sent;
+import io.baton.jepsen.workload.Acknowledgements.SentRequest;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.KeepAlive;
@@ -21,17 +21,17 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
   private final Acknowledgements acknowledgements;
   private final StreamObserver<AgentMessage> outbound;
   private final String node;
-  private final Sent open;
-  private final Map<Long, Sent> keepalives = new ConcurrentHashMap<>();
+  private final SentRequest openRequest;
+  private final Map<Long, SentRequest> keepalives = new ConcurrentHashMap<>();
   private volatile boolean ended;
-  private volatile boolean welcome;
+  private volatile boolean welcomed;
   private long number;
 
   /** Opens a stream and requests a new session. */
   public RawSession(String node, ManagedChannel channel, Acknowledgements acknowledgements) {
     this.node = node;
     this.acknowledgements = acknowledgements;
-    this.open = acknowledgements.sending(Kind.KEEPALIVE, node);
+    this.openRequest = acknowledgements.recordRequest(Kind.KEEPALIVE, node);
     this.outbound = SessionServiceGrpc.newStub(channel).session(this);
     outbound.onNext(
         AgentMessage.newBuilder()
@@ -50,14 +50,14 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
       return;
     }
     number++;
-    keepalives.put(number, acknowledgements.sending(Kind.KEEPALIVE, node));
+    keepalives.put(number, acknowledgements.recordRequest(Kind.KEEPALIVE, node));
     outbound.onNext(
         AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(number)).build());
   }
 
   /** Returns whether the session was opened and its stream has not ended. */
   public boolean isOpen() {
-    return welcome && !ended;
+    return welcomed && !ended;
   }
 
   /** Closes the stream, and leaves the session to expire. */
@@ -71,20 +71,20 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
   @Override
   public void onNext(CoordinatorMessage message) {
     if (message.hasWelcome()) {
-      welcome = true;
-      acknowledgements.acknowledged(open, message.getWelcome().getRevision());
+      welcomed = true;
+      acknowledgements.recordResponse(openRequest, message.getWelcome().getRevision());
     } else if (message.hasAck()) {
-      Sent sent = keepalives.get(message.getAck().getNumber());
+      SentRequest sent = keepalives.get(message.getAck().getNumber());
       if (sent == null) {
         throw new IllegalStateException(
             "received an acknowledgement for a keepalive that was never sent: " + message);
       }
-      acknowledgements.acknowledged(sent, message.getAck().getRevision());
+      acknowledgements.recordResponse(sent, message.getAck().getRevision());
     }
   }
 
   @Override
-  public void onError(Throwable refusal) {
+  public void onError(Throwable error) {
     ended = true;
   }
 

@@ -21,29 +21,29 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RegisterLoad implements AutoCloseable {
   /** A history of up to this many operations can be checked in well under a second. */
-  private static final int MOST_OPERATIONS = 160;
+  private static final int MAX_OPERATIONS = 160;
 
-  private static final int MOST_UNKNOWN = 6;
-  private static final int MOST_WAYS = 3_000_000;
+  private static final int MAX_UNKNOWN = 6;
+  private static final int MAX_STATES = 3_000_000;
   private static final long PAUSE_MILLIS = 25;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final TargetCluster target;
-  private final GroupClient.Listener observer;
+  private final GroupClient.Listener listener;
   private final SplittableRandom random;
   private final List<Thread> threads = new ArrayList<>();
   private final ConcurrentLinkedQueue<GroupRegister> retired = new ConcurrentLinkedQueue<>();
   private final AtomicLong operations = new AtomicLong();
-  private long judged;
+  private long checkedCount;
   private volatile GroupRegister current = new GroupRegister("r-0");
   private int registers;
-  private volatile boolean ended;
+  private volatile boolean closed;
 
   /** Starts the clients. */
   public RegisterLoad(TargetCluster target, int clients, long seed, Journal journal) {
     this.target = target;
     this.random = new SplittableRandom(seed);
-    this.observer = journal::acknowledged;
+    this.listener = journal::acknowledged;
     for (int i = 0; i < clients; i++) {
       GroupClient client = client("client-" + i);
       Thread thread = new Thread(() -> run(client), "client-" + i);
@@ -60,15 +60,15 @@ public final class RegisterLoad implements AutoCloseable {
   }
 
   private GroupClient client(String name) {
-    return new GroupClient(name, target, random.split(), observer);
+    return new GroupClient(name, target, random.split(), listener);
   }
 
   private void run(GroupClient client) {
     try {
-      while (!ended) {
+      while (!closed) {
         GroupRegister register = current();
         try {
-          client.act(register);
+          client.performRandomOperation(register);
         } finally {
           register.leave();
         }
@@ -81,7 +81,7 @@ public final class RegisterLoad implements AutoCloseable {
   }
 
   private synchronized GroupRegister current() {
-    if (current.isFull(MOST_OPERATIONS, MOST_UNKNOWN)) {
+    if (current.isFull(MAX_OPERATIONS, MAX_UNKNOWN)) {
       retired.add(current);
       registers++;
       current = new GroupRegister("r-" + registers);
@@ -96,8 +96,8 @@ public final class RegisterLoad implements AutoCloseable {
   }
 
   /** Returns the number of operations that were checked. */
-  public long judged() {
-    return judged;
+  public long checkedCount() {
+    return checkedCount;
   }
 
   /**
@@ -105,16 +105,16 @@ public final class RegisterLoad implements AutoCloseable {
    * violations. The cluster must be healthy. Blocks for several seconds, and must be called from
    * one thread only.
    */
-  public List<String> judge() throws InterruptedException {
-    List<String> wrong = new ArrayList<>();
-    GroupClient last = client("judge");
+  public List<String> check() throws InterruptedException {
+    List<String> violations = new ArrayList<>();
+    GroupClient finalReader = client("judge");
     for (GroupRegister next = retired.poll(); next != null; next = retired.poll()) {
-      Await.until(next.name() + " to become idle", PATIENCE, next::isQuiet);
-      readAtLeastOnce(last, next);
-      last.delete(next);
-      wrong.addAll(judge(next));
+      Await.until(next.name() + " to become idle", TIMEOUT, next::isIdle);
+      readAtLeastOnce(finalReader, next);
+      finalReader.delete(next);
+      violations.addAll(check(next));
     }
-    return wrong;
+    return violations;
   }
 
   private static void readAtLeastOnce(GroupClient client, GroupRegister register)
@@ -126,26 +126,26 @@ public final class RegisterLoad implements AutoCloseable {
     }
   }
 
-  private List<String> judge(GroupRegister register) {
+  private List<String> check(GroupRegister register) {
     List<Operation<GroupAction>> history = register.operations();
-    judged += history.size();
-    LinearizabilityChecker.SearchResult<GroupAction> verdict =
-        LinearizabilityChecker.check(new GroupModel(), history, MOST_WAYS);
-    return switch (verdict.answer()) {
+    checkedCount += history.size();
+    LinearizabilityChecker.SearchResult<GroupAction> result =
+        LinearizabilityChecker.check(new GroupModel(), history, MAX_STATES);
+    return switch (result.conclusion()) {
       case LINEARIZABLE -> List.of();
       case UNDECIDED ->
           List.of(register.name() + ": the linearizability search exceeded its limit");
       case BROKEN ->
           List.of(
               "%s: no order of its %d operations explains %s"
-                  .formatted(register.name(), history.size(), verdict.stuck()));
+                  .formatted(register.name(), history.size(), result.stuck()));
     };
   }
 
   /** Waits for the clients to finish their operations, and then retires the current register. */
   @Override
   public void close() {
-    ended = true;
+    closed = true;
     for (Thread thread : threads) {
       try {
         thread.join();

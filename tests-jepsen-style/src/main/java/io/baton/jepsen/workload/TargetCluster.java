@@ -10,12 +10,12 @@ import java.util.function.Supplier;
  *
  * @param coordinators supplies the coordinators that currently belong to the cluster, whether or
  *     not they are running
- * @param newest the highest revision that any client has seen
+ * @param highestRevision the highest revision that any client has seen
  */
 public record TargetCluster(
-    Supplier<List<TargetCoordinator>> coordinators, AtomicLong newest, HistoryFile history) {
+    Supplier<List<TargetCoordinator>> coordinators, AtomicLong highestRevision, HistoryFile history) {
   /** Records a revision that a client received. */
-  void told(long revision) {
-    newest.accumulateAndGet(revision, Math::max);
+  void recordRevision(long revision) {
+    highestRevision.accumulateAndGet(revision, Math::max);
   }
 }

@@ -21,21 +21,21 @@ public record Fault(Kind kind, String target, long amount) {
     TTL(" to "),
     TIMES(" times ");
 
-    private final String word;
+    private final String keyword;
 
-    Unit(String word) {
-      this.word = word;
+    Unit(String keyword) {
+      this.keyword = keyword;
     }
 
-    String word() {
-      return word;
+    String keyword() {
+      return keyword;
     }
   }
 
   /**
    * The type of target that a kind of fault applies to.
    */
-  enum Victims {
+  enum TargetType {
     NOBODY,
     PROCESS,
     COORDINATOR,
@@ -48,111 +48,111 @@ public record Fault(Kind kind, String target, long amount) {
    * The kinds of fault. Each has a target type, a unit, and a maximum duration in multiples of the scenario's TTL.
    */
   public enum Kind {
-    PAUSE(Victims.PROCESS, Unit.MILLIS, 3),
-    SUSPEND(Victims.PROCESS, Unit.MILLIS, 2),
-    CRASH(Victims.PROCESS, Unit.MILLIS, 3),
+    PAUSE(TargetType.PROCESS, Unit.MILLIS, 3),
+    SUSPEND(TargetType.PROCESS, Unit.MILLIS, 2),
+    CRASH(TargetType.PROCESS, Unit.MILLIS, 3),
     /**
      * Crashes a coordinator and also discards the unsynced tail of its log.
      */
-    POWER_OFF(Victims.COORDINATOR, Unit.MILLIS, 3),
-    CUT(Victims.PEER_LINK, Unit.MILLIS, 2),
-    UNPLUG(Victims.AGENT_LINK, Unit.MILLIS, 2),
-    RESET(Victims.AGENT, Unit.NONE, 0),
-    LAG(Victims.NOBODY, Unit.MILLIS, 1),
-    STALL(Victims.COORDINATOR, Unit.MILLIS, 2),
+    POWER_OFF(TargetType.COORDINATOR, Unit.MILLIS, 3),
+    CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),
+    UNPLUG(TargetType.AGENT_LINK, Unit.MILLIS, 2),
+    RESET(TargetType.AGENT, Unit.NONE, 0),
+    LAG(TargetType.NOBODY, Unit.MILLIS, 1),
+    STALL(TargetType.COORDINATOR, Unit.MILLIS, 2),
     /**
      * Starts a second process with the same member ID. Its proof of death, if any, comes from a different directory.
      */
-    TWIN(Victims.AGENT, Unit.MILLIS, 3),
-    SWITCHOVER(Victims.NOBODY, Unit.NONE, 0),
-    TTL(Victims.NOBODY, Unit.TTL, 0),
-    RECREATE(Victims.NOBODY, Unit.TTL, 0),
-    RESIGN(Victims.AGENT, Unit.NONE, 0),
-    CLOSE(Victims.AGENT, Unit.MILLIS, 3),
-    TRANSFER(Victims.NOBODY, Unit.NONE, 0),
+    TWIN(TargetType.AGENT, Unit.MILLIS, 3),
+    SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
+    TTL(TargetType.NOBODY, Unit.TTL, 0),
+    RECREATE(TargetType.NOBODY, Unit.TTL, 0),
+    RESIGN(TargetType.AGENT, Unit.NONE, 0),
+    CLOSE(TargetType.AGENT, Unit.MILLIS, 3),
+    TRANSFER(TargetType.NOBODY, Unit.NONE, 0),
     /**
      * Changes the leader after each of the next log entries.
      */
-    DEPOSE(Victims.NOBODY, Unit.TIMES, 0),
+    DEPOSE(TargetType.NOBODY, Unit.TIMES, 0),
     /**
      * Disrupts all coordinators at once.
      */
-    BLACKOUT(Victims.NOBODY, Unit.MILLIS, 2),
+    BLACKOUT(TargetType.NOBODY, Unit.MILLIS, 2),
     /**
      * Makes a member's health checks fail.
      */
-    UNFIT(Victims.AGENT, Unit.MILLIS, 3),
+    UNFIT(TargetType.AGENT, Unit.MILLIS, 3),
     /**
      * Makes the health checks of all members of one group fail.
      */
-    UNFIT_ALL(Victims.NOBODY, Unit.MILLIS, 3),
+    UNFIT_ALL(TargetType.NOBODY, Unit.MILLIS, 3),
     /**
      * Makes a member report that it is catching up on its data.
      */
-    CATCH_UP(Victims.AGENT, Unit.MILLIS, 3),
-    DRAIN(Victims.AGENT, Unit.MILLIS, 3),
+    CATCH_UP(TargetType.AGENT, Unit.MILLIS, 3),
+    DRAIN(TargetType.AGENT, Unit.MILLIS, 3),
     /**
      * Drains an agent's host, including all other members on that host.
      */
-    DRAIN_HOST(Victims.AGENT, Unit.MILLIS, 3),
+    DRAIN_HOST(TargetType.AGENT, Unit.MILLIS, 3),
     /**
      * An operator pauses one group or the whole cluster.
      */
-    HOLD_STILL(Victims.NOBODY, Unit.MILLIS, 4),
-    FAILOVER(Victims.NOBODY, Unit.NONE, 0),
-    REVOKE(Victims.NOBODY, Unit.NONE, 0),
+    HOLD_STILL(TargetType.NOBODY, Unit.MILLIS, 4),
+    FAILOVER(TargetType.NOBODY, Unit.NONE, 0),
+    REVOKE(TargetType.NOBODY, Unit.NONE, 0),
     /**
      * Changes the policy of a group.
      */
-    POLICY(Victims.NOBODY, Unit.NONE, 0),
+    POLICY(TargetType.NOBODY, Unit.NONE, 0),
     /**
      * Suspends an agent's machine and makes the clock that measures suspensions unreadable.
      */
-    LOSE_CLOCK(Victims.AGENT, Unit.MILLIS, 2),
+    LOSE_CLOCK(TargetType.AGENT, Unit.MILLIS, 2),
     /**
      * Makes thread creation fail for an agent's next callbacks.
      */
-    STARVE(Victims.AGENT, Unit.TIMES, 0),
+    STARVE(TargetType.AGENT, Unit.TIMES, 0),
     /** An operator forces a pending handover, and starts one first if there is none. */
-    FORCE(Victims.NOBODY, Unit.NONE, 0),
+    FORCE(TargetType.NOBODY, Unit.NONE, 0),
     /** An operator aborts a pending handover, and starts one first if there is none. */
-    ABORT(Victims.NOBODY, Unit.NONE, 0),
+    ABORT(TargetType.NOBODY, Unit.NONE, 0),
     /**
      * An operator starts a switchover that does not wait for the holder.
      */
-    FORCE_SWITCHOVER(Victims.NOBODY, Unit.NONE, 0),
+    FORCE_SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
     /** The service reports that it has failed. */
-    FAIL(Victims.AGENT, Unit.NONE, 0);
+    FAIL(TargetType.AGENT, Unit.NONE, 0);
 
-    private final Victims victims;
+    private final TargetType targetType;
     private final Unit unit;
-    private final int ttls;
+    private final int maxTtls;
 
-    Kind(Victims victims, Unit unit, int ttls) {
-      this.victims = victims;
+    Kind(TargetType targetType, Unit unit, int maxTtls) {
+      this.targetType = targetType;
       this.unit = unit;
-      this.ttls = ttls;
+      this.maxTtls = maxTtls;
     }
 
-    public String word() {
+    public String keyword() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Victims victims() {
-      return victims;
+    TargetType targetType() {
+      return targetType;
     }
 
     Unit unit() {
       return unit;
     }
 
-    static Kind of(String word) {
+    static Kind of(String keyword) {
       for (Kind kind : values()) {
-        if (kind.word().equals(word)) {
+        if (kind.keyword().equals(keyword)) {
           return kind;
         }
       }
-      throw new IllegalArgumentException("unknown fault: " + word);
+      throw new IllegalArgumentException("unknown fault: " + keyword);
     }
 
     /**
@@ -162,20 +162,20 @@ public record Fault(Kind kind, String target, long amount) {
       List<String> coordinators = names("n", scenario.coordinators());
       List<String> agents = names("m", scenario.agents());
       List<String> all = new ArrayList<>();
-      switch (victims) {
+      switch (targetType) {
         case NOBODY -> all.add("");
         case PROCESS -> {
-          all.addAll(somebody(coordinators, "leader"));
-          if (scenario.strikesAgents()) {
-            all.addAll(somebody(agents, "holder"));
+          all.addAll(withRole(coordinators, "leader"));
+          if (scenario.hasAgentFaults()) {
+            all.addAll(withRole(agents, "holder"));
           }
         }
-        case COORDINATOR -> all.addAll(somebody(coordinators, "leader"));
-        case AGENT -> all.addAll(somebody(agents, "holder"));
-        case PEER_LINK -> peerLinks(coordinators, all);
+        case COORDINATOR -> all.addAll(withRole(coordinators, "leader"));
+        case AGENT -> all.addAll(withRole(agents, "holder"));
+        case PEER_LINK -> addPeerLinks(coordinators, all);
         case AGENT_LINK -> {
-          if (scenario.strikesAgents()) {
-            agentLinks(agents, coordinators, all);
+          if (scenario.hasAgentFaults()) {
+            addAgentLinks(agents, coordinators, all);
           }
           if (scenario.shapes() == GroupShapes.ANY) {
             all.addAll(List.of("holder-agents", "holder>agents", "agents>holder"));
@@ -194,15 +194,15 @@ public record Fault(Kind kind, String target, long amount) {
       return names;
     }
 
-    private static List<String> somebody(List<String> each, String important) {
+    private static List<String> withRole(List<String> each, String role) {
       List<String> all = new ArrayList<>(each);
-      each.forEach(name -> all.add(important));
+      each.forEach(name -> all.add(role));
       return all;
     }
 
-    private static void peerLinks(List<String> coordinators, List<String> all) {
-      for (String one : coordinators) {
-        all.addAll(List.of("leader-*", one + "-*", one + ">*", "*>" + one));
+    private static void addPeerLinks(List<String> coordinators, List<String> all) {
+      for (String coordinator : coordinators) {
+        all.addAll(List.of("leader-*", coordinator + "-*", coordinator + ">*", "*>" + coordinator));
       }
       all.addAll(List.of("leader>*", "*>leader"));
       for (int i = 1; i < coordinators.size(); i++) {
@@ -212,9 +212,9 @@ public record Fault(Kind kind, String target, long amount) {
       }
     }
 
-    private static void agentLinks(
+    private static void addAgentLinks(
         List<String> agents, List<String> coordinators, List<String> to) {
-      for (String agent : somebody(agents, "holder")) {
+      for (String agent : withRole(agents, "holder")) {
         to.addAll(List.of(agent + "-*", agent + "-*", agent + ">*", "*>" + agent));
         to.addAll(List.of(agent + "-leader", agent + ">leader", "leader>" + agent));
       }
@@ -234,7 +234,7 @@ public record Fault(Kind kind, String target, long amount) {
     long amount =
         switch (kind.unit) {
           case NONE -> 0;
-          case MILLIS -> permille * scenario.ttlMillis() * kind.ttls / 1000;
+          case MILLIS -> permille * scenario.ttlMillis() * kind.maxTtls / 1000;
           case TTL -> 1_000L * (1 + permille % 5);
           case TIMES -> 1 + permille % 12;
         };
@@ -244,19 +244,19 @@ public record Fault(Kind kind, String target, long amount) {
   /**
    * Returns the duration in milliseconds, or 0 if the fault has no duration.
    */
-  long lasts() {
+  long durationMillis() {
     return kind.unit == Unit.MILLIS ? amount : 0;
   }
 
   @Override
   public String toString() {
-    String whom = target.isEmpty() ? "" : " " + target;
+    String targetText = target.isEmpty() ? "" : " " + target;
     String value =
         switch (kind.unit) {
           case NONE -> "";
           case MILLIS, TTL -> FaultSchedule.seconds(amount);
           case TIMES -> Long.toString(amount);
         };
-    return kind.word() + whom + kind.unit.word + value;
+    return kind.keyword() + targetText + kind.unit.keyword + value;
   }
 }

@@ -15,23 +15,23 @@ import java.util.random.RandomGenerator;
  * Injects the faults of a schedule, and repairs the cluster when the schedule ends.
  */
 public final class FaultInjector {
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final boolean slowCallbacks;
-  private boolean quiet;
-  private long depositions;
+  private boolean stopped;
+  private long pendingLeaderChanges;
 
-  public FaultInjector(SimulatedCluster world, boolean slowCallbacks) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
+  public FaultInjector(SimulatedCluster cluster, boolean slowCallbacks) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
     this.slowCallbacks = slowCallbacks;
   }
 
-  public void plan(FaultSchedule schedule) {
-    for (FaultSchedule.Timed each : schedule.faults()) {
-      scheduler.at(each.atMillis() * SimScheduler.MILLI, () -> strike(each.fault()));
+  public void scheduleAll(FaultSchedule schedule) {
+    for (FaultSchedule.TimedFault each : schedule.faults()) {
+      scheduler.at(each.atMillis() * SimScheduler.MILLI, () -> inject(each.fault()));
     }
   }
 
@@ -39,29 +39,29 @@ public final class FaultInjector {
    * Stops injecting faults and repairs all links, disks and processes.
    */
   public void stop() {
-    quiet = true;
-    depositions = 0;
-    world.links().mend();
-    for (SimCoordinator each : world.coordinators()) {
-      each.disk().mend();
+    stopped = true;
+    pendingLeaderChanges = 0;
+    cluster.links().repair();
+    for (SimCoordinator each : cluster.coordinators()) {
+      each.disk().repair();
       each.restart();
     }
-    for (SimAgent each : world.agents()) {
-      if (world.isTwin(each)) {
+    for (SimAgent each : cluster.agents()) {
+      if (cluster.isTwin(each)) {
         each.crash();
       } else {
         each.restart();
-        each.say(Readiness.READY);
+        each.report(Readiness.READY);
       }
     }
-    world.administrator().tidyUp();
+    cluster.administrator().undoDrainsAndPauses();
   }
 
   /**
    * Returns a random callback duration. It is usually short, but can exceed the lease's TTL.
    */
   public long callbackNanos() {
-    if (quiet || !slowCallbacks || random.nextInt(12) != 0) {
+    if (stopped || !slowCallbacks || random.nextInt(12) != 0) {
       return (1 + random.nextInt(30)) * SimScheduler.MILLI;
     }
     return random.nextInt(9_000) * SimScheduler.MILLI;
@@ -71,19 +71,19 @@ public final class FaultInjector {
    * Returns whether tasks and graceful stops may take many TTLs.
    */
   public boolean allowsSlowWork() {
-    return slowCallbacks && !quiet;
+    return slowCallbacks && !stopped;
   }
 
-  public boolean callbackFails() {
+  public boolean shouldFailCallback() {
     return slowCallbacks && random.nextInt(40) == 0;
   }
 
   // ------------------------------------------------------------------ fault kinds
 
-  private void strike(Fault fault) {
-    world.trace("fault", fault::toString);
-    world.coverage().struck(fault.kind());
-    long nanos = fault.lasts() * SimScheduler.MILLI;
+  private void inject(Fault fault) {
+    cluster.trace("fault", fault::toString);
+    cluster.coverage().recordFault(fault.kind());
+    long nanos = fault.durationMillis() * SimScheduler.MILLI;
     switch (fault.kind()) {
       case PAUSE -> machine(fault).pause(nanos);
       case SUSPEND -> machine(fault).suspend(nanos);
@@ -91,32 +91,32 @@ public final class FaultInjector {
       case POWER_OFF -> powerOff(coordinator(fault.target()), nanos);
       case CUT -> cut(fault.target(), nanos);
       case UNPLUG -> unplug(fault.target(), nanos);
-      case RESET -> world.network().reset(agent(fault.target()));
-      case LAG -> world.links().lag(nanos);
+      case RESET -> cluster.network().reset(agent(fault.target()));
+      case LAG -> cluster.links().lag(nanos);
       case STALL -> coordinator(fault.target()).disk().stall(nanos);
-      case TWIN -> twin(world.twinOf(agent(fault.target())), nanos);
-      case SWITCHOVER -> world.operator().switchover();
+      case TWIN -> twin(cluster.twinOf(agent(fault.target())), nanos);
+      case SWITCHOVER -> cluster.operator().switchover();
       case TTL -> changeTtl(fault.amount());
-      case RECREATE -> world.operator().recreateGroup(fault.amount());
+      case RECREATE -> cluster.operator().recreateGroup(fault.amount());
       case RESIGN -> agent(fault.target()).resign();
       case CLOSE -> close(agent(fault.target()), nanos);
       case TRANSFER -> changeLeader(true);
       case DEPOSE -> depose(fault.amount());
       case BLACKOUT -> blackout(nanos);
-      case UNFIT -> unfit(agent(fault.target()), Readiness.UNHEALTHY, nanos);
-      case UNFIT_ALL -> unfitAll(nanos);
-      case CATCH_UP -> unfit(agent(fault.target()), Readiness.SYNCING, nanos);
-      case DRAIN -> world.administrator().drain(agent(fault.target()), nanos);
-      case DRAIN_HOST -> world.administrator().drainHost(agent(fault.target()), nanos);
-      case HOLD_STILL -> world.administrator().pause(nanos);
-      case FAILOVER -> world.administrator().failover();
-      case REVOKE -> world.administrator().revoke();
-      case POLICY -> world.operator().changePolicy();
+      case UNFIT -> setReadinessFor(agent(fault.target()), Readiness.UNHEALTHY, nanos);
+      case UNFIT_ALL -> makeGroupUnhealthy(nanos);
+      case CATCH_UP -> setReadinessFor(agent(fault.target()), Readiness.SYNCING, nanos);
+      case DRAIN -> cluster.administrator().drain(agent(fault.target()), nanos);
+      case DRAIN_HOST -> cluster.administrator().drainHost(agent(fault.target()), nanos);
+      case HOLD_STILL -> cluster.administrator().pause(nanos);
+      case FAILOVER -> cluster.administrator().failover();
+      case REVOKE -> cluster.administrator().revoke();
+      case POLICY -> cluster.operator().changePolicy();
       case LOSE_CLOCK -> agent(fault.target()).loseClock(nanos);
-      case STARVE -> agent(fault.target()).threads().refuse(fault.amount());
-      case FORCE -> world.administrator().handovers().intervene(true);
-      case ABORT -> world.administrator().handovers().intervene(false);
-      case FORCE_SWITCHOVER -> world.administrator().switchover(true);
+      case STARVE -> agent(fault.target()).threads().failNext(fault.amount());
+      case FORCE -> cluster.administrator().handovers().intervene(true);
+      case ABORT -> cluster.administrator().handovers().intervene(false);
+      case FORCE_SWITCHOVER -> cluster.administrator().switchover(true);
       case FAIL -> agent(fault.target()).fail();
     }
   }
@@ -125,10 +125,10 @@ public final class FaultInjector {
    * Changes the TTL. Sometimes lowers it again shortly afterwards, before the first change has settled.
    */
   private void changeTtl(long millis) {
-    world.operator().changeTtl(millis);
+    cluster.operator().changeTtl(millis);
     if (millis > 1_000 && random.nextInt(3) == 0) {
-      long soon = random.nextInt(1_500) * SimScheduler.MILLI;
-      scheduler.after(soon, () -> world.operator().changeTtl(millis - 1_000));
+      long delayNanos = random.nextInt(1_500) * SimScheduler.MILLI;
+      scheduler.after(delayNanos, () -> cluster.operator().changeTtl(millis - 1_000));
     }
   }
 
@@ -136,15 +136,15 @@ public final class FaultInjector {
    * Schedules leader changes, and sends several switchover commands while they happen.
    */
   private void depose(long times) {
-    depositions += times;
+    pendingLeaderChanges += times;
     for (int i = 0; i < 3; i++) {
       scheduler.after(
-          random.nextInt(200) * SimScheduler.MILLI, () -> world.operator().switchover());
+          random.nextInt(200) * SimScheduler.MILLI, () -> cluster.operator().switchover());
     }
   }
 
   private void crash(SimMachine machine, long nanos) {
-    if (machine.life().alive()) {
+    if (machine.process().alive()) {
       machine.crash();
       scheduler.after(nanos, machine::restart);
       if (slowCallbacks && machine instanceof SimAgent agent && random.nextInt(3) == 0) {
@@ -157,38 +157,38 @@ public final class FaultInjector {
    * Crashes the agent again right after its restart, and delays some of the messages that it has sent.
    */
   private void crashAgain(SimAgent agent, long nanos) {
-    long late = random.nextInt(4_000) * SimScheduler.MILLI;
+    long delayNanos = random.nextInt(4_000) * SimScheduler.MILLI;
     scheduler.after(
-        nanos + random.nextInt(10) * SimScheduler.MILLI, () -> world.network().holdUp(agent, late));
-    long dies = nanos + (10 + random.nextInt(100)) * SimScheduler.MILLI;
-    scheduler.after(dies, agent::crash);
-    scheduler.after(dies + random.nextInt(1_000) * SimScheduler.MILLI, agent::restart);
+        nanos + random.nextInt(10) * SimScheduler.MILLI, () -> cluster.network().holdUp(agent, delayNanos));
+    long crashAfterNanos = nanos + (10 + random.nextInt(100)) * SimScheduler.MILLI;
+    scheduler.after(crashAfterNanos, agent::crash);
+    scheduler.after(crashAfterNanos + random.nextInt(1_000) * SimScheduler.MILLI, agent::restart);
   }
 
   private void powerOff(SimCoordinator coordinator, long nanos) {
-    if (coordinator.life().alive()) {
+    if (coordinator.process().alive()) {
       coordinator.crash(true);
       scheduler.after(nanos, coordinator::restart);
     }
   }
 
-  private void unfit(SimAgent agent, Readiness why, long nanos) {
-    agent.say(why);
-    scheduler.after(nanos, () -> agent.say(Readiness.READY));
+  private void setReadinessFor(SimAgent agent, Readiness readiness, long nanos) {
+    agent.report(readiness);
+    scheduler.after(nanos, () -> agent.report(Readiness.READY));
   }
 
   /**
    * Makes all members of a random group unhealthy, and revokes a lease halfway through.
    */
-  private void unfitAll(long nanos) {
-    List<String> groups = world.groups();
+  private void makeGroupUnhealthy(long nanos) {
+    List<String> groups = cluster.groups();
     String group = groups.get(random.nextInt(groups.size()));
-    for (SimAgent each : world.agents()) {
+    for (SimAgent each : cluster.agents()) {
       if (each.group().equals(group)) {
-        unfit(each, Readiness.UNHEALTHY, nanos);
+        setReadinessFor(each, Readiness.UNHEALTHY, nanos);
       }
     }
-    scheduler.after(nanos / 2, world.administrator()::revoke);
+    scheduler.after(nanos / 2, cluster.administrator()::revoke);
   }
 
   private void close(SimAgent agent, long nanos) {
@@ -205,12 +205,12 @@ public final class FaultInjector {
    * Pauses all coordinators, stalls all their disks, or cuts the power to all or all but one of them.
    */
   private void blackout(long nanos) {
-    world.observer().allStruck(scheduler.now() + nanos);
-    int how = random.nextInt(4);
-    int left = how < 3 ? -1 : random.nextInt(world.coordinatorCount());
-    for (SimCoordinator each : world.coordinators()) {
-      if (each.index() != left) {
-        switch (how) {
+    cluster.observer().onBlackout(scheduler.now() + nanos);
+    int variant = random.nextInt(4);
+    int spared = variant < 3 ? -1 : random.nextInt(cluster.coordinatorCount());
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (each.index() != spared) {
+        switch (variant) {
           case 0 -> each.pause(nanos);
           case 1 -> each.disk().stall(nanos);
           default -> powerOff(each, nanos);
@@ -222,20 +222,20 @@ public final class FaultInjector {
   /**
    * Handles the first application of a log entry. Changes the leader if a {@code depose} fault is pending.
    */
-  public void applied() {
-    if (depositions > 0) {
-      depositions--;
-      boolean orderly = random.nextBoolean();
-      scheduler.after(0, () -> changeLeader(orderly));
+  public void onEntryApplied() {
+    if (pendingLeaderChanges > 0) {
+      pendingLeaderChanges--;
+      boolean graceful = random.nextBoolean();
+      scheduler.after(0, () -> changeLeader(graceful));
     }
   }
 
-  private void changeLeader(boolean orderly) {
-    SimCoordinator leader = world.raft().leader();
-    if (leader != null && orderly) {
-      leader.life().run(leader.raft()::transfer);
+  private void changeLeader(boolean graceful) {
+    SimCoordinator leader = cluster.raft().leader();
+    if (leader != null && graceful) {
+      leader.process().run(leader.raft()::transferLeadership);
     } else if (leader != null) {
-      leader.life().run(leader.raft()::stepDown);
+      leader.process().run(leader.raft()::stepDown);
     }
   }
 
@@ -243,7 +243,7 @@ public final class FaultInjector {
 
   private void unplug(String link, long nanos) {
     if (link.startsWith("agents") && link.endsWith("leader")) {
-      world.observer().leaderUnheard(scheduler.now() + nanos);
+      cluster.observer().onLeaderCutOff(scheduler.now() + nanos);
     }
     cut(link, nanos);
   }
@@ -255,9 +255,9 @@ public final class FaultInjector {
     for (int from : nodes(ends[0])) {
       for (int to : nodes(ends[1])) {
         if (from != to) {
-          world.links().cut(from, to, nanos, hold);
+          cluster.links().cut(from, to, nanos, hold);
           if (both) {
-            world.links().cut(to, from, nanos, hold);
+            cluster.links().cut(to, from, nanos, hold);
           }
         }
       }
@@ -267,9 +267,9 @@ public final class FaultInjector {
   private List<Integer> nodes(String name) {
     List<Integer> found = new ArrayList<>();
     if (name.equals("*")) {
-      world.coordinators().forEach(c -> found.add(c.index()));
+      cluster.coordinators().forEach(c -> found.add(c.index()));
     } else if (name.equals("agents")) {
-      world.agents().forEach(a -> found.add(a.index()));
+      cluster.agents().forEach(a -> found.add(a.index()));
     } else if (isAgent(name)) {
       found.add(agent(name).index());
     } else {
@@ -294,27 +294,27 @@ public final class FaultInjector {
 
   private SimCoordinator coordinator(String name) {
     if (!name.equals("leader")) {
-      return world.coordinator(name);
+      return cluster.coordinator(name);
     }
-    SimCoordinator leader = world.raft().leader();
-    world.covered(CoverageCase.LEADER_LOST, leader != null && !slowCallbacks);
-    return leader != null ? leader : world.coordinators().get(0);
+    SimCoordinator leader = cluster.raft().leader();
+    cluster.recordCase(CoverageCase.LEADER_LOST, leader != null && !slowCallbacks);
+    return leader != null ? leader : cluster.coordinators().get(0);
   }
 
   private SimAgent agent(String name) {
     if (!name.equals("holder")) {
-      return world.agent(name);
+      return cluster.agent(name);
     }
-    for (SimAgent each : world.agents()) {
-      if (each.isReleasing() && !world.isTwin(each) && random.nextBoolean()) {
+    for (SimAgent each : cluster.agents()) {
+      if (each.isReleasing() && !cluster.isTwin(each) && random.nextBoolean()) {
         return each;
       }
     }
     SimAgent found = null;
-    for (SimAgent each : world.agents()) {
-      boolean holds = !each.beliefs().isEmpty() && !world.isTwin(each);
+    for (SimAgent each : cluster.agents()) {
+      boolean holds = !each.validLeases().isEmpty() && !cluster.isTwin(each);
       found = found == null && holds ? each : found;
     }
-    return found != null ? found : world.agents().get(0);
+    return found != null ? found : cluster.agents().get(0);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  * The kinds of fault in a scenario. A kind is repeated to make it more frequent.
  */
 public record FaultMix(List<Kind> kinds) {
-  private static final List<Kind> USUAL = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
+  private static final List<Kind> COMMON = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
 
   private static final List<Kind> PLANNED =
       List.of(
@@ -28,9 +28,9 @@ public record FaultMix(List<Kind> kinds) {
    */
   public static final FaultMix ALL =
       of(
-          USUAL,
-          USUAL,
-          USUAL,
+          COMMON,
+          COMMON,
+          COMMON,
           List.of(Kind.STALL, Kind.LAG, Kind.POWER_OFF, Kind.SUSPEND, Kind.SWITCHOVER),
           List.of(Kind.STALL, Kind.LAG, Kind.TTL, Kind.RESET, Kind.TWIN, Kind.TTL),
           List.of(Kind.RECREATE, Kind.TRANSFER, Kind.DEPOSE, Kind.LOSE_CLOCK, Kind.STARVE),
@@ -66,8 +66,8 @@ public record FaultMix(List<Kind> kinds) {
   /**
    * Returns whether the mix includes faults that target agents.
    */
-  public boolean strikesAgents() {
-    return kinds.stream().anyMatch(kind -> kind.victims() == Fault.Victims.AGENT);
+  public boolean hasAgentFaults() {
+    return kinds.stream().anyMatch(kind -> kind.targetType() == Fault.TargetType.AGENT);
   }
 
   @SafeVarargs

@@ -23,25 +23,25 @@ final class FaultParser {
   /**
    * Parses a time followed by a fault, such as {@code 12.5s crash n1 for 3s}.
    */
-  static FaultSchedule.Timed parse(String text) {
+  static FaultSchedule.TimedFault parse(String text) {
     List<String> words = List.of(text.trim().split("\\s+", -1));
     if (words.size() < 2) {
-      throw wrong("expected a time and a fault, such as 14s switchover", text);
+      throw parseError("expected a time and a fault, such as 14s switchover", text);
     }
-    return new FaultSchedule.Timed(
+    return new FaultSchedule.TimedFault(
         millis(words.get(0)), parse(words.subList(1, words.size()), text));
   }
 
   private static Fault parse(List<String> words, String text) {
     Fault.Kind kind = Fault.Kind.of(words.get(0));
-    int targets = kind.victims() == Fault.Victims.NOBODY ? 0 : 1;
-    String before = kind.unit().word().trim();
-    int amounts = before.isEmpty() ? 0 : 2;
-    boolean fits =
+    int targets = kind.targetType() == Fault.TargetType.NOBODY ? 0 : 1;
+    String amountKeyword = kind.unit().keyword().trim();
+    int amounts = amountKeyword.isEmpty() ? 0 : 2;
+    boolean wellFormed =
         words.size() == 1 + targets + amounts
-            && (amounts == 0 || words.get(words.size() - 2).equals(before));
-    if (!fits) {
-      throw wrong("expected " + shape(kind, targets), text);
+            && (amounts == 0 || words.get(words.size() - 2).equals(amountKeyword));
+    if (!wellFormed) {
+      throw parseError("expected " + syntax(kind, targets), text);
     }
     String target = targets == 0 ? "" : words.get(1);
     return new Fault(kind, target, amount(kind, words.get(words.size() - 1)));
@@ -50,14 +50,14 @@ final class FaultParser {
   /**
    * Returns the syntax of a kind of fault, for error messages.
    */
-  private static String shape(Fault.Kind kind, int targets) {
+  private static String syntax(Fault.Kind kind, int targets) {
     String value =
         switch (kind.unit()) {
           case NONE -> "";
-          case MILLIS, TTL -> kind.unit().word() + "3s";
-          case TIMES -> kind.unit().word() + "4";
+          case MILLIS, TTL -> kind.unit().keyword() + "3s";
+          case TIMES -> kind.unit().keyword() + "4";
         };
-    return "'" + kind.word() + (targets == 0 ? "" : " TARGET") + value + "'";
+    return "'" + kind.keyword() + (targets == 0 ? "" : " TARGET") + value + "'";
   }
 
   private static long amount(Fault.Kind kind, String word) {
@@ -68,17 +68,17 @@ final class FaultParser {
           case TIMES -> count(word);
         };
     if (kind.unit() != Fault.Unit.NONE && amount == 0) {
-      throw wrong(kind.word() + " requires a value greater than 0", word);
+      throw parseError(kind.keyword() + " requires a value greater than 0", word);
     }
     if (kind.unit() == Fault.Unit.TTL && (amount < MIN_TTL_MILLIS || amount > MAX_TTL_MILLIS)) {
-      throw wrong("the TTL must be between 1s and 10s", word);
+      throw parseError("the TTL must be between 1s and 10s", word);
     }
     return amount;
   }
 
   private static long millis(String seconds) {
     if (!SECONDS.matcher(seconds).matches()) {
-      throw wrong("expected a number of seconds, such as 12.5s", seconds);
+      throw parseError("expected a number of seconds, such as 12.5s", seconds);
     }
     return new BigDecimal(seconds.substring(0, seconds.length() - 1))
         .movePointRight(3)
@@ -87,12 +87,12 @@ final class FaultParser {
 
   private static long count(String word) {
     if (!COUNT.matcher(word).matches()) {
-      throw wrong("expected a number", word);
+      throw parseError("expected a number", word);
     }
     return Long.parseLong(word);
   }
 
-  private static IllegalArgumentException wrong(String what, String text) {
-    return new IllegalArgumentException(what + ": " + text);
+  private static IllegalArgumentException parseError(String problem, String text) {
+    return new IllegalArgumentException(problem + ": " + text);
   }
 }

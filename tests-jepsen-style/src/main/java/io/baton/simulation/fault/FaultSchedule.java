@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * A list of faults, ordered by time. Its one-line text form, such as {@code 12.5s crash n1 for 3s; 14s switchover}, can be parsed to reproduce a run.
  */
-public record FaultSchedule(List<Timed> faults) {
+public record FaultSchedule(List<TimedFault> faults) {
   /**
    * The time between the end of the last fault and the repair of any remaining damage.
    */
@@ -23,13 +23,13 @@ public record FaultSchedule(List<Timed> faults) {
   private static final String NOTHING = "nothing";
 
   public FaultSchedule {
-    faults = faults.stream().sorted(Comparator.comparingLong(Timed::atMillis)).toList();
+    faults = faults.stream().sorted(Comparator.comparingLong(TimedFault::atMillis)).toList();
   }
 
   /**
    * A fault and its time since the start of the run.
    */
-  record Timed(long atMillis, Fault fault) {
+  record TimedFault(long atMillis, Fault fault) {
     @Override
     public String toString() {
       return seconds(atMillis) + " " + fault;
@@ -39,23 +39,23 @@ public record FaultSchedule(List<Timed> faults) {
   /**
    * Generates a schedule from a seed. Some faults are placed close together, because overlapping faults expose more bugs.
    */
-  public static FaultSchedule draw(Scenario scenario, long seed, long millis) {
+  public static FaultSchedule generate(Scenario scenario, long seed, long millis) {
     SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L);
     List<Fault.Kind> kinds = scenario.mix().kinds();
-    List<Timed> drawn = new ArrayList<>();
+    List<TimedFault> generated = new ArrayList<>();
     double mean = scenario.meanFaultMillis();
     double at = 0;
     while (true) {
-      boolean together = !drawn.isEmpty() && !scenario.oneAtATime() && random.nextInt(6) == 0;
-      at += together ? random.nextInt(1_500) : 0.4 * mean + 1.6 * mean * random.nextDouble();
+      boolean overlapping = !generated.isEmpty() && !scenario.oneAtATime() && random.nextInt(6) == 0;
+      at += overlapping ? random.nextInt(1_500) : 0.4 * mean + 1.6 * mean * random.nextDouble();
       if (at >= millis) {
-        return new FaultSchedule(drawn);
+        return new FaultSchedule(generated);
       }
       Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
       Fault fault = Fault.of(kind, scenario, random.nextInt(1 << 16), 20 + random.nextInt(1_000));
-      drawn.add(new Timed((long) at, fault));
+      generated.add(new TimedFault((long) at, fault));
       if (scenario.oneAtATime()) {
-        at += fault.lasts();
+        at += fault.durationMillis();
       }
     }
   }
@@ -65,8 +65,8 @@ public record FaultSchedule(List<Timed> faults) {
    */
   public long endMillis() {
     long end = 0;
-    for (Timed each : faults) {
-      end = Math.max(end, each.atMillis + each.fault.lasts());
+    for (TimedFault each : faults) {
+      end = Math.max(end, each.atMillis + each.fault.durationMillis());
     }
     return end + AFTERMATH_MILLIS;
   }
@@ -78,7 +78,7 @@ public record FaultSchedule(List<Timed> faults) {
     if (text.trim().equals(NOTHING)) {
       return new FaultSchedule(List.of());
     }
-    List<Timed> parsed = new ArrayList<>();
+    List<TimedFault> parsed = new ArrayList<>();
     for (String part : text.split(";", -1)) {
       parsed.add(FaultParser.parse(part));
     }
@@ -89,7 +89,7 @@ public record FaultSchedule(List<Timed> faults) {
    * Validates the faults against a scenario and returns this schedule.
    * @throws IllegalArgumentException if the scenario does not support a fault's kind or target
    */
-  public FaultSchedule checked(Scenario scenario) {
+  public FaultSchedule validate(Scenario scenario) {
     faults.forEach(each -> FaultValidation.check(each.fault, scenario));
     return this;
   }
@@ -102,6 +102,6 @@ public record FaultSchedule(List<Timed> faults) {
   public String toString() {
     return faults.isEmpty()
         ? NOTHING
-        : faults.stream().map(Timed::toString).collect(Collectors.joining("; "));
+        : faults.stream().map(TimedFault::toString).collect(Collectors.joining("; "));
   }
 }

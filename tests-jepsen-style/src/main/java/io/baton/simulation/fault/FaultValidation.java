@@ -10,16 +10,16 @@ final class FaultValidation {
 
   static void check(Fault fault, Scenario scenario) {
     if (!scenario.mix().kinds().contains(fault.kind())) {
-      throw new IllegalArgumentException("the scenario does not support the fault " + fault.kind().word());
+      throw new IllegalArgumentException("the scenario does not support the fault " + fault.kind().keyword());
     }
-    if (!isThere(fault, scenario)) {
+    if (!hasValidTarget(fault, scenario)) {
       throw new IllegalArgumentException(
-          "invalid target for " + fault.kind().word() + " in this scenario: " + fault.target());
+          "invalid target for " + fault.kind().keyword() + " in this scenario: " + fault.target());
     }
   }
 
-  private static boolean isThere(Fault fault, Scenario scenario) {
-    return switch (fault.kind().victims()) {
+  private static boolean hasValidTarget(Fault fault, Scenario scenario) {
+    return switch (fault.kind().targetType()) {
       case NOBODY, PROCESS, COORDINATOR, AGENT ->
           fault.kind().targets(scenario).contains(fault.target());
       case PEER_LINK, AGENT_LINK -> isLink(fault.target().split("[->]", -1), fault, scenario);
@@ -31,7 +31,7 @@ final class FaultValidation {
       return false;
     }
     boolean toCoordinator = isCoordinator(ends[1], scenario);
-    return fault.kind().victims() == Fault.Victims.PEER_LINK
+    return fault.kind().targetType() == Fault.TargetType.PEER_LINK
         ? isCoordinator(ends[0], scenario) && toCoordinator
         : isAgent(ends[toCoordinator ? 0 : 1], scenario)
             && isCoordinator(ends[toCoordinator ? 1 : 0], scenario);

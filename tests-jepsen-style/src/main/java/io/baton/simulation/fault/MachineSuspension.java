@@ -11,10 +11,10 @@ import io.baton.simulation.SimulatedCluster;
 public final class MachineSuspension {
   private static final long NONE = Long.MAX_VALUE;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private int suspensions;
-  private int doubts;
-  private long ordered;
+  private int unmeasuredCount;
+  private long scheduledNanos;
   private boolean afterJoin;
   private long sent;
   private long sentJoin;
@@ -22,8 +22,8 @@ public final class MachineSuspension {
   private long unconfirmedJoin;
   private long limit = NONE;
 
-  public MachineSuspension(SimulatedCluster world) {
-    this.world = world;
+  public MachineSuspension(SimulatedCluster cluster) {
+    this.cluster = cluster;
   }
 
   /**
@@ -36,8 +36,8 @@ public final class MachineSuspension {
   /**
    * Returns the number of suspensions whose duration the agent could not measure.
    */
-  public int doubts() {
-    return doubts;
+  public int unmeasuredCount() {
+    return unmeasuredCount;
   }
 
   /**
@@ -50,8 +50,8 @@ public final class MachineSuspension {
   /**
    * Schedules a suspension of the given duration after the next keepalive or, if {@code whenJoining} is set, after the next join.
    */
-  public void order(long nanos, boolean whenJoining) {
-    ordered = nanos;
+  public void schedule(long nanos, boolean whenJoining) {
+    scheduledNanos = nanos;
     afterJoin = whenJoining;
   }
 
@@ -69,28 +69,28 @@ public final class MachineSuspension {
     if (afterJoin != (message instanceof OutboundMessage.Join)) {
       return 0;
     }
-    long now = ordered;
-    ordered = 0;
+    long now = scheduledNanos;
+    scheduledNanos = 0;
     return now;
   }
 
-  public void woken() {
+  public void onResume() {
     suspensions++;
   }
 
   /**
    * Records the end of a suspension of unknown duration. No lease may be considered valid until it is confirmed again.
    */
-  public void wokenInDoubt(long now) {
-    woken();
-    doubts++;
-    believesUntil(now);
+  public void onUnmeasuredResume(long now) {
+    onResume();
+    unmeasuredCount++;
+    limitValidityTo(now);
   }
 
   /**
    * Records the time until which the agent's leases are valid on resuming. Responses to earlier messages must not extend that time.
    */
-  public void believesUntil(long end) {
+  public void limitValidityTo(long end) {
     unconfirmed = sent;
     unconfirmedJoin = sentJoin;
     limit = end;
@@ -99,20 +99,20 @@ public final class MachineSuspension {
   /**
    * Records a peer's response to a request that was sent after the given number of suspensions. Lifts the limit if there has been no suspension since.
    */
-  public void promised(int sleeps) {
-    if (sleeps == suspensions) {
+  public void onPeerResponse(int suspensionsAtRequest) {
+    if (suspensionsAtRequest == suspensions) {
       limit = NONE;
     }
   }
 
-  public void received(InboundMessage message) {
+  public void onReceived(InboundMessage message) {
     if (message instanceof InboundMessage.JoinAnswer answer && limit != NONE) {
-      world.covered(CoverageCase.SUSPENDED_JOINING, answer.joinId() <= unconfirmedJoin);
+      cluster.recordCase(CoverageCase.SUSPENDED_JOINING, answer.joinId() <= unconfirmedJoin);
       if (answer.joinId() > unconfirmedJoin) {
         limit = NONE;
       }
     } else if (message instanceof InboundMessage.Ack ack && limit != NONE) {
-      world.covered(CoverageCase.SUSPENDED_IN_FLIGHT, ack.number() <= unconfirmed);
+      cluster.recordCase(CoverageCase.SUSPENDED_IN_FLIGHT, ack.number() <= unconfirmed);
       if (ack.number() > unconfirmed) {
         limit = NONE;
       }

@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
  * <p>This class has its own random generator, so a seed produces the same faults under any upgrade plan.
  */
 public final class RollingUpgrades {
-  private static final long OFTEN = 12 * SimScheduler.SECOND;
+  private static final long MAX_STEP_INTERVAL_NANOS = 12 * SimScheduler.SECOND;
 
   public static final long LONGEST_DEMOTE_MILLIS = 25_000;
   private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
@@ -55,11 +55,11 @@ public final class RollingUpgrades {
     UPGRADED
   }
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SplittableRandom random;
   private final UpgradePlan plan;
-  private final OldCoordinatorsStayCompatible understood = new OldCoordinatorsStayCompatible();
-  private final Map<String, Integer> known = new HashMap<>();
+  private final OldCoordinatorsStayCompatible compatibility = new OldCoordinatorsStayCompatible();
+  private final Map<String, Integer> supportedLevel = new HashMap<>();
 
   /** The level of the oldest release that an agent may run. */
   private final int oldest;
@@ -67,37 +67,37 @@ public final class RollingUpgrades {
   /** The level of the newest release that any process may run. */
   private final int newest;
 
-  private final int founded;
+  private final int bootstrapLevel;
 
   /** The levels before and after the upgrade that is in progress. */
   private int from;
 
   private int to;
   private boolean raising;
-  private boolean over;
+  private boolean stopped;
 
-  public RollingUpgrades(SimulatedCluster world, Scenario scenario, long seed) {
-    this.world = world;
+  public RollingUpgrades(SimulatedCluster cluster, Scenario scenario, long seed) {
+    this.cluster = cluster;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
     this.oldest = scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     this.newest = scenario.level();
-    this.plan = drawPlan(scenario);
-    this.founded =
+    this.plan = choosePlan(scenario);
+    this.bootstrapLevel =
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
-          case NEW -> scenario.isAboutHandovers() ? newest : mostly(newest, FeatureLevel.SECOND);
+          case NEW -> scenario.isHandoverScenario() ? newest : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
               hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
         };
-    this.from = founded;
-    this.to = plan == UpgradePlan.UPGRADED ? mostly(newest, founded + 1) : founded;
+    this.from = bootstrapLevel;
+    this.to = plan == UpgradePlan.UPGRADED ? randomLevel(newest, bootstrapLevel + 1) : bootstrapLevel;
   }
 
-  private UpgradePlan drawPlan(Scenario scenario) {
+  private UpgradePlan choosePlan(Scenario scenario) {
     UpgradePlan candidate = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
-    } else if (scenario.usesLocks() || (scenario.isAboutHandovers() && candidate == UpgradePlan.OLD)) {
+    } else if (scenario.usesLocks() || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;
     } else if (scenario.shapes() == GroupShapes.ANY) {
       return candidate;
@@ -109,7 +109,7 @@ public final class RollingUpgrades {
   /**
    * Returns {@code usual} with probability 2/3, and otherwise a lower level that is at least {@code least}.
    */
-  private int mostly(int usual, int least) {
+  private int randomLevel(int usual, int least) {
     return usual <= least || random.nextInt(3) > 0 ? usual : random.nextInt(least, usual);
   }
 
@@ -121,22 +121,22 @@ public final class RollingUpgrades {
   }
 
   public Invariant invariant() {
-    return understood;
+    return compatibility;
   }
 
   /**
    * Returns the highest feature level that a process supports.
    */
-  public int known(String id) {
-    return known.computeIfAbsent(
-        id, unused -> id.startsWith("m") && hasThirdRelease() ? mostly(newest, oldest) : founded);
+  public int supportedLevel(String id) {
+    return supportedLevel.computeIfAbsent(
+        id, unused -> id.startsWith("m") && hasThirdRelease() ? randomLevel(newest, oldest) : bootstrapLevel);
   }
 
   /**
    * Returns the highest feature level that any coordinator has applied.
    */
   public int clusterLevel() {
-    return world.coordinators().stream()
+    return cluster.coordinators().stream()
         .mapToInt(c -> c.state().cluster().featureLevel())
         .max()
         .orElseThrow();
@@ -145,47 +145,47 @@ public final class RollingUpgrades {
   /**
    * Returns the commands that bootstrap a new cluster at the highest level that its initial coordinators support.
    */
-  public List<Command> founding(ClusterCommand.Found found) {
-    return founded == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(founded));
+  public List<Command> bootstrapCommands(ClusterCommand.Found found) {
+    return bootstrapLevel == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(bootstrapLevel));
   }
 
   private static Command raiseTo(int level) {
     return new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
   }
 
-  public void applying(SimCoordinator coordinator, Round round) {
-    understood.applying(coordinator, known(coordinator.id()), round);
+  public void beforeApply(SimCoordinator coordinator, Round round) {
+    compatibility.checkRound(coordinator, supportedLevel(coordinator.id()), round);
   }
 
-  public void installing(SimCoordinator coordinator) {
-    understood.installing(coordinator, known(coordinator.id()), coordinator.state());
+  public void onSnapshotInstalled(SimCoordinator coordinator) {
+    compatibility.checkSnapshot(coordinator, supportedLevel(coordinator.id()), coordinator.state());
   }
 
   /**
    * Randomly decides whether an agent announces on close that it will return. An agent at feature level 1 cannot announce this.
    */
-  public boolean comesBack(String agent) {
-    return known(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
+  public boolean announcesReturn(String agent) {
+    return supportedLevel(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
   }
 
   /**
    * Adds random settings to a group's spec, limited to those that the cluster's feature level allows.
    */
-  public GroupSpec settings(GroupSpec spec) {
+  public GroupSpec withRandomSettings(GroupSpec spec) {
     int level = clusterLevel();
     if (level == FeatureLevel.FIRST) {
       return spec;
     }
-    Map<GroupSetting, Long> said = new EnumMap<>(GroupSetting.class);
+    Map<GroupSetting, Long> chosen = new EnumMap<>(GroupSetting.class);
     for (GroupSetting setting : GroupSetting.values()) {
       boolean allowed = setting != GroupSetting.ON_DEMOTE_DEADLINE || level >= FeatureLevel.THIRD;
       if (allowed
-          && setting.isFor(spec.mode())
+          && setting.appliesTo(spec.mode())
           && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
-        said.put(setting, drawn(setting));
+        chosen.put(setting, randomValue(setting));
       }
     }
-    return spec.withSettings(said);
+    return spec.withSettings(chosen);
   }
 
   /**
@@ -196,7 +196,7 @@ public final class RollingUpgrades {
         clusterLevel() < FeatureLevel.THIRD ? 0 : random.nextInt(DEMOTE_MILLIS.length)];
   }
 
-  private long drawn(GroupSetting setting) {
+  private long randomValue(GroupSetting setting) {
     return switch (setting) {
       case SPREAD -> 2 + random.nextInt(2);
       case HISTORY -> 3_600_000;
@@ -209,19 +209,19 @@ public final class RollingUpgrades {
 
   public void begin() {
     if (plan == UpgradePlan.UPGRADED) {
-      later();
+      scheduleNextStep();
     }
   }
 
-  private void later() {
-    world
+  private void scheduleNextStep() {
+    cluster
         .scheduler()
         .after(
-            random.nextLong(hasThirdRelease() ? OFTEN / 2 : OFTEN),
+            random.nextLong(hasThirdRelease() ? MAX_STEP_INTERVAL_NANOS / 2 : MAX_STEP_INTERVAL_NANOS),
             () -> {
-              if (!over) {
-                change();
-                later();
+              if (!stopped) {
+                step();
+                scheduleNextStep();
               }
             });
   }
@@ -230,58 +230,58 @@ public final class RollingUpgrades {
    * Stops the upgrade when the fault phase ends. A process that is being replaced still restarts.
    */
   public void stop() {
-    over = true;
+    stopped = true;
   }
 
-  private void change() {
+  private void step() {
     if (to < newest && clusterLevel() == to) {
       from = to;
       to = newest;
       raising = false;
     }
     SimCoordinator coordinator =
-        world.coordinators().get(random.nextInt(world.coordinators().size()));
-    SimAgent agent = world.agents().get(random.nextInt(world.agents().size() / 2));
-    boolean back = !raising && random.nextInt(4) == 0;
+        cluster.coordinators().get(random.nextInt(cluster.coordinators().size()));
+    SimAgent agent = cluster.agents().get(random.nextInt(cluster.agents().size() / 2));
+    boolean rollBack = !raising && random.nextInt(4) == 0;
     if (random.nextBoolean()) {
-      replace(agent.id(), agent, back ? from : newest);
-    } else if (isUpgraded(coordinator) == back) {
-      replace(coordinator.id(), coordinator, back ? from : to);
-    } else if (world.coordinators().stream().allMatch(this::isUpgraded)) {
-      raise();
+      replace(agent.id(), agent, rollBack ? from : newest);
+    } else if (isUpgraded(coordinator) == rollBack) {
+      replace(coordinator.id(), coordinator, rollBack ? from : to);
+    } else if (cluster.coordinators().stream().allMatch(this::isUpgraded)) {
+      raiseLevel();
     }
   }
 
   private boolean isUpgraded(SimCoordinator coordinator) {
-    return known(coordinator.id()) >= to;
+    return supportedLevel(coordinator.id()) >= to;
   }
 
   private void replace(String id, SimMachine machine, int level) {
-    if (!machine.life().alive()) {
+    if (!machine.process().alive()) {
       return;
     }
-    world.trace(id, () -> "restarts with release " + FeatureLevel.version(level));
-    world.covered(CoverageCase.WENT_BACK, level < known(id));
-    world.covered(CoverageCase.UPGRADED, level > known(id));
+    cluster.trace(id, () -> "restarts with release " + FeatureLevel.version(level));
+    cluster.recordCase(CoverageCase.WENT_BACK, level < supportedLevel(id));
+    cluster.recordCase(CoverageCase.UPGRADED, level > supportedLevel(id));
     machine.crash();
-    known.put(id, level);
-    world.scheduler().after(random.nextLong(2 * SimScheduler.SECOND), machine::restart);
+    supportedLevel.put(id, level);
+    cluster.scheduler().after(random.nextLong(2 * SimScheduler.SECOND), machine::restart);
   }
 
   /**
    * Requests the next feature level. No process is rolled back after this, because the request may take effect even if no response arrives.
    */
-  private void raise() {
-    SimCoordinator leader = world.raft().leader();
+  private void raiseLevel() {
+    SimCoordinator leader = cluster.raft().leader();
     if (leader == null
-        || !leader.life().running()
+        || !leader.process().isRunning()
         || leader.state().cluster().featureLevel() >= to) {
       return;
     }
     raising = true;
     if (hasThirdRelease() && random.nextBoolean()) {
       // Start a handover under the old rules, so that it is in progress when the level is raised.
-      String group = world.groups().get(random.nextInt(world.groups().size()));
+      String group = cluster.groups().get(random.nextInt(cluster.groups().size()));
       submit(leader, new OperatorCommand.Switchover(group, 0, "", "", 0));
     }
     submit(leader, raiseTo(to));
@@ -289,17 +289,17 @@ public final class RollingUpgrades {
 
   private void submit(SimCoordinator leader, Command command) {
     CommandRequest request = new CommandRequest(null, new Actor("upgrade", ""), command);
-    leader.act(() -> leader.api().submit(request, new Ignored()));
+    leader.runStep(() -> leader.api().submit(request, new IgnoredResponse()));
   }
 
   /**
    * Ignores the response; the command's effect is observed in the history.
    */
-  private static final class Ignored implements ResponseHandler<Outcome> {
+  private static final class IgnoredResponse implements ResponseHandler<Outcome> {
     @Override
-    public void answer(Outcome outcome) {}
+    public void onResponse(Outcome outcome) {}
 
     @Override
-    public void refuse(RequestFailure why) {}
+    public void onFailure(RequestFailure failure) {}
   }
 }

@@ -16,76 +16,76 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AbortRestoresTheHolder extends Invariant {
   private final Set<SimSlot> pinned = new HashSet<>();
-  private final Set<String> unable = new HashSet<>();
+  private final Set<String> ineligible = new HashSet<>();
 
   /**
    * The ended lease whose holder must be granted the slot again by the next event, or null if there is none.
    */
-  private @Nullable LeaseHistory owed;
+  private @Nullable LeaseHistory awaitingRegrant;
 
   /**
    * Checks a history event.
    * @param lease the lease that the event refers to, in its state before the event, or null if there is none
    */
-  public void happened(HistoryEvent event, @Nullable LeaseHistory lease, SimulatedCluster world) {
+  public void onEvent(HistoryEvent event, @Nullable LeaseHistory lease, SimulatedCluster cluster) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
-    boolean regained = settle(event, slot, world);
+    boolean regained = checkRegrant(event, slot, cluster);
     String member = event.group() + "/" + event.member();
     switch (event.type()) {
       case MEMBER_JOINED, READINESS_CHANGED -> {
         if ("SYNCING".equals(event.details().get("readiness"))) {
-          unable.add(member);
+          ineligible.add(member);
         } else {
-          unable.remove(member);
+          ineligible.remove(member);
         }
       }
-      case MEMBER_GONE -> unable.add(member);
+      case MEMBER_GONE -> ineligible.add(member);
       case MEMBER_DRAINED, MEMBER_UNDRAINED, GROUP_CHANGED, GROUP_DELETED ->
           pinned.removeIf(each -> each.group().equals(event.group()));
       case HOST_DRAINED, HOST_UNDRAINED -> pinned.clear();
       case LEASE_GRANTED -> pinned.removeIf(each -> !regained && each.equals(slot));
-      case LEASE_RELEASE_ABORTED -> aborted(event, slot, world);
-      case LEASE_RELEASE_REQUESTED -> requested(event, slot);
+      case LEASE_RELEASE_ABORTED -> onAborted(event, slot, cluster);
+      case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event, slot);
       case LEASE_ENDED -> {
         boolean stopped = lease != null && lease.aborted && event.cause() == Cause.STOPPED;
-        owed = stopped && !unable.contains(member) ? lease : null;
+        awaitingRegrant = stopped && !ineligible.contains(member) ? lease : null;
       }
       default -> {}
     }
   }
 
-  private boolean settle(HistoryEvent event, SimSlot slot, SimulatedCluster world) {
-    LeaseHistory former = owed;
+  private boolean checkRegrant(HistoryEvent event, SimSlot slot, SimulatedCluster cluster) {
+    LeaseHistory former = awaitingRegrant;
     if (former == null) {
       return false;
     }
-    owed = null;
+    awaitingRegrant = null;
     boolean regained =
         event.type() == HistoryEvent.Type.LEASE_GRANTED
             && slot.equals(former.slot)
             && event.session() == former.session;
-    world.covered(CoverageCase.REGAINED_AFTER_ABORT, regained);
+    cluster.recordCase(CoverageCase.REGAINED_AFTER_ABORT, regained);
     if (!regained) {
-      violated(former + " stopped after an abort, but its holder was not granted a new epoch");
+      recordViolation(former + " stopped after an abort, but its holder was not granted a new epoch");
     }
     return regained;
   }
 
-  private void aborted(HistoryEvent event, SimSlot slot, SimulatedCluster world) {
+  private void onAborted(HistoryEvent event, SimSlot slot, SimulatedCluster cluster) {
     String reason = event.details().getOrDefault("reason", "");
     boolean pins = reason.equals("operator") || reason.equals("deadline");
-    world.covered(CoverageCase.ABORTED_BY_OPERATOR, reason.equals("operator"));
-    world.covered(CoverageCase.REQUEST_OBSOLETE, !pins);
+    cluster.recordCase(CoverageCase.ABORTED_BY_OPERATOR, reason.equals("operator"));
+    cluster.recordCase(CoverageCase.REQUEST_OBSOLETE, !pins);
     if (pins) {
       pinned.add(slot);
     }
   }
 
-  private void requested(HistoryEvent event, SimSlot slot) {
+  private void onReleaseRequested(HistoryEvent event, SimSlot slot) {
     if (event.cause() == Cause.SWITCHOVER) {
       pinned.remove(slot);
     } else if (LeaseMoveClassifier.isPlanned(event.cause()) && pinned.contains(slot)) {
-      violated(slot + " is moved again (" + event.cause() + ") after its handover was aborted");
+      recordViolation(slot + " is moved again (" + event.cause() + ") after its handover was aborted");
     }
   }
 }

@@ -26,44 +26,44 @@ public final class AcknowledgedIsInHistory extends Invariant {
   /**
    * Checks the response to a command, and returns whether the command changed anything.
    */
-  public boolean answered(CommandRequest request, Outcome.Applied answer) {
-    String wrong = wrong(request, answer);
-    if (wrong != null) {
-      violated(request.actor().name() + " received the response " + answer + ", but " + wrong);
+  public boolean onResponse(CommandRequest request, Outcome.Applied response) {
+    String mismatch = mismatch(request, response);
+    if (mismatch != null) {
+      recordViolation(request.actor().name() + " received the response " + response + ", but " + mismatch);
     }
-    return isBy(request, history.event(answer.revision()));
+    return isCausedBy(request, history.event(response.revision()));
   }
 
-  private @Nullable String wrong(CommandRequest request, Outcome.Applied answer) {
+  private @Nullable String mismatch(CommandRequest request, Outcome.Applied response) {
     RequestId id = request.id();
-    if (id != null && answer.revision() < id.baseRevision()) {
+    if (id != null && response.revision() < id.baseRevision()) {
       return "it had already seen revision " + id.baseRevision() + " when it sent the request";
     }
     Command command = request.command();
     if (command instanceof GroupCommand.CreateGroup create) {
-      return stored(request, create.group(), create.spec(), answer);
+      return stored(request, create.group(), create.spec(), response);
     } else if (command instanceof GroupCommand.UpdateGroup update) {
-      return isThereAlready(request, update, answer)
+      return isAlreadyStored(request, update, response)
           ? null
-          : stored(request, update.group(), update.spec(), answer);
+          : stored(request, update.group(), update.spec(), response);
     } else if (command instanceof GroupCommand.DeleteGroup delete) {
-      return deleted(request, delete, answer);
+      return checkDeleted(request, delete, response);
     } else if (command instanceof OperatorCommand.Switchover switchover) {
-      return revoked(request, switchover.group(), answer);
+      return checkHandoverBegun(request, switchover.group(), response);
     } else if (command instanceof OperatorCommand.Revoke revoke) {
-      return revoked(request, revoke.group(), answer);
+      return checkHandoverBegun(request, revoke.group(), response);
     } else if (command instanceof OperatorCommand.Failover failover) {
-      return answer.result() instanceof Outcome.HandoverBegun
-          ? revoked(request, failover.group(), answer)
-          : done(
+      return response.result() instanceof Outcome.HandoverBegun
+          ? checkHandoverBegun(request, failover.group(), response)
+          : checkFirstEvent(
               request,
               Set.of(HistoryEvent.Type.FAILOVER_APPROVED, HistoryEvent.Type.AGREEMENT_ENDED),
-              answer);
+              response);
     }
-    return done(request, effects(command), answer);
+    return checkFirstEvent(request, expectedEventTypes(command), response);
   }
 
-  private static Set<HistoryEvent.Type> effects(Command command) {
+  private static Set<HistoryEvent.Type> expectedEventTypes(Command command) {
     if (command instanceof OperatorCommand.DrainMember drain) {
       return Set.of(
           drain.drained() ? HistoryEvent.Type.MEMBER_DRAINED : HistoryEvent.Type.MEMBER_UNDRAINED);
@@ -87,47 +87,47 @@ public final class AcknowledgedIsInHistory extends Invariant {
   /**
    * Checks that the command's first event has one of the expected types. A command without events had nothing to change, which is valid.
    */
-  private @Nullable String done(
-      CommandRequest request, Set<HistoryEvent.Type> wanted, Outcome.Applied answer) {
-    HistoryEvent first = first(request, answer);
-    return first == null || wanted.contains(first.type()) ? null : "the command's first event is " + first;
+  private @Nullable String checkFirstEvent(
+      CommandRequest request, Set<HistoryEvent.Type> expected, Outcome.Applied response) {
+    HistoryEvent first = first(request, response);
+    return first == null || expected.contains(first.type()) ? null : "the command's first event is " + first;
   }
 
-  private @Nullable HistoryEvent first(CommandRequest request, Outcome.Applied answer) {
-    long first = answer.revision();
-    if (!isBy(request, history.event(first))) {
+  private @Nullable HistoryEvent first(CommandRequest request, Outcome.Applied response) {
+    long first = response.revision();
+    if (!isCausedBy(request, history.event(first))) {
       return null;
     }
-    while (isBy(request, history.event(first - 1))) {
+    while (isCausedBy(request, history.event(first - 1))) {
       first--;
     }
     return history.event(first);
   }
 
   private @Nullable String stored(
-      CommandRequest request, String group, GroupSpec spec, Outcome.Applied answer) {
-    if (!(answer.result() instanceof Outcome.GroupStored stored)) {
+      CommandRequest request, String group, GroupSpec spec, Outcome.Applied response) {
+    if (!(response.result() instanceof Outcome.GroupStored stored)) {
       return "the result should be GroupStored";
     }
     HistoryEvent event = history.event(stored.specRevision());
-    return isBy(request, event) && isSpec(event, group, spec)
-        ? lastIsBy(request, answer)
+    return isCausedBy(request, event) && isSpec(event, group, spec)
+        ? checkLastEvent(request, response)
         : "the history contains " + event;
   }
 
   /**
    * Returns whether the update was a no-op because another command had already stored the requested spec.
    */
-  private boolean isThereAlready(
-      CommandRequest request, GroupCommand.UpdateGroup update, Outcome.Applied answer) {
-    if (!(answer.result() instanceof Outcome.GroupStored stored)) {
+  private boolean isAlreadyStored(
+      CommandRequest request, GroupCommand.UpdateGroup update, Outcome.Applied response) {
+    if (!(response.result() instanceof Outcome.GroupStored stored)) {
       return false;
     }
     HistoryEvent event = history.event(stored.specRevision());
-    if (isBy(request, event) || !isSpec(event, update.group(), update.spec())) {
+    if (isCausedBy(request, event) || !isSpec(event, update.group(), update.spec())) {
       return false;
     }
-    for (long later = stored.specRevision() + 1; later <= answer.revision(); later++) {
+    for (long later = stored.specRevision() + 1; later <= response.revision(); later++) {
       if (isSpecOf(history.event(later), update.group())) {
         return false;
       }
@@ -135,42 +135,42 @@ public final class AcknowledgedIsInHistory extends Invariant {
     return true;
   }
 
-  private @Nullable String deleted(
-      CommandRequest request, GroupCommand.DeleteGroup delete, Outcome.Applied answer) {
-    HistoryEvent event = first(request, answer);
+  private @Nullable String checkDeleted(
+      CommandRequest request, GroupCommand.DeleteGroup delete, Outcome.Applied response) {
+    HistoryEvent event = first(request, response);
     return event != null
             && event.type() == HistoryEvent.Type.GROUP_DELETED
             && event.group().equals(delete.group())
-        ? lastIsBy(request, answer)
-        : "the history contains " + history.event(answer.revision());
+        ? checkLastEvent(request, response)
+        : "the history contains " + history.event(response.revision());
   }
 
-  private @Nullable String revoked(CommandRequest request, String group, Outcome.Applied answer) {
-    if (!(answer.result() instanceof Outcome.HandoverBegun begun)) {
+  private @Nullable String checkHandoverBegun(CommandRequest request, String group, Outcome.Applied response) {
+    if (!(response.result() instanceof Outcome.HandoverBegun begun)) {
       return "the result should be HandoverBegun";
     }
     HistoryEvent event = history.event(begun.revokedRevision());
     return event != null
-            && isBy(request, event)
+            && isCausedBy(request, event)
             && (event.type() == HistoryEvent.Type.LEASE_REVOKED
                 || event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED
                 || event.type() == HistoryEvent.Type.SWITCHOVER_PLANNED)
             && event.group().equals(group)
             && event.member().equals(begun.from())
             && event.epoch() == begun.epoch()
-        ? lastIsBy(request, answer)
+        ? checkLastEvent(request, response)
         : "the history contains " + event;
   }
 
   /**
    * Checks that the event at the response's revision belongs to the command. Automatic consequences of a command are attributed to its actor.
    */
-  private @Nullable String lastIsBy(CommandRequest request, Outcome.Applied answer) {
-    HistoryEvent last = history.event(answer.revision());
-    return isBy(request, last) ? null : "the history contains " + last;
+  private @Nullable String checkLastEvent(CommandRequest request, Outcome.Applied response) {
+    HistoryEvent last = history.event(response.revision());
+    return isCausedBy(request, last) ? null : "the history contains " + last;
   }
 
-  private static boolean isBy(CommandRequest request, @Nullable HistoryEvent event) {
+  private static boolean isCausedBy(CommandRequest request, @Nullable HistoryEvent event) {
     return event != null && event.actor().equals(request.actor());
   }
 

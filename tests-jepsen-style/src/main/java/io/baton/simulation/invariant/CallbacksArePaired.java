@@ -15,26 +15,26 @@ public final class CallbacksArePaired extends Invariant {
 
   private final Set<SlotOfProcess> active = new HashSet<>();
 
-  public void started(SimAgent agent, SimSlot slot) {
-    if (!active.add(new SlotOfProcess(agent.life(), slot))) {
-      violated(agent.id() + " received onActive twice in a row");
+  public void onActive(SimAgent agent, SimSlot slot) {
+    if (!active.add(new SlotOfProcess(agent.process(), slot))) {
+      recordViolation(agent.id() + " received onActive twice in a row");
     }
   }
 
   /**
    * Checks a lease that ended because its holder reported that it had stopped.
    */
-  public void handedOn(long epoch, List<SimAgent> agents) {
+  public void onStopReported(long epoch, List<SimAgent> agents) {
     for (SimAgent agent : agents) {
       if (agent.isBusyWith(epoch)) {
-        violated(agent.id() + " reported that epoch " + epoch + " had stopped, but its callbacks have not finished");
+        recordViolation(agent.id() + " reported that epoch " + epoch + " had stopped, but its callbacks have not finished");
       }
     }
   }
 
-  public void ended(SimAgent agent, SimSlot slot) {
-    if (!active.remove(new SlotOfProcess(agent.life(), slot))) {
-      violated(agent.id() + " received onPassive without onActive");
+  public void onPassive(SimAgent agent, SimSlot slot) {
+    if (!active.remove(new SlotOfProcess(agent.process(), slot))) {
+      recordViolation(agent.id() + " received onPassive without onActive");
     }
   }
 }

@@ -24,16 +24,16 @@ public final class DelaysAreRespected extends Invariant {
   /**
    * The tolerance for clocks, which run up to 0.5% fast.
    */
-  private static final double FAST = 0.99;
+  private static final double CLOCK_TOLERANCE = 0.99;
 
   /**
    * The time at which each revision was first applied.
    */
-  private final Map<Long, Long> happenedAt = new HashMap<>();
+  private final Map<Long, Long> appliedAt = new HashMap<>();
 
-  private final Map<SimSlot, Long> freeFrom = new HashMap<>();
-  private final Map<String, Long> movesFrom = new HashMap<>();
-  private final Map<SimSlot, Long> lost = new HashMap<>();
+  private final Map<SimSlot, Long> lockDelayEnds = new HashMap<>();
+  private final Map<String, Long> coolDownEnds = new HashMap<>();
+  private final Map<SimSlot, Long> lastEndedEpochs = new HashMap<>();
   private final PendingHandovers unfinished = new PendingHandovers();
 
   /**
@@ -51,22 +51,22 @@ public final class DelaysAreRespected extends Invariant {
   /**
    * Checks a command that a leader adds to a round.
    */
-  public void proposed(Command command, ClusterState state, SimulatedCluster world) {
-    if (command instanceof LeaderCommand.WaitOver over && world.withinDrift()) {
-      for (PendingDelay wait : state.waits()) {
+  public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
+    if (command instanceof LeaderCommand.WaitOver over && cluster.isWithinDriftBound()) {
+      for (PendingDelay wait : state.pendingDelays()) {
         if (wait.revision() == over.revision() && wait.kind() == over.kind()) {
-          judge(wait, world);
+          checkElapsed(wait, cluster);
         }
       }
     }
   }
 
-  private void judge(PendingDelay wait, SimulatedCluster world) {
-    long begun = happenedAt.getOrDefault(wait.revision(), 0L);
-    long waited = world.scheduler().now() - begun;
-    world.covered(CoverageCase.WAIT_OVER);
-    if (waited < wait.millis() * SimScheduler.MILLI * FAST) {
-      violated("the leader proposed to end " + wait + " after only " + waited / SimScheduler.MILLI + " ms");
+  private void checkElapsed(PendingDelay wait, SimulatedCluster cluster) {
+    long begun = appliedAt.getOrDefault(wait.revision(), 0L);
+    long waited = cluster.scheduler().now() - begun;
+    cluster.recordCase(CoverageCase.WAIT_OVER);
+    if (waited < wait.millis() * SimScheduler.MILLI * CLOCK_TOLERANCE) {
+      recordViolation("the leader proposed to end " + wait + " after only " + waited / SimScheduler.MILLI + " ms");
     }
   }
 
@@ -74,101 +74,101 @@ public final class DelaysAreRespected extends Invariant {
    * Checks a history event when it is first applied.
    * @param spec the spec of the event's group
    */
-  public void happened(HistoryEvent event, GroupSpec spec, SimulatedCluster world) {
-    long now = world.scheduler().now();
-    happenedAt.put(event.revision(), now);
+  public void onEvent(HistoryEvent event, GroupSpec spec, SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
+    appliedAt.put(event.revision(), now);
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
-      case LEASE_ENDED -> ended(event, slot, now + part(spec.failover().lockDelayMillis()));
-      case LEASE_GRANTED -> granted(event, slot, spec, world);
+      case LEASE_ENDED -> onLeaseEnded(event, slot, now + minimumNanos(spec.failover().lockDelayMillis()));
+      case LEASE_GRANTED -> onLeaseGranted(event, slot, spec, cluster);
       case LEASE_STARTED -> losses.remove(slot);
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
-        if (LeaseMoveClassifier.begins(event)) {
-          moved(event, world);
+        if (LeaseMoveClassifier.startsMove(event)) {
+          onMoveStarted(event, cluster);
         }
       }
-      case GROUP_REMOVED -> removed(event.group());
+      case GROUP_REMOVED -> onGroupRemoved(event.group());
       default -> {}
     }
-    unfinished.happened(event);
+    unfinished.onEvent(event);
   }
 
-  private static long part(long millis) {
-    return (long) (millis * SimScheduler.MILLI * FAST);
+  private static long minimumNanos(long millis) {
+    return (long) (millis * SimScheduler.MILLI * CLOCK_TOLERANCE);
   }
 
-  private void ended(HistoryEvent event, SimSlot slot, long until) {
-    freeFrom.remove(slot);
-    lost.put(slot, event.epoch());
-    boolean unsure = event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED;
-    if (unsure) {
-      freeFrom.put(slot, until);
+  private void onLeaseEnded(HistoryEvent event, SimSlot slot, long until) {
+    lockDelayEnds.remove(slot);
+    lastEndedEpochs.put(slot, event.epoch());
+    boolean stopUnconfirmed = event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED;
+    if (stopUnconfirmed) {
+      lockDelayEnds.put(slot, until);
     }
   }
 
-  private void granted(HistoryEvent event, SimSlot slot, GroupSpec spec, SimulatedCluster world) {
-    long now = world.scheduler().now();
-    Long from = freeFrom.remove(slot);
-    world.covered(CoverageCase.GRANTED_AFTER_LOCK_DELAY, from != null);
-    if (from != null && now < from && world.withinDrift()) {
-      violated(slot + " was granted " + (from - now) / SimScheduler.MILLI + " ms before the end of its lock delay");
+  private void onLeaseGranted(HistoryEvent event, SimSlot slot, GroupSpec spec, SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
+    Long from = lockDelayEnds.remove(slot);
+    cluster.recordCase(CoverageCase.GRANTED_AFTER_LOCK_DELAY, from != null);
+    if (from != null && now < from && cluster.isWithinDriftBound()) {
+      recordViolation(slot + " was granted " + (from - now) / SimScheduler.MILLI + " ms before the end of its lock delay");
     }
     String previous = event.details().getOrDefault("previous", "");
     if (!previous.isEmpty()) {
-      losses.putIfAbsent(slot, new Loss(previous, lost.getOrDefault(slot, Long.MAX_VALUE)));
+      losses.putIfAbsent(slot, new Loss(previous, lastEndedEpochs.getOrDefault(slot, Long.MAX_VALUE)));
     }
     Cause cause = event.cause();
-    boolean begins = !unfinished.isApproved(slot) && mayBegin(unfinished.before(slot));
+    boolean begins = !unfinished.isApproved(slot) && canStartCoolDown(unfinished.pending(slot));
     if (cause != null && cause.isFailure() && begins) {
-      failed(event, slot, now + part(spec.failover().coolDownMillis()));
+      startCoolDown(event, slot, now + minimumNanos(spec.failover().coolDownMillis()));
     }
   }
 
   /**
    * Returns whether a grant can start a new cool-down. A grant that continues an unfinished handover cannot.
    */
-  private static boolean mayBegin(PendingHandovers.@Nullable Why before) {
-    return before == null || before == PendingHandovers.Why.FREE;
+  private static boolean canStartCoolDown(PendingHandovers.@Nullable Reason before) {
+    return before == null || before == PendingHandovers.Reason.FREE;
   }
 
   /**
    * Starts the cool-down after a failure. A member that loses several slots, at once or in sequence, fails only once. This check does not track when that failure ends: a later loss may belong to it, or may be a new failure with a shorter cool-down if the spec has changed. In that case the earlier end is used.
    */
-  private void failed(HistoryEvent event, SimSlot slot, long until) {
+  private void startCoolDown(HistoryEvent event, SimSlot slot, long until) {
     Loss loss = losses.getOrDefault(slot, new Loss("", Long.MAX_VALUE));
-    boolean covered = isCovered(event.group(), loss.member(), loss.epoch());
+    boolean sameFailure = isPartOfEarlierFailure(event.group(), loss.member(), loss.epoch());
     failures
         .computeIfAbsent(event.group(), g -> new HashMap<>())
         .put(loss.member(), event.revision());
-    if (covered) {
-      movesFrom.merge(event.group(), until, Math::min);
+    if (sameFailure) {
+      coolDownEnds.merge(event.group(), until, Math::min);
     } else {
-      movesFrom.put(event.group(), until);
+      coolDownEnds.put(event.group(), until);
     }
   }
 
-  private boolean isCovered(String group, String member, long epoch) {
+  private boolean isPartOfEarlierFailure(String group, String member, long epoch) {
     return epoch < failures.getOrDefault(group, Map.of()).getOrDefault(member, 0L);
   }
 
-  private void moved(HistoryEvent event, SimulatedCluster world) {
-    boolean goesOn = isCovered(event.group(), event.member(), event.epoch());
-    boolean couldWait =
+  private void onMoveStarted(HistoryEvent event, SimulatedCluster cluster) {
+    boolean sameFailure = isPartOfEarlierFailure(event.group(), event.member(), event.epoch());
+    boolean optional =
         event.cause() == Cause.FAILBACK
             || event.cause() == Cause.REBALANCED
-            || (event.cause() == Cause.UNHEALTHY && !goesOn);
-    long from = movesFrom.getOrDefault(event.group(), 0L);
-    world.covered(CoverageCase.MOVED_AFTER_COOL_DOWN, couldWait && from > 0);
-    if (couldWait && world.scheduler().now() < from && world.withinDrift()) {
-      violated(
-          "the lease of " + event.member() + " was moved (" + event.cause() + ") " + (from - world.scheduler().now()) / SimScheduler.MILLI + " ms before the end of the cool-down");
+            || (event.cause() == Cause.UNHEALTHY && !sameFailure);
+    long from = coolDownEnds.getOrDefault(event.group(), 0L);
+    cluster.recordCase(CoverageCase.MOVED_AFTER_COOL_DOWN, optional && from > 0);
+    if (optional && cluster.scheduler().now() < from && cluster.isWithinDriftBound()) {
+      recordViolation(
+          "the lease of " + event.member() + " was moved (" + event.cause() + ") " + (from - cluster.scheduler().now()) / SimScheduler.MILLI + " ms before the end of the cool-down");
     }
   }
 
-  private void removed(String group) {
-    freeFrom.keySet().removeIf(slot -> slot.group().equals(group));
+  private void onGroupRemoved(String group) {
+    lockDelayEnds.keySet().removeIf(slot -> slot.group().equals(group));
     losses.keySet().removeIf(slot -> slot.group().equals(group));
-    movesFrom.remove(group);
+    coolDownEnds.remove(group);
     failures.remove(group);
   }
 }

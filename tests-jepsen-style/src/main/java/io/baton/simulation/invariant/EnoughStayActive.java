@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
  * <p>The check uses only the history. The history does not contain replication positions, so a lagging member may be counted as a candidate.
  */
 public final class EnoughStayActive extends Invariant {
-  private final Map<String, ToldGroup> groups = new HashMap<>();
+  private final Map<String, GroupState> groups = new HashMap<>();
   private final Set<String> drainedHosts = new HashSet<>();
 
-  private record Present(String member, String host, long session, String readiness) {}
+  private record MemberState(String member, String host, long session, String readiness) {}
 
-  private record Held(long session, boolean started, boolean revoked) {}
+  private record LeaseState(long session, boolean started, boolean revoked) {}
 
   /**
    * The state of a group, reconstructed from the history.
    */
-  private static final class ToldGroup {
-    final Map<String, Present> members = new HashMap<>();
+  private static final class GroupState {
+    final Map<String, MemberState> members = new HashMap<>();
     final Set<String> drained = new HashSet<>();
-    final Map<Integer, Held> leases = new HashMap<>();
+    final Map<Integer, LeaseState> leases = new HashMap<>();
   }
 
   /**
@@ -40,37 +40,37 @@ public final class EnoughStayActive extends Invariant {
    * @param spec the spec of the event's group
    * @param host the host of the event's member, or empty if it is unknown
    */
-  public void happened(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster world) {
-    ToldGroup group = groups.computeIfAbsent(event.group(), name -> new ToldGroup());
+  public void onEvent(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster cluster) {
+    GroupState group = groups.computeIfAbsent(event.group(), name -> new GroupState());
     String member = event.member();
     switch (event.type()) {
       case MEMBER_JOINED ->
-          group.members.put(member, new Present(member, host, event.session(), readiness(event)));
+          group.members.put(member, new MemberState(member, host, event.session(), readiness(event)));
       case READINESS_CHANGED ->
           group.members.computeIfPresent(
-              member, (id, m) -> new Present(id, m.host(), m.session(), readiness(event)));
+              member, (id, m) -> new MemberState(id, m.host(), m.session(), readiness(event)));
       case MEMBER_GONE -> group.members.remove(member);
       case MEMBER_DRAINED -> group.drained.add(member);
       case MEMBER_UNDRAINED -> group.drained.remove(member);
       case HOST_DRAINED -> drainedHosts.add(event.details().getOrDefault("host", ""));
       case HOST_UNDRAINED -> drainedHosts.remove(event.details().getOrDefault("host", ""));
-      case LEASE_GRANTED -> group.leases.put(event.slot(), new Held(event.session(), false, false));
+      case LEASE_GRANTED -> group.leases.put(event.slot(), new LeaseState(event.session(), false, false));
       case LEASE_STARTED ->
           group.leases.computeIfPresent(
-              event.slot(), (slot, held) -> new Held(held.session(), true, held.revoked()));
+              event.slot(), (slot, held) -> new LeaseState(held.session(), true, held.revoked()));
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
-        Held lease = group.leases.get(event.slot());
+        LeaseState lease = group.leases.get(event.slot());
         if (lease != null
-            && LeaseMoveClassifier.begins(event)
-            && couldStay(event.cause(), isUnwanted(spec, event.member()))) {
-          judge(event, group, spec, lease, world);
+            && LeaseMoveClassifier.startsMove(event)
+            && isOptionalMove(event.cause(), isUnwanted(spec, event.member()))) {
+          checkMove(event, group, spec, lease, cluster);
         }
         group.leases.computeIfPresent(
-            event.slot(), (slot, held) -> new Held(held.session(), held.started(), true));
+            event.slot(), (slot, held) -> new LeaseState(held.session(), held.started(), true));
       }
       case LEASE_RELEASE_ABORTED ->
           group.leases.computeIfPresent(
-              event.slot(), (slot, held) -> new Held(held.session(), held.started(), false));
+              event.slot(), (slot, held) -> new LeaseState(held.session(), held.started(), false));
       case LEASE_ENDED -> group.leases.remove(event.slot());
       case GROUP_REMOVED -> groups.remove(event.group());
       default -> {}
@@ -84,7 +84,7 @@ public final class EnoughStayActive extends Invariant {
   /**
    * Returns whether a move with this cause is optional. A rebalance counts only if the holder is configured to have no slots; otherwise it merely redistributes slots among members that stay active.
    */
-  private static boolean couldStay(@Nullable Cause cause, boolean unwanted) {
+  private static boolean isOptionalMove(@Nullable Cause cause, boolean unwanted) {
     return cause == Cause.DRAINED
         || cause == Cause.UNHEALTHY
         || cause == Cause.FAILBACK
@@ -97,62 +97,62 @@ public final class EnoughStayActive extends Invariant {
     return own != null && own.priority() < 0;
   }
 
-  private void judge(
-      HistoryEvent event, ToldGroup group, GroupSpec spec, Held taken, SimulatedCluster world) {
-    int few = spec.minActive();
+  private void checkMove(
+      HistoryEvent event, GroupState group, GroupSpec spec, LeaseState taken, SimulatedCluster cluster) {
+    int minActive = spec.minActive();
     if (spec.mode() == GroupMode.SHARDED) {
-      int others = sharing(group, spec, taken);
-      world.covered(CoverageCase.TAKEN_FROM_FEW, others == few);
-      if (others < few) {
-        tooFew(event, others + " other members share the slots", few);
+      int others = countOtherSharers(group, spec, taken);
+      cluster.recordCase(CoverageCase.TAKEN_FROM_FEW, others == minActive);
+      if (others < minActive) {
+        reportTooFew(event, others + " other members share the slots", minActive);
       }
       return;
     }
     int actives = (int) group.leases.values().stream().filter(EnoughStayActive::isActive).count();
     int candidates =
         (int) group.members.values().stream().filter(m -> isCandidate(group, spec, m)).count();
-    boolean stays = spec.mode() != GroupMode.ALL_ACTIVE && event.slot() < spec.slots();
-    int free = stays ? spec.slots() - group.leases.size() : 0;
-    int left = actives - (isActive(taken) ? 1 : 0);
-    int atOnce = left + (stays && candidates > 0 ? 1 : 0);
-    int inTheEnd = left + Math.min(candidates, stays ? free + 1 : 0);
-    world.covered(CoverageCase.TAKEN_FROM_FEW, actives <= few && spec.mode() == GroupMode.N_ACTIVE);
-    if (atOnce < Math.min(few, actives)) {
-      tooFew(event, atOnce + " members remain active", few);
+    boolean slotRemains = spec.mode() != GroupMode.ALL_ACTIVE && event.slot() < spec.slots();
+    int free = slotRemains ? spec.slots() - group.leases.size() : 0;
+    int remaining = actives - (isActive(taken) ? 1 : 0);
+    int immediately = remaining + (slotRemains && candidates > 0 ? 1 : 0);
+    int eventually = remaining + Math.min(candidates, slotRemains ? free + 1 : 0);
+    cluster.recordCase(CoverageCase.TAKEN_FROM_FEW, actives <= minActive && spec.mode() == GroupMode.N_ACTIVE);
+    if (immediately < Math.min(minActive, actives)) {
+      reportTooFew(event, immediately + " members remain active", minActive);
     }
-    if (inTheEnd < Math.min(few, actives + Math.min(candidates, free))) {
-      tooFew(event, inTheEnd + " members remain active after " + candidates + " candidates take over", few);
+    if (eventually < Math.min(minActive, actives + Math.min(candidates, free))) {
+      reportTooFew(event, eventually + " members remain active after " + candidates + " candidates take over", minActive);
     }
   }
 
-  private void tooFew(HistoryEvent event, String left, int few) {
-    violated(
-        "%s slot %d was taken from %s (%s), although only %s and min_active is %d".formatted(event.group(), event.slot(), event.member(), event.cause(), left, few));
+  private void reportTooFew(HistoryEvent event, String remaining, int minActive) {
+    recordViolation(
+        "%s slot %d was taken from %s (%s), although only %s and min_active is %d".formatted(event.group(), event.slot(), event.member(), event.cause(), remaining, minActive));
   }
 
-  private static boolean isActive(Held lease) {
+  private static boolean isActive(LeaseState lease) {
     return lease.started() && !lease.revoked();
   }
 
-  private int sharing(ToldGroup group, GroupSpec spec, Held taken) {
+  private int countOtherSharers(GroupState group, GroupSpec spec, LeaseState taken) {
     return (int)
         group.members.values().stream()
             .filter(m -> m.session() != taken.session())
-            .filter(m -> isFit(group, spec, m) || keeps(group, m))
+            .filter(m -> isEligible(group, spec, m) || keepsLease(group, m))
             .count();
   }
 
-  private static boolean keeps(ToldGroup group, Present member) {
+  private static boolean keepsLease(GroupState group, MemberState member) {
     return group.leases.values().stream()
         .anyMatch(held -> held.session() == member.session() && !held.revoked());
   }
 
-  private boolean isCandidate(ToldGroup group, GroupSpec spec, Present member) {
-    return isFit(group, spec, member)
+  private boolean isCandidate(GroupState group, GroupSpec spec, MemberState member) {
+    return isEligible(group, spec, member)
         && group.leases.values().stream().noneMatch(held -> held.session() == member.session());
   }
 
-  private boolean isFit(ToldGroup group, GroupSpec spec, Present member) {
+  private boolean isEligible(GroupState group, GroupSpec spec, MemberState member) {
     return member.readiness().equals("READY")
         && !isUnwanted(spec, member.member())
         && !group.drained.contains(member.member())

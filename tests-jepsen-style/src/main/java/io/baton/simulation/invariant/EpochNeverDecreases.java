@@ -8,9 +8,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 public final class EpochNeverDecreases extends Invariant {
   private long highest;
 
-  public void granted(HistoryEvent event) {
+  public void onLeaseGranted(HistoryEvent event) {
     if (event.epoch() <= highest) {
-      violated("epoch " + event.epoch() + " was granted after epoch " + highest);
+      recordViolation("epoch " + event.epoch() + " was granted after epoch " + highest);
     }
     highest = event.epoch();
   }

@@ -13,14 +13,14 @@ public final class FenceHolds extends Invariant {
   private final Map<SimSlot, Long> highest = new HashMap<>();
   private final Map<Long, SimProcess> writers = new HashMap<>();
 
-  public void accepted(SimSlot name, long epoch, SimAgent by, SimProcess writer) {
-    long seen = highest.merge(name, epoch, Math::max);
+  public void onWriteAccepted(SimSlot slot, long epoch, SimAgent agent, SimProcess writer) {
+    long seen = highest.merge(slot, epoch, Math::max);
     if (seen > epoch) {
-      violated(by.id() + " wrote under epoch " + epoch + " after a write under epoch " + seen);
+      recordViolation(agent.id() + " wrote under epoch " + epoch + " after a write under epoch " + seen);
     }
     SimProcess other = writers.putIfAbsent(epoch, writer);
     if (other != null && other != writer) {
-      violated(by.id() + " wrote under epoch " + epoch + ", which belongs to another process");
+      recordViolation(agent.id() + " wrote under epoch " + epoch + ", which belongs to another process");
     }
   }
 }

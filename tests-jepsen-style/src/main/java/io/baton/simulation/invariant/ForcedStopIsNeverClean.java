@@ -11,14 +11,14 @@ import io.baton.simulation.tracking.LeaseHistory;
  * Checks that the history records a stop as clean only if the holder reported it, and none of its work was interrupted, failed or was stopped by force.
  */
 public final class ForcedStopIsNeverClean extends Invariant {
-  public void ended(HistoryEvent event, LeaseHistory lease, SimulatedCluster world) {
+  public void onLeaseEnded(HistoryEvent event, LeaseHistory lease, SimulatedCluster cluster) {
     String stop = event.details().getOrDefault("stop", "");
     LeaseWork work = lease.work;
     boolean cutShort = work != null && work.cutShort;
-    world.covered(CoverageCase.CLEAN_STOP, stop.equals("clean"));
-    world.covered(CoverageCase.FORCED_STOP, stop.equals("forced") && cutShort);
+    cluster.recordCase(CoverageCase.CLEAN_STOP, stop.equals("clean"));
+    cluster.recordCase(CoverageCase.FORCED_STOP, stop.equals("forced") && cutShort);
     if (stop.equals("clean") && (cutShort || event.cause() != Cause.STOPPED)) {
-      violated(
+      recordViolation(
           "the stop of %s is recorded as clean, but %s"
               .formatted(
                   lease, cutShort ? "its work was cut short" : "it ended with " + event.cause()));

@@ -21,7 +21,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * The tolerance for clocks, which run up to 0.5% fast.
    */
-  private static final double FAST = 0.99;
+  private static final double CLOCK_TOLERANCE = 0.99;
 
   private final Set<String> forcingActors = new HashSet<>();
   private final Set<Long> forcedLater = new HashSet<>();
@@ -30,7 +30,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * Records a command that an operator sends. Each command has a unique actor name.
    */
-  public void ordered(String actor, Command command) {
+  public void onCommandSent(String actor, Command command) {
     if (command instanceof OperatorCommand.ForceHandover
         || (command instanceof OperatorCommand.Switchover switchover && switchover.force())) {
       forcingActors.add(actor);
@@ -40,7 +40,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * Records a member's readiness when it joins or its readiness changes.
    */
-  public void readinessChanged(HistoryEvent event) {
+  public void onReadinessChanged(HistoryEvent event) {
     String member = event.group() + "/" + event.member();
     if ("UNHEALTHY".equals(event.details().get("readiness"))) {
       unhealthy.add(member);
@@ -52,7 +52,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
   /**
    * Records a switchover that is waiting for a candidate.
    */
-  public void planned(HistoryEvent event) {
+  public void onSwitchoverPlanned(HistoryEvent event) {
     if (isForced(event)) {
       forcedLater.add(event.epoch());
     }
@@ -60,56 +60,56 @@ public final class HandoversWaitForTheHolder extends Invariant {
 
   /**
    * Checks a revocation.
-   * @param obeysRequests whether the coordinators have recorded that the holder handles release requests
+   * @param handlesRequests whether the coordinators have recorded that the holder handles release requests
    */
-  public void revoked(
+  public void onLeaseRevoked(
       HistoryEvent event,
       LeaseHistory lease,
-      boolean obeysRequests,
+      boolean handlesRequests,
       GroupSpec spec,
-      SimulatedCluster world) {
+      SimulatedCluster cluster) {
     String trigger = LeaseMoveClassifier.trigger(event);
     boolean forced =
         isForced(event) || (event.cause() == Cause.SWITCHOVER && forcedLater.contains(lease.epoch));
     if (trigger.equals(Cause.DEADLINE_PASSED.name())) {
-      boolean again = lease.release == Cause.HANDOVER_ABORTED;
-      world.covered(again ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
-      deadlinePassed(
-          lease, spec, again ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, world);
+      boolean afterAbort = lease.release == Cause.HANDOVER_ABORTED;
+      cluster.recordCase(afterAbort ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
+      checkDeadline(
+          lease, spec, afterAbort ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, cluster);
     } else if (trigger.equals(Cause.REQUESTED.name())) {
-      world.covered(CoverageCase.FORCED_BY_OPERATOR);
-      world.covered(
-          CoverageCase.SWITCHED_WITHOUT_WAITING, lease.changedAt == world.scheduler().now());
+      cluster.recordCase(CoverageCase.FORCED_BY_OPERATOR);
+      cluster.recordCase(
+          CoverageCase.SWITCHED_WITHOUT_WAITING, lease.changedAt == cluster.scheduler().now());
       if (!forced) {
-        violated(lease + " is forced, but no operator asked for that");
+        recordViolation(lease + " is forced, but no operator asked for that");
       }
     } else if (trigger.isEmpty()
         && LeaseMoveClassifier.isPlanned(event.cause())
         && lease.started
-        && obeysRequests) {
+        && handlesRequests) {
       boolean redirected = forced && lease.release != null;
       if (!redirected && !unhealthy.contains(event.group() + "/" + event.member())) {
-        violated(lease + " is revoked (" + event.cause() + ") without a release request");
+        recordViolation(lease + " is revoked (" + event.cause() + ") without a release request");
       }
     }
   }
 
-  public void withdrawn(
-      HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster world) {
+  public void onRequestWithdrawn(
+      HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster cluster) {
     if (event.cause() == Cause.DEADLINE_PASSED) {
-      world.covered(CoverageCase.ABORTED_AT_DEADLINE);
-      deadlinePassed(lease, spec, OnDemoteDeadline.ABORT, world);
+      cluster.recordCase(CoverageCase.ABORTED_AT_DEADLINE);
+      checkDeadline(lease, spec, OnDemoteDeadline.ABORT, cluster);
     }
   }
 
-  private void deadlinePassed(
-      LeaseHistory lease, GroupSpec spec, OnDemoteDeadline applied, SimulatedCluster world) {
-    long waited = (world.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
-    if (waited < spec.demoteMillis() * FAST && world.withinDrift()) {
-      violated("the release of %s timed out after only %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
+  private void checkDeadline(
+      LeaseHistory lease, GroupSpec spec, OnDemoteDeadline applied, SimulatedCluster cluster) {
+    long waited = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
+    if (waited < spec.demoteMillis() * CLOCK_TOLERANCE && cluster.isWithinDriftBound()) {
+      recordViolation("the release of %s timed out after only %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
     }
     if (applied != OnDemoteDeadline.of(spec)) {
-      violated(
+      recordViolation(
           applied + " is applied to " + lease + ", but the policy is " + OnDemoteDeadline.of(spec));
     }
   }

@@ -13,50 +13,50 @@ public final class HealthyMembersKeepLeases extends Invariant {
   /**
    * The time that agents have to become active again after an outage of all coordinators.
    */
-  private static final long RECOVERY = 20 * SimScheduler.SECOND;
+  private static final long RECOVERY_NANOS = 20 * SimScheduler.SECOND;
 
-  private final boolean promised;
+  private final boolean enabled;
 
   /**
    * The time after an outage during which no member may be expired. It is slightly shorter than a new leader's grace period.
    */
-  private static final long GRACE = 3 * SimScheduler.SECOND / 2;
+  private static final long GRACE_NANOS = 3 * SimScheduler.SECOND / 2;
 
-  private long allStruckUntil = -RECOVERY;
+  private long outageEnd = -RECOVERY_NANOS;
 
-  public HealthyMembersKeepLeases(boolean promised) {
-    this.promised = promised;
+  public HealthyMembersKeepLeases(boolean enabled) {
+    this.enabled = enabled;
   }
 
-  public void allStruck(long untilNanos) {
-    allStruckUntil = Math.max(allStruckUntil, untilNanos);
+  public void onBlackout(long untilNanos) {
+    outageEnd = Math.max(outageEnd, untilNanos);
   }
 
   /**
    * Records a partition between the leader and all agents. No member may be expired during the partition, but there is no grace period after it.
    */
-  public void leaderUnheard(long untilNanos) {
-    allStruck(untilNanos - GRACE);
+  public void onLeaderCutOff(long untilNanos) {
+    onBlackout(untilNanos - GRACE_NANOS);
   }
 
   /**
    * Allows the leader to expire sessions for a limited time, starting now.
    */
-  public void mayExpire(long now) {
-    allStruckUntil = now - GRACE;
+  public void allowExpiry(long now) {
+    outageEnd = now - GRACE_NANOS;
   }
 
-  public void happened(HistoryEvent event, long now) {
+  public void onEvent(HistoryEvent event, long now) {
     boolean expired = event.cause() == io.baton.coordinator.state.model.Cause.SESSION_EXPIRED;
-    boolean returning = now > allStruckUntil + GRACE && now < allStruckUntil + RECOVERY;
-    if (promised && expired && !returning && event.type() == HistoryEvent.Type.MEMBER_GONE) {
-      violated(event.member() + " was expired although the member and its links were healthy");
+    boolean recovering = now > outageEnd + GRACE_NANOS && now < outageEnd + RECOVERY_NANOS;
+    if (enabled && expired && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
+      recordViolation(event.member() + " was expired although the member and its links were healthy");
     }
   }
 
-  public void ended(SimAgent agent, Cause cause, long now) {
-    if (promised && now > allStruckUntil + RECOVERY) {
-      violated(
+  public void onPassive(SimAgent agent, Cause cause, long now) {
+    if (enabled && now > outageEnd + RECOVERY_NANOS) {
+      recordViolation(
           agent.id() + " stopped being active (" + cause + "), although only a coordinator was lost");
     }
   }

@@ -15,13 +15,13 @@ import java.util.Set;
  * Checks that a host drain moves one group at a time. The drain must not take a lease while another group's lease is still moving off the same host. A move lasts until the lease has ended and, if the drain passes the slot to a successor, until the successor is active or has failed. Leases of unhealthy members are taken immediately. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
-  private final Set<String> drainedThemselves = new HashSet<>();
+  private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> unhealthy = new HashSet<>();
 
   /**
    * The source host of each slot that is being moved.
    */
-  private final Map<SimSlot, String> onTheWay = new HashMap<>();
+  private final Map<SimSlot, String> moving = new HashMap<>();
 
   /**
    * The source host of each drained slot that currently has no holder.
@@ -31,18 +31,18 @@ public final class HostsDrainSequentially extends Invariant {
   /**
    * The group that most recently left each host during the host's current drain.
    */
-  private final Map<String, String> last = new HashMap<>();
+  private final Map<String, String> lastGroups = new HashMap<>();
 
   /**
    * Checks a history event when it is first applied.
    * @param host the host of the event's member, or empty if it is unknown
    */
-  public void happened(HistoryEvent event, String host, SimulatedCluster world) {
+  public void onEvent(HistoryEvent event, String host, SimulatedCluster cluster) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
-      case HOST_DRAINED -> last.remove(event.details().getOrDefault("host", ""));
-      case MEMBER_DRAINED -> drainedThemselves.add(member(event));
-      case MEMBER_UNDRAINED -> drainedThemselves.remove(member(event));
+      case HOST_DRAINED -> lastGroups.remove(event.details().getOrDefault("host", ""));
+      case MEMBER_DRAINED -> drainedMembers.add(member(event));
+      case MEMBER_UNDRAINED -> drainedMembers.remove(member(event));
       case MEMBER_JOINED, READINESS_CHANGED -> {
         if (event.details().getOrDefault("readiness", "").equals("UNHEALTHY")) {
           unhealthy.add(member(event));
@@ -51,14 +51,14 @@ public final class HostsDrainSequentially extends Invariant {
         }
       }
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
-        if (LeaseMoveClassifier.begins(event)
+        if (LeaseMoveClassifier.startsMove(event)
             && event.cause() == Cause.DRAINED
             && !host.isEmpty()) {
-          taken(event, slot, host, world);
+          checkMove(event, slot, host, cluster);
         }
       }
       case LEASE_ENDED -> {
-        String from = onTheWay.remove(slot);
+        String from = moving.remove(slot);
         if (from != null) {
           free.put(slot, from);
         }
@@ -66,38 +66,38 @@ public final class HostsDrainSequentially extends Invariant {
       case LEASE_GRANTED -> {
         String from = free.remove(slot);
         if (from != null && event.cause() == Cause.DRAINED) {
-          onTheWay.put(slot, from);
+          moving.put(slot, from);
         }
       }
-      case LEASE_STARTED -> onTheWay.remove(slot);
-      case LEASE_RELEASE_ABORTED -> onTheWay.remove(slot);
-      case GROUP_REMOVED -> removed(event.group());
+      case LEASE_STARTED -> moving.remove(slot);
+      case LEASE_RELEASE_ABORTED -> moving.remove(slot);
+      case GROUP_REMOVED -> onGroupRemoved(event.group());
       default -> {}
     }
   }
 
-  private void taken(HistoryEvent event, SimSlot slot, String host, SimulatedCluster world) {
-    if (!drainedThemselves.contains(member(event)) && !unhealthy.contains(member(event))) {
-      onTheWay.forEach(
+  private void checkMove(HistoryEvent event, SimSlot slot, String host, SimulatedCluster cluster) {
+    if (!drainedMembers.contains(member(event)) && !unhealthy.contains(member(event))) {
+      moving.forEach(
           (other, from) -> {
             if (from.equals(host) && !other.group().equals(event.group())) {
-              violated(slot + " was moved off " + host + " while " + other + " was still moving off that host");
+              recordViolation(slot + " was moved off " + host + " while " + other + " was still moving off that host");
             }
           });
-      String before = last.put(host, event.group());
-      world.covered(CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));
+      String before = lastGroups.put(host, event.group());
+      cluster.recordCase(CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));
     }
-    onTheWay.put(slot, host);
+    moving.put(slot, host);
   }
 
   private static String member(HistoryEvent event) {
     return event.group() + "/" + event.member();
   }
 
-  private void removed(String group) {
-    drainedThemselves.removeIf(member -> member.startsWith(group + "/"));
+  private void onGroupRemoved(String group) {
+    drainedMembers.removeIf(member -> member.startsWith(group + "/"));
     unhealthy.removeIf(member -> member.startsWith(group + "/"));
-    onTheWay.keySet().removeIf(slot -> slot.group().equals(group));
+    moving.keySet().removeIf(slot -> slot.group().equals(group));
     free.keySet().removeIf(slot -> slot.group().equals(group));
   }
 }

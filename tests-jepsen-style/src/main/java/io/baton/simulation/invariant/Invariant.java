@@ -6,28 +6,28 @@ import org.jspecify.annotations.Nullable;
  * A property that must hold at every instant of a run. Subclasses receive events and record violations.
  */
 public abstract class Invariant {
-  private @Nullable String wrong;
+  private @Nullable String violation;
 
   /**
    * Records a violation. Only the first one is kept.
    */
-  final void violated(String how) {
-    if (wrong == null) {
-      wrong = how;
+  final void recordViolation(String description) {
+    if (violation == null) {
+      violation = description;
     }
   }
 
   /**
    * Returns the description of the first violation, or null if there is none.
    */
-  public final @Nullable String wrong() {
-    return wrong;
+  public final @Nullable String violation() {
+    return violation;
   }
 
   /**
    * Returns the name under which a violation is reported.
    */
-  public final String title() {
+  public final String name() {
     return getClass().getSimpleName();
   }
 }

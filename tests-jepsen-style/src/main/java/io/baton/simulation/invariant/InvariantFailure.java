@@ -9,8 +9,8 @@ public final class InvariantFailure extends RuntimeException {
   private final String invariant;
   private final long atNanos;
 
-  public InvariantFailure(String invariant, long atNanos, String what) {
-    super(what);
+  public InvariantFailure(String invariant, long atNanos, String message) {
+    super(message);
     this.invariant = invariant;
     this.atNanos = atNanos;
   }

@@ -14,37 +14,37 @@ public final class IsolatedLeaderStepsDown extends Invariant {
   /**
    * The time allowed for the step-down. It is measured from the last response of a majority, or from the last commit if the leader's own disk was slower than the responses. It consists of two ticks until a round is in flight (a tick that already had a round does not add one), the election timeout that the round must exceed, one tick to detect that, and a margin for a slow clock.
    */
-  private static final long BOUND = (2 * 100 + 600 + 100 + 20) * SimScheduler.MILLI;
+  private static final long BOUND_NANOS = (2 * 100 + 600 + 100 + 20) * SimScheduler.MILLI;
 
   /**
    * The minimum interval between two step-downs of the same coordinator.
    */
-  private static final long ONCE_A = SimScheduler.SECOND;
+  private static final long STEP_DOWN_INTERVAL_NANOS = SimScheduler.SECOND;
 
-  private final Map<SimCoordinator, Long> ableSince = new HashMap<>();
+  private final Map<SimCoordinator, Long> measuredFrom = new HashMap<>();
 
   /**
    * Records that a leader has become ready.
    */
-  public void ready(SimCoordinator leader, long now) {
-    ableSince.put(leader, now + ONCE_A - BOUND);
+  public void onLeaderReady(SimCoordinator leader, long now) {
+    measuredFrom.put(leader, now + STEP_DOWN_INTERVAL_NANOS - BOUND_NANOS);
   }
 
   /**
    * Checks one coordinator. Called periodically.
    */
-  public void look(SimCoordinator each, SimulatedCluster world) {
-    long now = world.scheduler().now();
-    if (!each.life().running() || !each.isReady() || each.state().sessions().isEmpty()) {
-      ableSince.put(each, now);
+  public void check(SimCoordinator coordinator, SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
+    if (!coordinator.process().isRunning() || !coordinator.isReady() || coordinator.state().sessions().isEmpty()) {
+      measuredFrom.put(coordinator, now);
       return;
     }
-    long last = each.raft().lastSuccessAt();
-    long deaf = now - Math.max(last, ableSince.getOrDefault(each, 0L));
-    world.covered(CoverageCase.DEAF_LEADER, deaf > BOUND / 2);
-    if (deaf > BOUND && world.withinDrift()) {
-      violated(
-          each.id() + " is still the leader, although no majority has responded for " + deaf / SimScheduler.MILLI + " ms");
+    long lastSuccess = coordinator.raft().lastSuccessAt();
+    long isolatedNanos = now - Math.max(lastSuccess, measuredFrom.getOrDefault(coordinator, 0L));
+    cluster.recordCase(CoverageCase.DEAF_LEADER, isolatedNanos > BOUND_NANOS / 2);
+    if (isolatedNanos > BOUND_NANOS && cluster.isWithinDriftBound()) {
+      recordViolation(
+          coordinator.id() + " is still the leader, although no majority has responded for " + isolatedNanos / SimScheduler.MILLI + " ms");
     }
   }
 }

@@ -17,24 +17,24 @@ public final class LocksAreHeldOnce extends Invariant {
   /**
    * Checks an agent that has just processed an input. Only then can a claim become valid or be extended.
    */
-  public void look(SimAgent agent, SimulatedCluster world) {
-    for (LockClaim ours : agent.locks().beliefs()) {
+  public void check(SimAgent agent, SimulatedCluster cluster) {
+    for (LockClaim ours : agent.locks().validClaims()) {
       String lock = ours.terms().name() + " of " + agent.group();
-      List<LockClaim> all =
-          world.agents().stream()
+      List<LockClaim> holders =
+          cluster.agents().stream()
               .filter(other -> other.group().equals(agent.group()))
-              .flatMap(other -> other.locks().beliefs().stream())
+              .flatMap(other -> other.locks().validClaims().stream())
               .filter(theirs -> theirs.terms().name().equals(ours.terms().name()))
               .toList();
-      world.covered(CoverageCase.LOCK_SHARED, all.size() > 1);
+      cluster.recordCase(CoverageCase.LOCK_SHARED, holders.size() > 1);
       long newest = highest.merge(lock, ours.epoch(), Math::max);
-      if (!world.promisesOneHolder(agent.group())) {
+      if (!cluster.guaranteesOneHolder(agent.group())) {
         continue;
       }
-      if (all.stream().anyMatch(each -> each.terms().permits() < all.size())) {
-        violated(lock + " has too many holders, with epochs " + all.stream().map(LockClaim::epoch).toList());
+      if (holders.stream().anyMatch(each -> each.terms().permits() < holders.size())) {
+        recordViolation(lock + " has too many holders, with epochs " + holders.stream().map(LockClaim::epoch).toList());
       } else if (ours.terms().permits() == 1 && ours.epoch() < newest) {
-        violated(agent.id() + " holds " + lock + " under epoch " + ours.epoch() + ", after it was held under epoch " + newest);
+        recordViolation(agent.id() + " holds " + lock + " under epoch " + ours.epoch() + ", after it was held under epoch " + newest);
       }
     }
   }

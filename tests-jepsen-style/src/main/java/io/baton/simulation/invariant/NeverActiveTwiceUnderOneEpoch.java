@@ -11,9 +11,9 @@ import java.util.Set;
 public final class NeverActiveTwiceUnderOneEpoch extends Invariant {
   private final Set<Long> started = new HashSet<>();
 
-  public void started(SimAgent agent, LeaseLifecycle tenure) {
-    if (!started.add(tenure.epoch())) {
-      violated(agent.id() + " starts epoch " + tenure.epoch() + ", which was started before");
+  public void started(SimAgent agent, LeaseLifecycle lifecycle) {
+    if (!started.add(lifecycle.epoch())) {
+      recordViolation(agent.id() + " starts epoch " + lifecycle.epoch() + ", which was started before");
     }
   }
 }

@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
  * Checks that a new leader gives live agents time to reconnect before it expires their sessions (protocol rule 9).
  */
 public final class NewLeaderGivesGrace extends Invariant {
-  private static final double CLOCKS_DIFFER = 0.97;
+  private static final double CLOCK_TOLERANCE = 0.97;
 
   private final Map<SimCoordinator, Long> readyAt = new HashMap<>();
 
-  public void ready(SimCoordinator leader, long now) {
+  public void onLeaderReady(SimCoordinator leader, long now) {
     readyAt.put(leader, now);
   }
 
-  public void proposed(
+  public void onProposal(
       SimCoordinator leader,
       LeaderCommand.Expire expiry,
       @Nullable Group group,
-      SimulatedCluster world) {
+      SimulatedCluster cluster) {
     // An expiry that was decided under an earlier spec used that spec's grace period, and is
     // rejected when it is applied.
     if (group == null || group.info().specRevision() != expiry.specRevision()) {
       return;
     }
     long ttl = group.info().spec().ttlMillis() * SimScheduler.MILLI;
-    long grace = KeepaliveInterval.grace(group.info().spec());
-    long led = world.scheduler().now() - readyAt.getOrDefault(leader, 0L);
-    world.covered(CoverageCase.EXPIRED_AFTER_GRACE, led < 2 * ttl);
-    if (led < grace * CLOCKS_DIFFER && world.withinDrift()) {
-      violated(
-          leader.id() + " proposed to expire session " + expiry.session() + " only " + led / SimScheduler.MILLI + " ms after it became leader");
+    long grace = KeepaliveInterval.graceNanos(group.info().spec());
+    long leaderForNanos = cluster.scheduler().now() - readyAt.getOrDefault(leader, 0L);
+    cluster.recordCase(CoverageCase.EXPIRED_AFTER_GRACE, leaderForNanos < 2 * ttl);
+    if (leaderForNanos < grace * CLOCK_TOLERANCE && cluster.isWithinDriftBound()) {
+      recordViolation(
+          leader.id() + " proposed to expire session " + expiry.session() + " only " + leaderForNanos / SimScheduler.MILLI + " ms after it became leader");
     }
   }
 }

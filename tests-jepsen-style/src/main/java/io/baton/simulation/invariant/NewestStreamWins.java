@@ -10,31 +10,31 @@ import java.util.Map;
  * Checks that only the newest stream of a session counts (protocol rule 13). Within a term, a leader never returns to an older stream, and an agent never treats a lease as lost while it is still assigned.
  */
 public final class NewestStreamWins extends Invariant {
-  private record Ends(SimProcess coordinator, long term, SimProcess agent, long session) {}
+  private record SessionKey(SimProcess coordinator, long term, SimProcess agent, long session) {}
 
-  private final Map<Ends, Long> newest = new HashMap<>();
+  private final Map<SessionKey, Long> newest = new HashMap<>();
 
   /**
    * Checks an agent that has stopped being active.
-   * @param stands whether the agent treated the lease as lost although it is neither ended nor revoked
+   * @param wronglyLost whether the agent treated the lease as lost although it is neither ended nor revoked
    */
-  public void lost(SimAgent agent, long epoch, boolean stands) {
-    if (stands) {
-      violated(agent.id() + " treats epoch " + epoch + " as lost, but still holds it");
+  public void onPassive(SimAgent agent, long epoch, boolean wronglyLost) {
+    if (wronglyLost) {
+      recordViolation(agent.id() + " treats epoch " + epoch + " as lost, but still holds it");
     }
   }
 
-  public void welcomed(
+  public void onStreamAccepted(
       SimCoordinator coordinator,
-      SimProcess coordinatorLife,
+      SimProcess coordinatorProcess,
       SimAgent agent,
-      SimProcess life,
+      SimProcess agentProcess,
       long session,
       long number) {
     Long before =
-        newest.put(new Ends(coordinatorLife, coordinator.raft().term(), life, session), number);
+        newest.put(new SessionKey(coordinatorProcess, coordinator.raft().term(), agentProcess, session), number);
     if (before != null && before > number) {
-      violated(
+      recordViolation(
           coordinator.id() + " accepted stream " + number + " of " + agent.id() + " after stream " + before);
     }
   }

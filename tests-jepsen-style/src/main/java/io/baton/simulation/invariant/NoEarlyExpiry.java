@@ -22,35 +22,35 @@ public final class NoEarlyExpiry extends Invariant {
   /**
    * The tolerance for clocks, which run up to 0.5% fast. The keepalive interval has no drift bound of its own.
    */
-  private static final double FAST = 0.99;
+  private static final double CLOCK_TOLERANCE = 0.99;
 
-  private final TrueRenewalTimes notes;
+  private final TrueRenewalTimes renewalTimes;
 
   /** The revision of each group's spec at the last takeover, by leader and group. */
   private final Map<String, Long> specs = new HashMap<>();
 
-  public NoEarlyExpiry(TrueRenewalTimes notes) {
-    this.notes = notes;
+  public NoEarlyExpiry(TrueRenewalTimes renewalTimes) {
+    this.renewalTimes = renewalTimes;
   }
 
   /**
    * Checks a command that a leader adds to a round.
    * @param readyAt the time at which the leader became ready
    */
-  public void proposed(
+  public void onProposal(
       SimCoordinator leader,
       Command command,
       ClusterState state,
       long readyAt,
-      SimulatedCluster world) {
-    if (!world.withinDrift()) {
+      SimulatedCluster cluster) {
+    if (!cluster.isWithinDriftBound()) {
       return;
     }
     if (command instanceof LeaderCommand.Expire expire) {
       Group group = state.group(expire.group());
       if (group != null && group.info().specRevision() == expire.specRevision()) {
         long ttl = group.info().spec().ttlMillis() * SimScheduler.MILLI;
-        judge(leader, "expired", expire.session(), expire.renewalNumber(), 0, ttl, world);
+        checkElapsed(leader, "expired", expire.session(), expire.renewalNumber(), 0, ttl, cluster);
       }
     } else if (command instanceof LeaderCommand.Takeover takeover) {
       Session session = state.session(takeover.session());
@@ -61,14 +61,14 @@ public final class NoEarlyExpiry extends Invariant {
             group == null || isNewSpec(leader, group)
                 ? 0
                 : KeepaliveInterval.nanos(group.info().spec());
-        judge(
+        checkElapsed(
             leader,
             "superseded",
             takeover.session(),
             takeover.renewalNumber(),
             readyAt,
             2 * interval,
-            world);
+            cluster);
       }
     }
   }
@@ -82,25 +82,25 @@ public final class NoEarlyExpiry extends Invariant {
     return before == null || before != revision;
   }
 
-  private void judge(
+  private void checkElapsed(
       SimCoordinator leader,
-      String what,
+      String action,
       long session,
       long renewalNumber,
       long notBefore,
-      long due,
-      SimulatedCluster world) {
-    TrueRenewalTimes.Note note = notes.of(leader, session);
-    if (note.number() > renewalNumber) {
+      long requiredNanos,
+      SimulatedCluster cluster) {
+    TrueRenewalTimes.AppliedRenewal renewal = renewalTimes.of(leader, session);
+    if (renewal.number() > renewalNumber) {
       return;
     }
-    long now = world.scheduler().now();
-    long lost = Math.max(0, notes.lost(leader) - note.lost() - SimulatedCluster.LOOK_EVERY);
-    world.covered(CoverageCase.VERDICT_AFTER_LOST_TIME, lost > SimScheduler.SECOND / 2);
-    long counted = Math.min(now - note.at() - lost, now - notBefore);
-    if (counted < due * FAST) {
-      violated(
-          leader.id() + " proposed that session " + session + " be " + what + " after " + counted / SimScheduler.MILLI + " ms of lease time, but must wait " + due / SimScheduler.MILLI + " ms");
+    long now = cluster.scheduler().now();
+    long lost = Math.max(0, renewalTimes.stalledNanos(leader) - renewal.stalledNanos() - SimulatedCluster.CHECK_INTERVAL_NANOS);
+    cluster.recordCase(CoverageCase.VERDICT_AFTER_LOST_TIME, lost > SimScheduler.SECOND / 2);
+    long elapsedNanos = Math.min(now - renewal.at() - lost, now - notBefore);
+    if (elapsedNanos < requiredNanos * CLOCK_TOLERANCE) {
+      recordViolation(
+          leader.id() + " proposed that session " + session + " be " + action + " after " + elapsedNanos / SimScheduler.MILLI + " ms of lease time, but must wait " + requiredNanos / SimScheduler.MILLI + " ms");
     }
   }
 }

@@ -10,7 +10,7 @@ public final class NothingAcknowledgedIsLost extends Invariant {
     return newest;
   }
 
-  public void answered(long revision) {
+  public void onAcknowledged(long revision) {
     newest = Math.max(newest, revision);
   }
 
@@ -18,10 +18,10 @@ public final class NothingAcknowledgedIsLost extends Invariant {
    * Checks the result of a read.
    * @param atLeast the newest acknowledged revision when the read began
    */
-  public void read(String by, long atLeast, long revision) {
+  public void onRead(String coordinatorId, long atLeast, long revision) {
     if (revision < atLeast) {
-      violated(by + " read revision " + revision + " although revision " + atLeast + " had been acknowledged");
+      recordViolation(coordinatorId + " read revision " + revision + " although revision " + atLeast + " had been acknowledged");
     }
-    answered(revision);
+    onAcknowledged(revision);
   }
 }

@@ -15,26 +15,26 @@ public final class OldAgentsAreRevoked extends Invariant {
    * Checks the start of a move.
    * @param agentLevel the feature level that the holder's version supports
    */
-  public void moved(
+  public void onMoveStarted(
       HistoryEvent event,
       LeaseHistory lease,
       int agentLevel,
       int clusterLevel,
-      SimulatedCluster world) {
+      SimulatedCluster cluster) {
     boolean requested = event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED;
     if (requested && Math.min(agentLevel, clusterLevel) < FeatureLevel.THIRD) {
-      violated(
+      recordViolation(
           "a release of %s is requested, but its agent is at level %d and the cluster at %d"
               .formatted(lease, agentLevel, clusterLevel));
     }
     if (!requested && LeaseMoveClassifier.isPlanned(event.cause())) {
       boolean raised = clusterLevel >= FeatureLevel.THIRD;
       boolean current = agentLevel >= FeatureLevel.THIRD;
-      world.covered(CoverageCase.FIRST_AGENT_REVOKED, raised && agentLevel == FeatureLevel.FIRST);
-      world.covered(CoverageCase.SECOND_AGENT_REVOKED, raised && agentLevel == FeatureLevel.SECOND);
-      world.covered(
+      cluster.recordCase(CoverageCase.FIRST_AGENT_REVOKED, raised && agentLevel == FeatureLevel.FIRST);
+      cluster.recordCase(CoverageCase.SECOND_AGENT_REVOKED, raised && agentLevel == FeatureLevel.SECOND);
+      cluster.recordCase(
           CoverageCase.REVOKED_AT_FIRST_LEVEL, current && clusterLevel == FeatureLevel.FIRST);
-      world.covered(
+      cluster.recordCase(
           CoverageCase.REVOKED_AT_SECOND_LEVEL, current && clusterLevel == FeatureLevel.SECOND);
     }
   }

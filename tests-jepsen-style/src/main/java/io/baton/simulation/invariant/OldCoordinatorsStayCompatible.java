@@ -13,15 +13,15 @@ import io.baton.simulation.node.SimCoordinator;
 public final class OldCoordinatorsStayCompatible extends Invariant {
   /**
    * Checks a round that a coordinator is about to apply.
-   * @param known the highest feature level that the coordinator supports
+   * @param supportedLevel the highest feature level that the coordinator supports
    */
-  public void applying(SimCoordinator coordinator, int known, Round round) {
-    if (round.level() > known) {
-      violated(coordinator.id() + " supports level " + known + " but received a round of level " + round.level());
+  public void checkRound(SimCoordinator coordinator, int supportedLevel, Round round) {
+    if (round.level() > supportedLevel) {
+      recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received a round of level " + round.level());
     }
     for (CommandRequest request : round.requests()) {
-      if (levelOf(request.command()) > known) {
-        violated(coordinator.id() + " supports level " + known + " but received " + request.command());
+      if (levelOf(request.command()) > supportedLevel) {
+        recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received " + request.command());
       }
     }
   }
@@ -29,9 +29,9 @@ public final class OldCoordinatorsStayCompatible extends Invariant {
   /**
    * Checks a snapshot that a coordinator has received from the leader.
    */
-  public void installing(SimCoordinator coordinator, int known, ClusterState state) {
-    if (state.cluster().featureLevel() > known) {
-      violated(coordinator.id() + " supports level " + known + " but received a snapshot of a higher level");
+  public void checkSnapshot(SimCoordinator coordinator, int supportedLevel, ClusterState state) {
+    if (state.cluster().featureLevel() > supportedLevel) {
+      recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received a snapshot of a higher level");
     }
   }
 

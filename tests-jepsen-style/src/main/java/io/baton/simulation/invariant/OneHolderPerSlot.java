@@ -15,47 +15,47 @@ public final class OneHolderPerSlot extends Invariant {
   /**
    * Checks an agent that has just processed an input. Only then can a lease become valid or be extended.
    */
-  public void look(SimAgent agent, SimulatedCluster world) {
-    List<LeaseLifecycle> ours = agent.beliefs();
+  public void check(SimAgent agent, SimulatedCluster cluster) {
+    List<LeaseLifecycle> ours = agent.validLeases();
     if (ours.isEmpty()) {
       return;
     }
-    for (SimAgent other : world.agents()) {
-      List<LeaseLifecycle> theirs = other == agent ? List.of() : other.beliefs();
-      for (LeaseLifecycle one : ours) {
-        for (LeaseLifecycle another : theirs) {
-          if (another.slot() == one.slot() && another.group().equals(one.group())) {
-            overlap(agent, one, other, another, world);
+    for (SimAgent other : cluster.agents()) {
+      List<LeaseLifecycle> theirs = other == agent ? List.of() : other.validLeases();
+      for (LeaseLifecycle ourLease : ours) {
+        for (LeaseLifecycle theirLease : theirs) {
+          if (theirLease.slot() == ourLease.slot() && theirLease.group().equals(ourLease.group())) {
+            onOverlap(agent, ourLease, other, theirLease, cluster);
           }
         }
       }
     }
   }
 
-  private void overlap(
+  private void onOverlap(
       SimAgent agent,
-      LeaseLifecycle tenure,
+      LeaseLifecycle lifecycle,
       SimAgent other,
       LeaseLifecycle theirs,
-      SimulatedCluster world) {
-    long newer = Math.max(tenure.epoch(), theirs.epoch());
+      SimulatedCluster cluster) {
+    long newer = Math.max(lifecycle.epoch(), theirs.epoch());
     if (newer != lastOverlap) {
       lastOverlap = newer;
-      world.covered(CoverageCase.OVERLAP);
+      cluster.recordCase(CoverageCase.OVERLAP);
     }
-    if (world.promisesOneHolder(tenure.group())) {
-      violated(
+    if (cluster.guaranteesOneHolder(lifecycle.group())) {
+      recordViolation(
           other.id()
               + " under epoch "
               + theirs.epoch()
               + " and "
               + agent.id()
               + " under epoch "
-              + tenure.epoch()
+              + lifecycle.epoch()
               + " are both active for "
-              + tenure.group()
+              + lifecycle.group()
               + " slot "
-              + tenure.slot());
+              + lifecycle.slot());
     }
   }
 }

@@ -11,13 +11,13 @@ public final class OnlyLaterKeepalivesConfirm extends Invariant {
    * Checks an agent that has just processed an input.
    * @param limit the latest allowed end of its leases on its own clock, or {@code Long.MAX_VALUE} if no suspension awaits confirmation
    */
-  public void look(SimAgent agent, long limit) {
+  public void check(SimAgent agent, long limit) {
     if (limit == Long.MAX_VALUE) {
       return;
     }
-    for (LeaseLifecycle tenure : agent.beliefs()) {
-      if (agent.endOf(tenure) > limit) {
-        violated(
+    for (LeaseLifecycle lifecycle : agent.validLeases()) {
+      if (agent.endOf(lifecycle) > limit) {
+        recordViolation(
             agent.id() + " extended a lease after a suspension, although no later keepalive was acknowledged");
       }
     }

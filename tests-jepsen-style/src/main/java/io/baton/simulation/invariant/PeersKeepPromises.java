@@ -27,7 +27,7 @@ public final class PeersKeepPromises extends Invariant {
   /**
    * Updates the peer lists from a history event when it is first applied.
    */
-  public void happened(HistoryEvent event, @Nullable PeerAgreement agreement) {
+  public void onEvent(HistoryEvent event, @Nullable PeerAgreement agreement) {
     if (event.type() == HistoryEvent.Type.PEERS_ACKNOWLEDGED) {
       peers.put(
           event.epoch(),
@@ -37,19 +37,19 @@ public final class PeersKeepPromises extends Invariant {
     } else if (event.type() == HistoryEvent.Type.PEER_SUCCEEDED && agreement != null) {
       peers.computeIfPresent(
           agreement.epoch(),
-          (epoch, before) -> succeeded(epoch, before, agreement.acknowledged().peers()));
+          (epoch, before) -> inheritPromises(epoch, before, agreement.acknowledged().peers()));
     }
   }
 
   /**
    * Transfers the promises of dead processes to their successors in the peer list, and returns the new list.
    */
-  private List<Peer> succeeded(long epoch, List<Peer> before, List<Peer> after) {
+  private List<Peer> inheritPromises(long epoch, List<Peer> before, List<Peer> after) {
     for (Peer next : after) {
       for (Peer dead : before) {
         if (next.member().equals(dead.member())) {
-          long word = promisedUntil.getOrDefault(key(epoch, dead), 0L);
-          promisedUntil.merge(key(epoch, next), word, Math::max);
+          long promiseEnd = promisedUntil.getOrDefault(key(epoch, dead), 0L);
+          promisedUntil.merge(key(epoch, next), promiseEnd, Math::max);
         }
       }
     }
@@ -59,13 +59,13 @@ public final class PeersKeepPromises extends Invariant {
   /**
    * Records a peer's response to a promise request.
    */
-  public void answered(
-      SimProcess peer, PromiseRequest ask, PromiseResponse promise, SimulatedCluster world) {
-    world.covered(promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
+  public void onResponse(
+      SimProcess peer, PromiseRequest request, PromiseResponse promise, SimulatedCluster cluster) {
+    cluster.recordCase(promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
     if (promise.millis() > 0) {
-      long until = world.scheduler().now() + promise.millis() * SimScheduler.MILLI;
+      long until = cluster.scheduler().now() + promise.millis() * SimScheduler.MILLI;
       boundUntil.put(peer, until);
-      promisedUntil.put(key(ask.epoch(), ask.peer(), ask.incarnation()), until);
+      promisedUntil.put(key(request.epoch(), request.peer(), request.incarnation()), until);
     }
   }
 
@@ -80,17 +80,17 @@ public final class PeersKeepPromises extends Invariant {
   /**
    * Checks an agent that is becoming active.
    */
-  public void started(SimAgent agent, LeaseLifecycle tenure, SimulatedCluster world) {
-    if (world.withinDrift()
-        && world.scheduler().now() < boundUntil.getOrDefault(agent.life(), 0L)) {
-      violated(agent.id() + " started epoch " + tenure.epoch() + " although it had promised not to become active");
+  public void onActive(SimAgent agent, LeaseLifecycle lifecycle, SimulatedCluster cluster) {
+    if (cluster.isWithinDriftBound()
+        && cluster.scheduler().now() < boundUntil.getOrDefault(agent.process(), 0L)) {
+      recordViolation(agent.id() + " started epoch " + lifecycle.epoch() + " although it had promised not to become active");
     }
   }
 
   /**
    * Returns whether all acknowledged peers of the epoch's holder have given promises that last until the given time.
    */
-  boolean carry(long epoch, long until) {
+  boolean isCoveredByPromises(long epoch, long until) {
     List<Peer> all = peers.getOrDefault(epoch, List.of());
     return !all.isEmpty()
         && all.stream().allMatch(p -> until <= promisedUntil.getOrDefault(key(epoch, p), 0L));

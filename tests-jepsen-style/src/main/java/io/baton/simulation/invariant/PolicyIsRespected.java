@@ -31,7 +31,7 @@ public final class PolicyIsRespected extends Invariant {
    * @param spec the spec of the event's group
    * @param host the host of the event's member
    */
-  public void happened(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster world) {
+  public void onEvent(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster cluster) {
     String group = event.group();
     SimSlot slot = new SimSlot(group, event.slot());
     switch (event.type()) {
@@ -43,47 +43,47 @@ public final class PolicyIsRespected extends Invariant {
       case GROUP_RESUMED, CLUSTER_RESUMED -> paused.remove(group);
       case GROUP_FLAPPING -> {
         flapping.add(group);
-        world.covered(CoverageCase.FLAPPED);
+        cluster.recordCase(CoverageCase.FLAPPED);
       }
-      case FAILOVER_WITHHELD -> world.covered(CoverageCase.DECISION_WITHHELD);
+      case FAILOVER_WITHHELD -> cluster.recordCase(CoverageCase.DECISION_WITHHELD);
       case GROUP_ACKNOWLEDGED -> flapping.remove(group);
-      case GROUP_REMOVED -> removed(group);
-      case LEASE_GRANTED -> granted(event, slot, spec, host, world);
+      case GROUP_REMOVED -> onGroupRemoved(group);
+      case LEASE_GRANTED -> checkGrant(event, slot, spec, host, cluster);
       case LEASE_ENDED -> holders.remove(slot);
       default -> {}
     }
-    unfinished.happened(event);
+    unfinished.onEvent(event);
   }
 
-  private void removed(String group) {
+  private void onGroupRemoved(String group) {
     drained.removeIf(member -> member.startsWith(group + "/"));
     paused.remove(group);
     flapping.remove(group);
   }
 
-  private void granted(
-      HistoryEvent event, SimSlot slot, GroupSpec spec, String host, SimulatedCluster world) {
+  private void checkGrant(
+      HistoryEvent event, SimSlot slot, GroupSpec spec, String host, SimulatedCluster cluster) {
     String to = event.member();
     boolean regained =
         event.cause() == Cause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
     if (!regained && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
-      violated(slot + " was granted to " + to + ", which is drained");
+      recordViolation(slot + " was granted to " + to + ", which is drained");
     }
-    boolean second =
+    boolean holdsAnother =
         holders.entrySet().stream()
             .anyMatch(
                 e -> e.getKey().group().equals(slot.group()) && e.getValue() == event.session());
-    if (spec.mode() != GroupMode.SHARDED && second) {
-      violated(slot + " was granted to " + to + ", which holds another slot");
+    if (spec.mode() != GroupMode.SHARDED && holdsAnother) {
+      recordViolation(slot + " was granted to " + to + ", which holds another slot");
     }
     String reason = reasonToWait(event, slot, spec);
     boolean approved = unfinished.isApproved(slot);
-    boolean goesOn = unfinished.before(slot) == PendingHandovers.Why.UNDER_WAY;
-    if (!approved && !goesOn && !reason.isEmpty()) {
-      violated(slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);
+    boolean continuesHandover = unfinished.pending(slot) == PendingHandovers.Reason.UNDER_WAY;
+    if (!approved && !continuesHandover && !reason.isEmpty()) {
+      recordViolation(slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);
     }
-    world.covered(CoverageCase.GRANTED_BY_OPERATOR, approved);
-    world.covered(
+    cluster.recordCase(CoverageCase.GRANTED_BY_OPERATOR, approved);
+    cluster.recordCase(
         CoverageCase.FORMER_HOLDER_BACK, event.member().equals(event.details().get("previous")));
     holders.put(slot, event.session());
   }

@@ -19,48 +19,48 @@ public final class ReleasesEndInTime extends Invariant {
   /**
    * The tolerance for both drift bounds, and for lease time that the leader loses to an occasional slow round.
    */
-  private static final double SLOW = 1.05;
+  private static final double CLOCK_TOLERANCE = 1.05;
 
   /**
    * The allowance for ticks, and for rounds on slow disks and links.
    */
-  private static final long SLACK = 2 * SimScheduler.SECOND;
+  private static final long SLACK_NANOS = 2 * SimScheduler.SECOND;
 
   /**
    * Checks a lease that is neither revoked nor ended. Called ten times a second.
    */
-  public void look(
+  public void check(
       LeaseHistory lease,
       GroupSpec spec,
       long specChangedAt,
       HealthTracker health,
-      SimulatedCluster world) {
+      SimulatedCluster cluster) {
     Cause release = lease.release;
     long from =
         Math.max(
             Math.max(lease.changedAt, specChangedAt),
-            Math.max(health.wellSince(), health.readyAt()));
-    long heard = Math.max(from, health.servedSince(lease.session));
-    long now = world.scheduler().now();
+            Math.max(health.healthySince(), health.readyAt()));
+    long connectedSince = Math.max(from, health.connectedSince(lease.session));
+    long now = cluster.scheduler().now();
     long demote = spec.demoteMillis() * SimScheduler.MILLI;
     if (release == null) {
       LeaseWork work = lease.work;
       if (work != null
           && !work.isGivenUp()
-          && work.tenure.isReleaseRequested()
-          && now - heard > SLACK + KeepaliveInterval.nanos(spec)) {
-        violated(lease + " admits no work, but no release is pending");
+          && work.lifecycle.isReleaseRequested()
+          && now - connectedSince > SLACK_NANOS + KeepaliveInterval.nanos(spec)) {
+        recordViolation(lease + " admits no work, but no release is pending");
       }
     } else if (!GracefulRelease.isVoluntary(release)) {
-      if (now - from > demote * SLOW + SLACK) {
-        violated(
+      if (now - from > demote * CLOCK_TOLERANCE + SLACK_NANOS) {
+        recordViolation(
             "the release (%s) of %s is still pending after %d ms"
                 .formatted(release, lease, (now - from) / SimScheduler.MILLI));
       }
-    } else if (now - heard > ownDeadline(lease, demote) * SLOW + SLACK) {
-      violated(
+    } else if (now - connectedSince > ownDeadline(lease, demote) * CLOCK_TOLERANCE + SLACK_NANOS) {
+      recordViolation(
           "the holder is still releasing (%s) %s after %d ms"
-              .formatted(release, lease, (now - heard) / SimScheduler.MILLI));
+              .formatted(release, lease, (now - connectedSince) / SimScheduler.MILLI));
     }
   }
 

@@ -14,15 +14,15 @@ import java.util.Objects;
  * Checks that coordinators that have applied the same entries have the same state, including renewal numbers, and the same history.
  */
 public final class ReplicasAgree extends Invariant {
-  private static final int EVERY = 128;
+  private static final int COMPARE_EVERY_ENTRIES = 128;
 
   private final SimHistory history;
-  private final Map<Long, List<Entity>> images = new HashMap<>();
+  private final Map<Long, List<Entity>> snapshots = new HashMap<>();
 
   /**
    * The revision at the start of the run. The history up to it is seeded identically on all coordinators.
    */
-  private long begun;
+  private long initialRevision;
 
   public ReplicasAgree(SimHistory history) {
     this.history = history;
@@ -32,41 +32,41 @@ public final class ReplicasAgree extends Invariant {
    * Checks a coordinator that has applied an entry.
    * @param before the coordinator's revision before the entry
    */
-  public void applied(SimCoordinator coordinator, long before) {
-    if (begun == 0) {
-      begun = before;
+  public void onEntryApplied(SimCoordinator coordinator, long before) {
+    if (initialRevision == 0) {
+      initialRevision = before;
     }
     if (coordinator.state().revision() > before) {
       compare(coordinator, before, coordinator.state().revision());
     }
     long index = coordinator.applied();
-    if (index % EVERY != 0) {
+    if (index % COMPARE_EVERY_ENTRIES != 0) {
       return;
     }
-    List<Entity> image = coordinator.state().entities().toList();
-    List<Entity> first = images.putIfAbsent(index, image);
-    if (first != null && !first.equals(image)) {
-      violated(coordinator.id() + " differs from the others at entry " + index);
+    List<Entity> snapshot = coordinator.state().entities().toList();
+    List<Entity> first = snapshots.putIfAbsent(index, snapshot);
+    if (first != null && !first.equals(snapshot)) {
+      recordViolation(coordinator.id() + " differs from the others at entry " + index);
     }
-    images.remove(index - 1_000L * EVERY);
+    snapshots.remove(index - 1_000L * COMPARE_EVERY_ENTRIES);
   }
 
   /**
    * Checks at the end of the run that the coordinator has all retained events up to {@code revision}.
    */
-  public void settled(SimCoordinator coordinator, long revision) {
+  public void checkAtEnd(SimCoordinator coordinator, long revision) {
     long floor = coordinator.state().revision() - StateLimits.EVENTS_KEPT;
-    compare(coordinator, Math.max(begun, floor), revision);
+    compare(coordinator, Math.max(initialRevision, floor), revision);
   }
 
   private void compare(SimCoordinator coordinator, long after, long revision) {
     List<HistoryEvent> events = coordinator.events(after + 1);
     for (long at = after + 1; at <= revision; at++) {
-      int place = (int) (at - after - 1);
-      HistoryEvent own = place < events.size() ? events.get(place) : null;
+      int offset = (int) (at - after - 1);
+      HistoryEvent own = offset < events.size() ? events.get(offset) : null;
       HistoryEvent first = history.event(at);
       if (!Objects.equals(own, first)) {
-        violated(coordinator.id() + " recorded " + own + ", but the first coordinator recorded " + first);
+        recordViolation(coordinator.id() + " recorded " + own + ", but the first coordinator recorded " + first);
       }
     }
   }

@@ -10,11 +10,11 @@ public final class RevisionHasNoGaps extends Invariant {
   /**
    * Checks a batch of events, and returns the next expected revision.
    */
-  public long delivered(long next, List<HistoryEvent> events) {
+  public long onDelivered(long next, List<HistoryEvent> events) {
     long expected = next;
     for (HistoryEvent event : events) {
       if (event.revision() != expected) {
-        violated("a watcher expected revision " + expected + " but received " + event.revision());
+        recordViolation("a watcher expected revision " + expected + " but received " + event.revision());
       }
       expected = event.revision() + 1;
     }

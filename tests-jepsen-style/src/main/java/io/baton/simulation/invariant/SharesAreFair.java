@@ -23,14 +23,14 @@ public final class SharesAreFair {
   /**
    * Returns a description of a member with too many or too few slots, or null if the shares are fair or the group does not guarantee fair shares.
    */
-  public static @Nullable String wrong(Group group) {
+  public static @Nullable String findViolation(Group group) {
     GroupSpec spec = group.info().spec();
     Preference preference = spec.preference();
-    boolean promised =
+    boolean guaranteed =
         spec.mode() == GroupMode.SHARDED
             && spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
             && preference.maxLag() == Preference.ANY_LAG;
-    if (!promised) {
+    if (!guaranteed) {
       return null;
     }
     Map<String, Integer> held = new HashMap<>();
@@ -53,17 +53,17 @@ public final class SharesAreFair {
     for (Member member : unwanted) {
       shared -= held.getOrDefault(member.id(), 0);
     }
-    return unfair(wanted, preference, held, shared);
+    return findUnfairShare(wanted, preference, held, shared);
   }
 
-  private static @Nullable String unfair(
+  private static @Nullable String findUnfairShare(
       List<Member> members, Preference preference, Map<String, Integer> held, int shared) {
     double weights = members.stream().mapToInt(preference::weight).sum();
     for (Member member : members) {
       double share = shared * preference.weight(member) / weights;
-      int has = held.getOrDefault(member.id(), 0);
-      if (Math.abs(has - share) >= 1) {
-        return member.id() + " has " + has + " slots, but its share is " + share;
+      int slotCount = held.getOrDefault(member.id(), 0);
+      if (Math.abs(slotCount - share) >= 1) {
+        return member.id() + " has " + slotCount + " slots, but its share is " + share;
       }
     }
     return null;

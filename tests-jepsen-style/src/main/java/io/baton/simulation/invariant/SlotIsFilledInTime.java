@@ -31,14 +31,14 @@ public final class SlotIsFilledInTime extends Invariant {
   /**
    * The factor for the coordinator's drift bound and for a clock that runs 0.5% slow.
    */
-  private static final double EXPIRY = 1.010 / 0.995;
+  private static final double DRIFT_FACTOR = 1.010 / 0.995;
 
   /**
    * The allowance for all other delays: ticks of 100 ms, rounds on slow disks and links during which the lease clock stops, and a leader that defers a mass expiry for one election timeout.
    */
-  private static final long SLACK = 1_500 * SimScheduler.MILLI;
+  private static final long SLACK_NANOS = 1_500 * SimScheduler.MILLI;
 
-  private final TrueRenewalTimes notes;
+  private final TrueRenewalTimes renewalTimes;
   private final Map<Long, Long> grantedAt = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
   private final Map<Long, Long> abortedAt = new HashMap<>();
@@ -46,14 +46,14 @@ public final class SlotIsFilledInTime extends Invariant {
   private final Map<String, Long> servedAt = new HashMap<>();
   private final Map<String, Long> heldBackAt = new HashMap<>();
 
-  public SlotIsFilledInTime(TrueRenewalTimes notes) {
-    this.notes = notes;
+  public SlotIsFilledInTime(TrueRenewalTimes renewalTimes) {
+    this.renewalTimes = renewalTimes;
   }
 
   /**
    * Records a history event when it is first applied.
    */
-  public void happened(HistoryEvent event, long now) {
+  public void onEvent(HistoryEvent event, long now) {
     switch (event.type()) {
       case LEASE_GRANTED -> grantedAt.put(event.epoch(), now);
       case LEASE_REVOKED -> revokedAt.put(event.epoch(), now);
@@ -70,11 +70,11 @@ public final class SlotIsFilledInTime extends Invariant {
   /**
    * Checks one group. Called periodically.
    */
-  public void look(String name, HealthTracker health, SimulatedCluster world) {
-    long now = world.scheduler().now();
+  public void check(String name, HealthTracker health, SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
     SimCoordinator leader = health.leader();
     Group group = leader == null ? null : leader.state().group(name);
-    if (leader == null || group == null || !world.withinDrift()) {
+    if (leader == null || group == null || !cluster.isWithinDriftBound()) {
       filledAt.replaceAll((slot, at) -> slot.group().equals(name) ? Long.valueOf(now) : at);
       servedAt.clear();
       return;
@@ -82,119 +82,119 @@ public final class SlotIsFilledInTime extends Invariant {
     if (!group.info().holds().isEmpty()) {
       heldBackAt.put(name, now);
     }
-    Set<Integer> active = active(name, world);
+    Set<Integer> active = active(name, cluster);
     for (Slot slot : group.slots().values()) {
-      look(slot, active.contains(slot.index()), group, leader, health, world);
+      check(slot, active.contains(slot.index()), group, leader, health, cluster);
     }
     for (Member member : group.members().values()) {
-      look(member, group, leader, health, now);
+      check(member, group, leader, health, now);
     }
   }
 
-  private void look(
+  private void check(
       Slot slot,
       boolean active,
       Group group,
       SimCoordinator leader,
       HealthTracker health,
-      SimulatedCluster world) {
-    long now = world.scheduler().now();
+      SimulatedCluster cluster) {
+    long now = cluster.scheduler().now();
     SimSlot name = new SimSlot(slot.group(), slot.index());
     if (active || (slot.lease() == null && !ExpectedGrants.slot(leader.state(), group, slot))) {
       filledAt.put(name, now);
       return;
     }
-    long begun = Math.max(filledAt.computeIfAbsent(name, n -> now), health.wellSince());
+    long waitingSince = Math.max(filledAt.computeIfAbsent(name, n -> now), health.healthySince());
     Lease lease = slot.lease();
-    long due = lease == null ? begun + SLACK : due(lease, group, begun, leader, health);
-    if (now > due) {
-      violated(
-          name + " has had no active member for " + (now - begun) / SimScheduler.MILLI + " ms, which exceeds the bound by " + (now - due) / SimScheduler.MILLI + " ms: " + slot);
+    long deadline = lease == null ? waitingSince + SLACK_NANOS : deadline(lease, group, waitingSince, leader, health);
+    if (now > deadline) {
+      recordViolation(
+          name + " has had no active member for " + (now - waitingSince) / SimScheduler.MILLI + " ms, which exceeds the bound by " + (now - deadline) / SimScheduler.MILLI + " ms: " + slot);
     }
-    world.covered(
+    cluster.recordCase(
         CoverageCase.SILENT_HOLDER_TIMED,
         lease != null
-            && now - notes.of(leader, lease.session()).at() > expiry(group.info().spec()));
+            && now - renewalTimes.of(leader, lease.session()).at() > expiryNanos(group.info().spec()));
   }
 
   /**
    * Checks a member of a group in which every member gets its own slot.
    */
-  private void look(
+  private void check(
       Member member, Group group, SimCoordinator leader, HealthTracker health, long now) {
     String name = member.group() + "/" + member.id();
     if (!ExpectedGrants.member(leader.state(), group, member)) {
       servedAt.put(name, now);
       return;
     }
-    long begun = Math.max(servedAt.computeIfAbsent(name, n -> now), health.wellSince());
-    if (now > begun + SLACK) {
-      violated(name + " is ready, but has had no slot for " + (now - begun) / SimScheduler.MILLI + " ms");
+    long waitingSince = Math.max(servedAt.computeIfAbsent(name, n -> now), health.healthySince());
+    if (now > waitingSince + SLACK_NANOS) {
+      recordViolation(name + " is ready, but has had no slot for " + (now - waitingSince) / SimScheduler.MILLI + " ms");
     }
   }
 
-  private static Set<Integer> active(String group, SimulatedCluster world) {
+  private static Set<Integer> active(String group, SimulatedCluster cluster) {
     Set<Integer> slots = new HashSet<>();
-    for (SimAgent each : world.agents()) {
-      for (LeaseLifecycle tenure : each.beliefs()) {
-        if (tenure.group().equals(group)) {
-          slots.add(tenure.slot());
+    for (SimAgent each : cluster.agents()) {
+      for (LeaseLifecycle lifecycle : each.validLeases()) {
+        if (lifecycle.group().equals(group)) {
+          slots.add(lifecycle.slot());
         }
       }
     }
     return slots;
   }
 
-  private long due(
-      Lease lease, Group group, long begun, SimCoordinator leader, HealthTracker health) {
+  private long deadline(
+      Lease lease, Group group, long waitingSince, SimCoordinator leader, HealthTracker health) {
     GroupSpec spec = group.info().spec();
     long granted = grantedAt.getOrDefault(lease.epoch(), 0L);
     long held = heldBackAt.getOrDefault(group.info().name(), 0L);
-    long from = Math.max(held, health.wellSince());
-    long renewed = notes.of(leader, lease.session()).at();
-    long silent = Math.max(renewed, from) + expiry(spec);
-    long due = Math.max(silent, health.readyAt() + grace(spec));
-    if (lease.revoked()) {
+    long from = Math.max(held, health.healthySince());
+    long renewed = renewalTimes.of(leader, lease.session()).at();
+    long silent = Math.max(renewed, from) + expiryNanos(spec);
+    long deadline = Math.max(silent, health.readyAt() + graceNanos(spec));
+    if (lease.isRevoked()) {
       long revoked = revokedAt.getOrDefault(lease.epoch(), 0L);
-      long forced = Math.max(revoked, Math.max(from, health.readyAt())) + expiry(spec);
-      due = Math.min(due, forced);
+      long forced = Math.max(revoked, Math.max(from, health.readyAt())) + expiryNanos(spec);
+      deadline = Math.min(deadline, forced);
     } else if (lease.release() == null) {
-      long ordered = abortedAt.getOrDefault(lease.epoch(), granted);
-      long heard = Math.max(begun, Math.max(ordered, health.servedSince(lease.session())));
-      if (heard != Long.MAX_VALUE) {
-        long turns = turns(group, lease) * spec.promoteMillis() * SimScheduler.MILLI;
-        due = Math.min(due, heard + turns + promises(spec));
+      long assignedAt = abortedAt.getOrDefault(lease.epoch(), granted);
+      long connectedSince = Math.max(waitingSince, Math.max(assignedAt, health.connectedSince(lease.session())));
+      if (connectedSince != Long.MAX_VALUE) {
+        long promotions = promotions(group, lease) * spec.promoteMillis() * SimScheduler.MILLI;
+        deadline = Math.min(deadline, connectedSince + promotions + promiseWaitNanos(spec));
       }
     }
-    return Math.max(due, granted) + SLACK;
+    return Math.max(deadline, granted) + SLACK_NANOS;
   }
 
   /**
    * Returns the number of slots that the lease's holder has in the group. A group runs one callback at a time, so the holder is promoted for its slots one after another.
    */
-  private static int turns(Group group, Lease lease) {
-    int turns = 0;
+  private static int promotions(Group group, Lease lease) {
+    int promotions = 0;
     for (Slot slot : group.slots().values()) {
       Lease other = slot.lease();
-      turns += other != null && other.session() == lease.session() ? 1 : 0;
+      promotions += other != null && other.session() == lease.session() ? 1 : 0;
     }
-    return turns;
+    return promotions;
   }
 
   /**
    * Returns how long a member may have to wait for its promise to a peer to expire before it can become active.
    */
-  private static long promises(GroupSpec spec) {
+  private static long promiseWaitNanos(GroupSpec spec) {
     boolean agree =
         spec.failover().onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
-    return agree ? (long) (2 * SimScheduler.SECOND * EXPIRY) : 0;
+    return agree ? (long) (2 * SimScheduler.SECOND * DRIFT_FACTOR) : 0;
   }
 
-  private static long expiry(GroupSpec spec) {
-    return (long) (spec.ttlMillis() * SimScheduler.MILLI * EXPIRY);
+  private static long expiryNanos(GroupSpec spec) {
+    return (long) (spec.ttlMillis() * SimScheduler.MILLI * DRIFT_FACTOR);
   }
 
-  private static long grace(GroupSpec spec) {
-    return (long) (KeepaliveInterval.grace(spec) * EXPIRY);
+  private static long graceNanos(GroupSpec spec) {
+    return (long) (KeepaliveInterval.graceNanos(spec) * DRIFT_FACTOR);
   }
 }

@@ -10,9 +10,9 @@ public final class StoppedEpochIsNeverRevived extends Invariant {
   /**
    * Checks an agent that has just processed an input.
    */
-  public void look(SimAgent agent, LeaseWork work) {
-    if (work.onPassiveBegan && work.tenure.isHeldAt(agent.nanos())) {
-      violated(agent.id() + " holds epoch " + work.epoch() + " again after onPassive has begun");
+  public void check(SimAgent agent, LeaseWork work) {
+    if (work.onPassiveBegan && work.lifecycle.isHeldAt(agent.nanos())) {
+      recordViolation(agent.id() + " holds epoch " + work.epoch() + " again after onPassive has begun");
     }
   }
 }

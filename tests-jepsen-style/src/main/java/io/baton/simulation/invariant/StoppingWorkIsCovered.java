@@ -20,11 +20,11 @@ public final class StoppingWorkIsCovered extends Invariant {
   /**
    * Checks an agent that has just processed an input, or whose lease has just ended.
    */
-  public void look(SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
-    if (mayStillRun(agent, work, lease, world)) {
-      long until = agent.trueStopOf(work.tenure);
+  public void check(SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
+    if (mayStillRun(agent, work, lease, cluster)) {
+      long until = agent.trueStopOf(work.lifecycle);
       if (!leases.covers(work.epoch(), until)) {
-        violated(
+        recordViolation(
             "%s may keep stopping until %d ms, but %s %s".formatted(agent.id(), until / SimScheduler.MILLI, lease, lease.ended ? "has ended" : "may end earlier"));
       }
     }
@@ -33,23 +33,23 @@ public final class StoppingWorkIsCovered extends Invariant {
   /**
    * Checks the work when another process calls {@code onActive} for the same slot.
    */
-  public void succeeded(
+  public void onSuccessorStarted(
       SimAgent agent,
       LeaseWork work,
       LeaseHistory lease,
       SimAgent successor,
-      SimulatedCluster world) {
-    if (mayStillRun(agent, work, lease, world)) {
-      violated(successor.id() + " starts while " + lease + " is still stopping");
+      SimulatedCluster cluster) {
+    if (mayStillRun(agent, work, lease, cluster)) {
+      recordViolation(successor.id() + " starts while " + lease + " is still stopping");
     }
   }
 
   private static boolean mayStillRun(
-      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
-    return work.tenure.phase() == LeaseLifecycle.Phase.STOPPING
+      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
+    return work.lifecycle.phase() == LeaseLifecycle.Phase.STOPPING
         && agent.handlesReleaseRequests()
         && !lease.fenced
-        && world.promisesOneHolder(lease.slot.group())
-        && work.tenure.remainingToStopAt(agent.nanos()) > 0;
+        && cluster.guaranteesOneHolder(lease.slot.group())
+        && work.lifecycle.remainingToStopAt(agent.nanos()) > 0;
   }
 }

@@ -18,28 +18,28 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
   /**
    * Checks an agent that has just processed an input.
    */
-  public void look(SimAgent agent, LeaseWork work, LeaseHistory lease) {
-    LeaseLifecycle tenure = work.tenure;
-    if (!tenure.isReleaseRequested()) {
+  public void check(SimAgent agent, LeaseWork work, LeaseHistory lease) {
+    LeaseLifecycle lifecycle = work.lifecycle;
+    if (!lifecycle.isReleaseRequested()) {
       return;
     }
     boolean outOfTime =
-        tenure.isRenewed()
-            ? tenure.remainingToStopAt(agent.nanos()) == 0
+        lifecycle.isRenewed()
+            ? lifecycle.remainingToStopAt(agent.nanos()) == 0
             : frozen.add(work.epoch());
     if (outOfTime && hasTime(agent, work, lease) && agent.nanos() < agent.confirmedUntil()) {
-      violated(agent.id() + " stops renewing " + lease + ", which is still confirmed");
+      recordViolation(agent.id() + " stops renewing " + lease + ", which is still confirmed");
     }
   }
 
-  public void interrupted(
-      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
-    if (!work.tenure.isReleaseRequested()) {
+  public void onInterrupted(
+      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
+    if (!work.lifecycle.isReleaseRequested()) {
       return;
     }
-    world.covered(CoverageCase.RELEASE_INTERRUPTED);
-    if (work.tenure.isRenewed() && hasTime(agent, work, lease) && !blocksFrozenLease(agent)) {
-      violated(agent.id() + " interrupts the work of " + lease + ", which still has time");
+    cluster.recordCase(CoverageCase.RELEASE_INTERRUPTED);
+    if (work.lifecycle.isRenewed() && hasTime(agent, work, lease) && !blocksFrozenLease(agent)) {
+      recordViolation(agent.id() + " interrupts the work of " + lease + ", which still has time");
     }
   }
 
@@ -47,17 +47,17 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
    * Returns whether the work is still entitled to finish undisturbed. A lease that has not started is subject to the promote deadline instead.
    */
   private static boolean hasTime(SimAgent agent, LeaseWork work, LeaseHistory lease) {
-    return lease.stands()
+    return lease.isInForce()
         && lease.started
         && !work.serviceFailed
         && !agent.isNearCloseTimeout()
-        && agent.nanos() - work.tenure.demoteNanos() < work.resignedAt;
+        && agent.nanos() - work.lifecycle.demoteNanos() < work.resignedAt;
   }
 
   /**
    * Returns whether the agent has unfinished work under a lease that is no longer renewed. Callbacks run one at a time, and such a lease cannot wait.
    */
   private static boolean blocksFrozenLease(SimAgent agent) {
-    return agent.work().unfinished().stream().anyMatch(other -> !other.tenure.isRenewed());
+    return agent.work().unfinished().stream().anyMatch(other -> !other.lifecycle.isRenewed());
   }
 }

@@ -22,7 +22,7 @@ public final class ValidLeaseIsCovered extends Invariant {
   /**
    * The data that determines the earliest time at which a lease can end.
    */
-  private static final class Cover {
+  private static final class TrackedLease {
     private final String group;
     private final long session;
 
@@ -31,7 +31,7 @@ public final class ValidLeaseIsCovered extends Invariant {
      */
     private long revokedAt = Long.MAX_VALUE;
 
-    private Cover(String group, long session) {
+    private TrackedLease(String group, long session) {
       this.group = group;
       this.session = session;
     }
@@ -43,7 +43,7 @@ public final class ValidLeaseIsCovered extends Invariant {
   private final Map<Long, Long> renewedAt = new HashMap<>();
 
   private final PeersKeepPromises peers;
-  private final Map<Long, Cover> covers = new HashMap<>();
+  private final Map<Long, TrackedLease> covers = new HashMap<>();
   private final Map<String, GroupInfo> specs = new HashMap<>();
   private final Map<Long, Long> loweredAt = new HashMap<>();
 
@@ -61,55 +61,55 @@ public final class ValidLeaseIsCovered extends Invariant {
   /**
    * Checks a history event when it is first applied.
    */
-  public void happened(HistoryEvent event, SimulatedCluster world, SimCoordinator by) {
-    long now = world.scheduler().now();
+  public void onEvent(HistoryEvent event, SimulatedCluster cluster, SimCoordinator coordinator) {
+    long now = cluster.scheduler().now();
     switch (event.type()) {
-      case LEASE_GRANTED -> covers.put(event.epoch(), new Cover(event.group(), event.session()));
-      case LEASE_REVOKED -> revoked(event.epoch(), now);
-      case LEASE_ENDED -> ended(event, world);
-      case MEMBER_GONE -> gone(event, world);
+      case LEASE_GRANTED -> covers.put(event.epoch(), new TrackedLease(event.group(), event.session()));
+      case LEASE_REVOKED -> onLeaseRevoked(event.epoch(), now);
+      case LEASE_ENDED -> onLeaseEnded(event, cluster);
+      case MEMBER_GONE -> onMemberGone(event, cluster);
       case MEMBER_JOINED -> renewed(event.session(), now);
-      case GROUP_CREATED, GROUP_CHANGED, TTL_SETTLED -> spec(by.state().group(event.group()), now);
+      case GROUP_CREATED, GROUP_CHANGED, TTL_SETTLED -> spec(coordinator.state().group(event.group()), now);
       default -> {}
     }
   }
 
-  private void revoked(long epoch, long now) {
-    Cover cover = covers.get(epoch);
-    if (cover != null) {
-      cover.revokedAt = now;
+  private void onLeaseRevoked(long epoch, long now) {
+    TrackedLease tracked = covers.get(epoch);
+    if (tracked != null) {
+      tracked.revokedAt = now;
     }
   }
 
   /**
    * Checks that a member is not expired before the TTL has passed since its last renewal (protocol rule 7).
    */
-  private void gone(HistoryEvent event, SimulatedCluster world) {
+  private void onMemberGone(HistoryEvent event, SimulatedCluster cluster) {
     if (event.cause() == Cause.SESSION_EXPIRED) {
-      Cover cover = new Cover(event.group(), event.session());
-      tooSoon(event, coveredUntil(cover), world);
+      TrackedLease tracked = new TrackedLease(event.group(), event.session());
+      checkNotEarly(event, coveredUntil(tracked), cluster);
     }
   }
 
-  private void tooSoon(HistoryEvent event, long covered, SimulatedCluster world) {
-    if (world.promisesOneHolder(event.group()) && world.scheduler().now() < covered) {
-      violated(
+  private void checkNotEarly(HistoryEvent event, long covered, SimulatedCluster cluster) {
+    if (cluster.guaranteesOneHolder(event.group()) && cluster.scheduler().now() < covered) {
+      recordViolation(
           event.member() + ": " + event.type() + " (" + event.cause() + ") came too early; the member may rely on its session until " + covered / SimScheduler.MILLI + " ms");
     }
   }
 
-  private void ended(HistoryEvent event, SimulatedCluster world) {
-    Cover cover = covers.remove(event.epoch());
-    if (cover != null
+  private void onLeaseEnded(HistoryEvent event, SimulatedCluster cluster) {
+    TrackedLease tracked = covers.remove(event.epoch());
+    if (tracked != null
         && (event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED)) {
-      tooSoon(event, coveredUntil(cover), world);
+      checkNotEarly(event, coveredUntil(tracked), cluster);
     }
-    for (SimAgent agent : world.agents()) {
-      for (LeaseLifecycle tenure : agent.beliefs()) {
-        if (tenure.epoch() == event.epoch()
-            && world.promisesOneHolder(event.group())
-            && !peers.carry(tenure.epoch(), agent.trueEndOf(tenure))) {
-          violated(agent.id() + " still considers " + tenure + " valid, although it has ended: " + event.cause());
+    for (SimAgent agent : cluster.agents()) {
+      for (LeaseLifecycle lifecycle : agent.validLeases()) {
+        if (lifecycle.epoch() == event.epoch()
+            && cluster.guaranteesOneHolder(event.group())
+            && !peers.isCoveredByPromises(lifecycle.epoch(), agent.trueEndOf(lifecycle))) {
+          recordViolation(agent.id() + " still considers " + lifecycle + " valid, although it has ended: " + event.cause());
         }
       }
     }
@@ -125,57 +125,57 @@ public final class ValidLeaseIsCovered extends Invariant {
   /**
    * Returns whether a lease has neither ended nor been revoked.
    */
-  public boolean stands(long epoch) {
-    Cover cover = covers.get(epoch);
-    return cover != null && cover.revokedAt == Long.MAX_VALUE;
+  public boolean isInForce(long epoch) {
+    TrackedLease tracked = covers.get(epoch);
+    return tracked != null && tracked.revokedAt == Long.MAX_VALUE;
   }
 
   /**
    * Returns whether the lease, or the promises of the holder's peers, last until the given true time.
    */
   boolean covers(long epoch, long until) {
-    Cover cover = covers.get(epoch);
-    return (cover != null && until <= coveredUntil(cover)) || peers.carry(epoch, until);
+    TrackedLease tracked = covers.get(epoch);
+    return (tracked != null && until <= coveredUntil(tracked)) || peers.isCoveredByPromises(epoch, until);
   }
 
   /**
    * Checks an agent that has just processed an input.
    */
-  public void look(SimAgent agent, SimulatedCluster world) {
-    for (LeaseLifecycle tenure : agent.beliefs()) {
-      if (world.promisesOneHolder(tenure.group())) {
-        look(agent, tenure, world);
+  public void check(SimAgent agent, SimulatedCluster cluster) {
+    for (LeaseLifecycle lifecycle : agent.validLeases()) {
+      if (cluster.guaranteesOneHolder(lifecycle.group())) {
+        check(agent, lifecycle, cluster);
       }
     }
   }
 
-  private void look(SimAgent agent, LeaseLifecycle tenure, SimulatedCluster world) {
-    Cover cover = covers.get(tenure.epoch());
-    long until = agent.trueEndOf(tenure);
-    boolean carried = peers.carry(tenure.epoch(), until);
-    if (carried && (cover == null || until > coveredUntil(cover))) {
-      world.covered(CoverageCase.RELIED_ON_PEERS);
+  private void check(SimAgent agent, LeaseLifecycle lifecycle, SimulatedCluster cluster) {
+    TrackedLease tracked = covers.get(lifecycle.epoch());
+    long until = agent.trueEndOf(lifecycle);
+    boolean coveredByPeers = peers.isCoveredByPromises(lifecycle.epoch(), until);
+    if (coveredByPeers && (tracked == null || until > coveredUntil(tracked))) {
+      cluster.recordCase(CoverageCase.RELIED_ON_PEERS);
       return;
     }
-    if (cover == null) {
-      violated(agent.id() + " considers epoch " + tenure.epoch() + " valid, although it has ended");
+    if (tracked == null) {
+      recordViolation(agent.id() + " considers epoch " + lifecycle.epoch() + " valid, although it has ended");
       return;
     }
-    long covered = coveredUntil(cover);
+    long covered = coveredUntil(tracked);
     if (until > covered) {
-      violated(
-          agent.id() + " considers epoch " + tenure.epoch() + " valid until " + until / SimScheduler.MILLI + " ms, but its lease may end at " + covered / SimScheduler.MILLI + " ms");
+      recordViolation(
+          agent.id() + " considers epoch " + lifecycle.epoch() + " valid until " + until / SimScheduler.MILLI + " ms, but its lease may end at " + covered / SimScheduler.MILLI + " ms");
     }
   }
 
-  private long coveredUntil(Cover cover) {
-    GroupInfo spec = specs.get(cover.group);
-    long renewed = renewedAt.getOrDefault(cover.session, 0L);
-    long counts = Math.min(renewed, cover.revokedAt);
+  private long coveredUntil(TrackedLease tracked) {
+    GroupInfo spec = specs.get(tracked.group);
+    long renewed = renewedAt.getOrDefault(tracked.session, 0L);
+    long countedFrom = Math.min(renewed, tracked.revokedAt);
     if (spec == null) {
-      return counts;
+      return countedFrom;
     }
-    long until = counts + spec.spec().ttlMillis() * SimScheduler.MILLI;
+    long until = countedFrom + spec.spec().ttlMillis() * SimScheduler.MILLI;
     for (GroupInfo.Hold hold : spec.holds()) {
       long lowered = loweredAt.getOrDefault(hold.specRevision(), 0L);
       until = Math.max(until, lowered + hold.oldTtlMillis() * SimScheduler.MILLI);

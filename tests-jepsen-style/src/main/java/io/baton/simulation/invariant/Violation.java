@@ -11,11 +11,11 @@ public final class Violation extends RuntimeException {
 
   private final String invariant;
 
-  public Violation(InvariantFailure broken, ReplayCommand replay) {
+  public Violation(InvariantFailure failure, ReplayCommand replay) {
     super(
-        broken.invariant() + " broken at " + broken.atNanos() / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + broken.getMessage() + "\n  to reproduce: " + replay,
-        broken);
-    this.invariant = broken.invariant();
+        failure.invariant() + " broken at " + failure.atNanos() / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + failure.getMessage() + "\n  to reproduce: " + replay,
+        failure);
+    this.invariant = failure.invariant();
   }
 
   /**

@@ -21,25 +21,25 @@ public final class WatchesMatchHistory extends Invariant {
    * @param group the watched group, or empty for all groups
    * @return the number of events that were skipped because they belong to other groups
    */
-  public long delivered(String group, long next, List<HistoryEvent> events, long revision) {
-    int told = 0;
-    long passedOver = 0;
+  public long onDelivered(String group, long next, List<HistoryEvent> events, long revision) {
+    int matched = 0;
+    long skipped = 0;
     for (long at = next; at <= revision; at++) {
       HistoryEvent event = history.event(at);
       if (event != null && !group.isEmpty() && !event.group().equals(group)) {
-        passedOver++;
+        skipped++;
       } else if (event == null
-          || told == events.size()
-          || !Objects.equals(event, events.get(told++))) {
-        violated(
+          || matched == events.size()
+          || !Objects.equals(event, events.get(matched++))) {
+        recordViolation(
             "a watch at revision " + next + " received " + events + ", but the history contains " + event);
-        return passedOver;
+        return skipped;
       }
     }
-    if (told < events.size()) {
-      violated("a watch up to revision " + revision + " received the extra event " + events.get(told));
+    if (matched < events.size()) {
+      recordViolation("a watch up to revision " + revision + " received the extra event " + events.get(matched));
     }
-    return passedOver;
+    return skipped;
   }
 
   /**
@@ -48,10 +48,10 @@ public final class WatchesMatchHistory extends Invariant {
    * @param floor the revision up to which the history was reported as compacted
    * @param applied the revision that the responding coordinator has applied
    */
-  public void compacted(long next, long floor, long applied) {
+  public void onCompacted(long next, long floor, long applied) {
     long allowed = Math.max(0, applied - StateLimits.EVENTS_KEPT);
     if (floor != allowed || next > floor) {
-      violated(
+      recordViolation(
           "a watch at revision " + next + " received COMPACTED up to revision " + floor + ", but the history should be compacted up to revision " + allowed);
     }
   }
@@ -59,9 +59,9 @@ public final class WatchesMatchHistory extends Invariant {
   /**
    * Checks at the end of the run that a watch has received everything up to {@code revision}.
    */
-  public void settled(String watcher, long next, long revision) {
+  public void checkAtEnd(String watcher, long next, long revision) {
     if (next <= revision) {
-      violated(watcher + " is still waiting for revision " + next + " of " + revision);
+      recordViolation(watcher + " is still waiting for revision " + next + " of " + revision);
     }
   }
 }

@@ -6,23 +6,23 @@ import io.baton.simulation.platform.SimScheduler;
  * Simulates thread creation for an agent's callbacks, which can be made to fail.
  */
 public final class CallbackThreads {
-  private static final long PAUSE_NANOS = 10 * SimScheduler.MILLI;
+  private static final long RETRY_DELAY_NANOS = 10 * SimScheduler.MILLI;
 
-  private long refusals;
+  private long pendingFailures;
 
   /**
    * Makes the given number of further attempts to create a thread fail.
    */
-  public void refuse(long times) {
-    refusals += times;
+  public void failNext(long times) {
+    pendingFailures += times;
   }
 
   /**
    * Acquires a thread, or throws {@link OutOfMemoryError} as the JVM does when it cannot create one.
    */
-  void take() {
-    if (refusals > 0) {
-      refusals--;
+  void acquire() {
+    if (pendingFailures > 0) {
+      pendingFailures--;
       throw new OutOfMemoryError("simulated: unable to create native thread");
     }
   }
@@ -39,7 +39,7 @@ public final class CallbackThreads {
       if (!String.valueOf(e.getMessage()).startsWith("simulated")) {
         throw e;
       }
-      return PAUSE_NANOS;
+      return RETRY_DELAY_NANOS;
     }
   }
 }

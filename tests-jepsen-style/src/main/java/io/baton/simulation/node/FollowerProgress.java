@@ -10,34 +10,34 @@ final class FollowerProgress {
   /**
    * A follower that has not responded for this long receives only heartbeats, without entries.
    */
-  private static final long SILENT = 300 * SimScheduler.MILLI;
+  private static final long SILENT_NANOS = 300 * SimScheduler.MILLI;
 
   /**
    * A leader steps down if no majority has responded for this long, which is twice the election timeout.
    */
-  private static final long UNHEARD = 1_200 * SimScheduler.MILLI;
+  private static final long QUORUM_TIMEOUT_NANOS = 1_200 * SimScheduler.MILLI;
 
   private final int self;
   private final long[] next;
   private final long[] match;
-  private final long[] heardAt;
+  private final long[] respondedAt;
   private final long[] sentAt;
 
   FollowerProgress(int count, int self) {
     this.self = self;
     next = new long[count];
     match = new long[count];
-    heardAt = new long[count];
+    respondedAt = new long[count];
     sentAt = new long[count];
   }
 
   /**
    * Resets the progress for a new leader, which assumes that all followers are up to date until they respond.
    */
-  void begin(long last, long now) {
+  void reset(long last, long now) {
     Arrays.fill(next, last + 1);
     Arrays.fill(match, -1);
-    Arrays.fill(heardAt, now);
+    Arrays.fill(respondedAt, now);
     Arrays.fill(sentAt, now);
   }
 
@@ -59,19 +59,19 @@ final class FollowerProgress {
     return match[peer];
   }
 
-  void sent(int peer, long last, long now) {
+  void onSent(int peer, long last, long now) {
     next[peer] = last + 1;
     sentAt[peer] = now;
   }
 
-  void heard(int peer, long now) {
-    heardAt[peer] = now;
+  void onResponse(int peer, long now) {
+    respondedAt[peer] = now;
   }
 
   /**
    * Records that the follower has accepted an append request.
    */
-  void took(int peer, long onDisk, long inMemory) {
+  void onAccepted(int peer, long onDisk, long inMemory) {
     match[peer] = Math.max(match[peer], onDisk);
     next[peer] = Math.max(next[peer], inMemory + 1);
   }
@@ -79,38 +79,38 @@ final class FollowerProgress {
   /**
    * Rewinds the next index after the follower has rejected an append request because it lacks earlier entries.
    */
-  void goBack(int peer, long last) {
+  void rewind(int peer, long last) {
     next[peer] = Math.max(1, last + 1);
   }
 
-  long silence(int peer, long now) {
-    return now - heardAt[peer];
+  long nanosSinceResponse(int peer, long now) {
+    return now - respondedAt[peer];
   }
 
-  boolean silent(int peer, long now) {
-    return silence(peer, now) > SILENT;
+  boolean isSilent(int peer, long now) {
+    return nanosSinceResponse(peer, now) > SILENT_NANOS;
   }
 
-  boolean wantsHeartbeat(int peer, long now, long pause) {
-    return now - sentAt[peer] >= pause;
+  boolean isHeartbeatDue(int peer, long now, long interval) {
+    return now - sentAt[peer] >= interval;
   }
 
   /**
    * Returns whether a majority, including the leader, has responded recently.
    */
-  boolean answer(long now) {
-    int answering = 1;
+  boolean hasQuorum(long now) {
+    int responding = 1;
     for (int i = 0; i < next.length; i++) {
-      answering += i != self && silence(i, now) <= UNHEARD ? 1 : 0;
+      responding += i != self && nanosSinceResponse(i, now) <= QUORUM_TIMEOUT_NANOS ? 1 : 0;
     }
-    return answering >= majority();
+    return responding >= majority();
   }
 
   /**
    * Returns the latest time since which a majority, including the leader, has responded.
    */
-  long majorityHeardAt(long now) {
-    long[] times = heardAt.clone();
+  long majorityRespondedAt(long now) {
+    long[] times = respondedAt.clone();
     times[self] = now;
     Arrays.sort(times);
     return times[times.length - majority()];
@@ -119,9 +119,9 @@ final class FollowerProgress {
   /**
    * Returns the index of the last entry that a majority has synced, given the leader's own synced index.
    */
-  long synced(long own) {
+  long majoritySyncedIndex(long ownSyncedIndex) {
     long[] matches = match.clone();
-    matches[self] = own;
+    matches[self] = ownSyncedIndex;
     Arrays.sort(matches);
     return matches[matches.length - majority()];
   }

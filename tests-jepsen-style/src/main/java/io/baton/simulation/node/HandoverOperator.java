@@ -15,19 +15,19 @@ import java.util.random.RandomGenerator;
 public final class HandoverOperator {
   private static final int LONGEST_DELAY_MILLIS = 5_000;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final RandomGenerator random;
 
-  HandoverOperator(SimulatedCluster world) {
-    this.world = world;
-    this.random = world.random();
+  HandoverOperator(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.random = cluster.random();
   }
 
   /** Forces or aborts a pending handover; if there is none, starts one and tries again later. */
   public void intervene(boolean force) {
     if (!interveneNow(force)) {
-      world.operator().switchover();
-      world
+      cluster.operator().switchover();
+      cluster
           .scheduler()
           .after(
               random.nextInt(LONGEST_DELAY_MILLIS) * SimScheduler.MILLI, () -> interveneNow(force));
@@ -35,7 +35,7 @@ public final class HandoverOperator {
   }
 
   private boolean interveneNow(boolean force) {
-    SimCoordinator leader = world.raft().leader();
+    SimCoordinator leader = cluster.raft().leader();
     if (leader == null) {
       return false;
     }
@@ -45,7 +45,7 @@ public final class HandoverOperator {
             .filter(lease -> lease.pendingRelease() != null)
             .toList();
     if (!pending.isEmpty()) {
-      order(pending.get(random.nextInt(pending.size())), force);
+      sendCommand(pending.get(random.nextInt(pending.size())), force);
     }
     return !pending.isEmpty();
   }
@@ -55,24 +55,24 @@ public final class HandoverOperator {
    */
   void review(Group group) {
     for (Lease lease : group.leases().toList()) {
-      if (lease.pendingRelease() != null && !world.isCalm() && random.nextInt(6) == 0) {
-        order(lease, random.nextBoolean());
-      } else if (lease.pinned() && !lease.leaving() && world.isCalm()) {
-        world.operator().drainAndUndrain(lease.group(), lease.member());
+      if (lease.pendingRelease() != null && !cluster.isSettling() && random.nextInt(6) == 0) {
+        sendCommand(lease, random.nextBoolean());
+      } else if (lease.isPinned() && !lease.isLeaving() && cluster.isSettling()) {
+        cluster.operator().drainAndUndrain(lease.group(), lease.member());
       }
     }
   }
 
-  private void order(Lease lease, boolean force) {
+  private void sendCommand(Lease lease, boolean force) {
     HandoverSelector selector =
         switch (random.nextInt(3)) {
           case 0 -> new HandoverSelector.OfSlot(lease.group(), lease.slot());
           case 1 -> new HandoverSelector.OfMember(lease.group(), lease.member());
-          default -> new HandoverSelector.OfHost(world.agent(lease.member()).host());
+          default -> new HandoverSelector.OfHost(cluster.agent(lease.member()).host());
         };
-    world
+    cluster
         .operator()
-        .insist(
+        .sendWithRetries(
             force
                 ? new OperatorCommand.ForceHandover(selector)
                 : new OperatorCommand.AbortHandover(selector));

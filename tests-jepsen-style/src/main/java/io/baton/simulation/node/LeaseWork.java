@@ -6,7 +6,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
  * Records what a simulated service actually does under one lease, regardless of what its agent reports. Only {@link SimWork} modifies it.
  */
 public final class LeaseWork {
-  public final LeaseLifecycle tenure;
+  public final LeaseLifecycle lifecycle;
   boolean taskRunning;
   public boolean onPassiveBegan;
 
@@ -19,8 +19,8 @@ public final class LeaseWork {
   /** When the service resigned, by the agent's clock; {@code Long.MAX_VALUE} if it has not. */
   public long resignedAt = Long.MAX_VALUE;
 
-  LeaseWork(LeaseLifecycle tenure) {
-    this.tenure = tenure;
+  LeaseWork(LeaseLifecycle lifecycle) {
+    this.lifecycle = lifecycle;
   }
 
   /**
@@ -31,6 +31,6 @@ public final class LeaseWork {
   }
 
   public long epoch() {
-    return tenure.epoch();
+    return lifecycle.epoch();
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  * The persistent Raft state of one coordinator: its log entries, term and vote. It survives process restarts. The entries up to {@link #flushed} are on disk.
  */
 final class RaftLog {
-  private static final int BATCH = 64;
+  private static final int MAX_BATCH_ENTRIES = 64;
 
   private final List<LogEntry> entries = new ArrayList<>();
   private long base;
@@ -27,7 +27,7 @@ final class RaftLog {
   /**
    * Advances to a later term and clears the vote. Does nothing if the term is not later.
    */
-  void enter(long next) {
+  void advanceTerm(long next) {
     if (next > term) {
       term = next;
       votedFor = -1;
@@ -72,9 +72,9 @@ final class RaftLog {
   /**
    * Returns a batch of entries, starting at the given index.
    */
-  List<LogEntry> from(long index) {
+  List<LogEntry> batchFrom(long index) {
     int first = (int) (index - base - 1);
-    int end = Math.min(entries.size(), first + BATCH);
+    int end = Math.min(entries.size(), first + MAX_BATCH_ENTRIES);
     return first >= end ? List.of() : List.copyOf(entries.subList(first, end));
   }
 
@@ -85,15 +85,15 @@ final class RaftLog {
   /**
    * Returns whether the log contains an entry with this index and term. Entries covered by the snapshot are assumed to match.
    */
-  boolean has(long index, long indexTerm) {
+  boolean contains(long index, long indexTerm) {
     return index <= base || (index <= last() && term(index) == indexTerm);
   }
 
   /**
    * Appends an entry from the leader unless the log already contains it. Returns whether conflicting entries were removed.
    */
-  boolean take(LogEntry entry) {
-    if (has(entry.index(), entry.term())) {
+  boolean appendFromLeader(LogEntry entry) {
+    if (contains(entry.index(), entry.term())) {
       return false;
     }
     boolean overwrites = entry.index() <= last();
@@ -166,7 +166,7 @@ final class RaftLog {
   /**
    * Starts a sync of all entries, which completes at the given time.
    */
-  void sync(long doneAt) {
+  void startSync(long doneAt) {
     syncing = last();
     syncedAt = doneAt;
   }

@@ -34,7 +34,7 @@ public final class RaftPeer {
   /**
    * An entry that this node proposed and has not yet applied, with the time of the proposal.
    */
-  private record Own(LogEntry entry, long at) {}
+  private record Proposal(LogEntry entry, long at) {}
 
   private enum RaftRole {
     FOLLOWER,
@@ -42,46 +42,46 @@ public final class RaftPeer {
     LEADER
   }
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final SimCoordinator host;
-  private final SimProcess life;
+  private final SimProcess process;
   private final RaftLog log;
   private final SimDisk disk;
   private final FollowerProgress followers;
   private final Alarm election;
   private final Alarm heartbeat;
-  private final Alarm disked;
-  private final ArrayDeque<Own> own = new ArrayDeque<>();
+  private final Alarm syncAlarm;
+  private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
   private RaftRole role = RaftRole.FOLLOWER;
   private @Nullable SimCoordinator leader;
   private long commit;
   private long committedAt;
-  private long committedThere;
-  private long verified;
-  private long heardAt;
+  private long leaderCommit;
+  private long verifiedIndex;
+  private long lastContactAt;
   private long ballot;
   private int votes;
 
-  RaftPeer(SimulatedCluster world, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
+  RaftPeer(SimulatedCluster cluster, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
     this.host = host;
-    this.life = host.life();
+    this.process = host.process();
     this.log = log;
     this.disk = disk;
     this.commit = appliedIndex;
-    this.verified = appliedIndex;
-    this.followers = new FollowerProgress(world.coordinatorCount(), host.index());
-    this.election = new Alarm(scheduler, () -> life.run(this::electionDue));
-    this.heartbeat = new Alarm(scheduler, () -> life.run(this::beat));
-    this.disked = new Alarm(scheduler, () -> life.run(this::synced));
-    heard();
+    this.verifiedIndex = appliedIndex;
+    this.followers = new FollowerProgress(cluster.coordinatorCount(), host.index());
+    this.election = new Alarm(scheduler, () -> process.run(this::onElectionTimeout));
+    this.heartbeat = new Alarm(scheduler, () -> process.run(this::sendHeartbeats));
+    this.syncAlarm = new Alarm(scheduler, () -> process.run(this::onSynced));
+    resetElectionTimer();
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return role == RaftRole.LEADER;
   }
 
@@ -100,15 +100,15 @@ public final class RaftPeer {
   // ------------------------------------------------------------------ messages
 
   private void send(SimCoordinator to, Consumer<RaftPeer> message) {
-    long at = world.links().arrivalInOrder(host.index(), to.index());
-    SimProcess there = to.life();
-    if (at != SimLinks.LOST && there.alive()) {
-      scheduler.at(at, () -> there.run(() -> message.accept(to.raft())));
+    long at = cluster.links().arrivalInOrder(host.index(), to.index());
+    SimProcess receiver = to.process();
+    if (at != SimLinks.LOST && receiver.alive()) {
+      scheduler.at(at, () -> receiver.run(() -> message.accept(to.raft())));
     }
   }
 
   private void sendAll(Consumer<RaftPeer> message) {
-    for (SimCoordinator each : world.coordinators()) {
+    for (SimCoordinator each : cluster.coordinators()) {
       if (each != host) {
         send(each, message);
       }
@@ -126,15 +126,15 @@ public final class RaftPeer {
       return;
     }
     LogEntry entry = new LogEntry(log.term(), log.last() + 1, round);
-    own.add(new Own(entry, scheduler.now()));
+    proposals.add(new Proposal(entry, scheduler.now()));
     append(entry);
   }
 
   private void append(LogEntry entry) {
     log.append(entry);
     sync();
-    for (SimCoordinator each : world.coordinators()) {
-      if (each != host && !silent(each)) {
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (each != host && !isSilent(each)) {
         replicate(each);
       }
     }
@@ -142,7 +142,7 @@ public final class RaftPeer {
 
   private void fail(RoundId round) {
     long delay = (1 + random.nextInt(300)) * SimScheduler.MILLI / 4;
-    scheduler.after(delay, () -> life.run(() -> host.failed(round)));
+    scheduler.after(delay, () -> process.run(() -> host.onProposalFailed(round)));
   }
 
   // ------------------------------------------------------------------ the disk
@@ -152,22 +152,22 @@ public final class RaftPeer {
   }
 
   /**
-   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules {@link #synced} for its completion.
+   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules {@link #onSynced} for its completion.
    */
   private void sync() {
     if (flushed() < log.last() && !log.syncing()) {
-      log.sync(disk.doneAt());
+      log.startSync(disk.nextSyncDoneAt());
       if (role != RaftRole.LEADER) {
-        disked.set(log.syncedAt());
+        syncAlarm.set(log.syncedAt());
       }
     }
   }
 
-  private void synced() {
+  private void onSynced() {
     if (role == RaftRole.LEADER) {
       advanceCommit();
     } else {
-      commitKnown();
+      advanceFollowerCommit();
       acknowledge();
       sync();
     }
@@ -177,59 +177,59 @@ public final class RaftPeer {
 
   private void replicate(SimCoordinator to) {
     int index = to.index();
-    boolean silent = silent(to);
+    boolean isSilent = isSilent(to);
     long next = followers.next(index);
-    if (next <= log.base() && !silent) {
-      install(to);
+    if (next <= log.base() && !isSilent) {
+      sendSnapshot(to);
       return;
     }
     long previous = Math.max(next - 1, log.base());
-    List<LogEntry> entries = silent ? List.of() : log.from(next);
-    followers.sent(index, next + entries.size() - 1, scheduler.now());
+    List<LogEntry> entries = isSilent ? List.of() : log.batchFrom(next);
+    followers.onSent(index, next + entries.size() - 1, scheduler.now());
     long term = log.term();
     long previousTerm = log.term(previous);
     long committed = commit;
-    send(to, p -> p.appended(host, term, previous, previousTerm, entries, committed));
+    send(to, p -> p.onAppendRequest(host, term, previous, previousTerm, entries, committed));
   }
 
-  private boolean silent(SimCoordinator peer) {
-    return followers.silent(peer.index(), scheduler.now());
+  private boolean isSilent(SimCoordinator peer) {
+    return followers.isSilent(peer.index(), scheduler.now());
   }
 
-  private void install(SimCoordinator to) {
+  private void sendSnapshot(SimCoordinator to) {
     SimCoordinator.Snapshot snapshot = host.snapshot();
-    followers.sent(to.index(), snapshot.index(), scheduler.now());
+    followers.onSent(to.index(), snapshot.index(), scheduler.now());
     long term = log.term();
-    send(to, p -> p.installed(host, term, snapshot));
+    send(to, p -> p.onInstallSnapshot(host, term, snapshot));
   }
 
-  private void beat() {
+  private void sendHeartbeats() {
     if (role != RaftRole.LEADER) {
       return;
     }
     long now = scheduler.now();
-    for (SimCoordinator each : world.coordinators()) {
-      if (each != host && followers.wantsHeartbeat(each.index(), now, HEARTBEAT / 2)) {
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (each != host && followers.isHeartbeatDue(each.index(), now, HEARTBEAT / 2)) {
         replicate(each);
       }
     }
-    if (followers.answer(now)) {
+    if (followers.hasQuorum(now)) {
       heartbeat.set(now + HEARTBEAT);
     } else {
-      follow(log.term(), null);
+      becomeFollower(log.term(), null);
     }
   }
 
-  private void answered(SimCoordinator from, long term, boolean taken, long onDisk, long inMemory) {
-    if (stale(term)) {
+  private void onAppendResponse(SimCoordinator from, long term, boolean accepted, long onDisk, long inMemory) {
+    if (isStale(term)) {
       return;
     }
-    followers.heard(from.index(), scheduler.now());
-    if (taken) {
-      followers.took(from.index(), onDisk, inMemory);
+    followers.onResponse(from.index(), scheduler.now());
+    if (accepted) {
+      followers.onAccepted(from.index(), onDisk, inMemory);
       advanceCommit();
     } else {
-      followers.goBack(from.index(), Math.min(inMemory, log.last()));
+      followers.rewind(from.index(), Math.min(inMemory, log.last()));
       replicate(from);
     }
   }
@@ -237,19 +237,19 @@ public final class RaftPeer {
   /**
    * Returns whether the leader must ignore a response with this term. A later term also makes the leader step down.
    */
-  private boolean stale(long term) {
+  private boolean isStale(long term) {
     if (term > log.term()) {
-      follow(term, null);
+      becomeFollower(term, null);
     }
     return role != RaftRole.LEADER || term < log.term();
   }
 
   private void advanceCommit() {
-    long others = followers.synced(flushed());
+    long others = followers.majoritySyncedIndex(flushed());
     long reached = Math.min(others, flushed());
     sync();
     if (log.syncing() && (others > reached || others == log.flushed(scheduler.now()))) {
-      disked.set(log.syncedAt());
+      syncAlarm.set(log.syncedAt());
     }
     if (reached > commit && log.term(reached) == log.term()) {
       commit = reached;
@@ -261,34 +261,34 @@ public final class RaftPeer {
   /**
    * Stops tracking the proposals up to the given index, which have been applied and can no longer fail.
    */
-  void applied(long index) {
-    while (!own.isEmpty() && own.peek().entry.index() <= index) {
-      own.remove();
+  void onApplied(long index) {
+    while (!proposals.isEmpty() && proposals.peek().entry.index() <= index) {
+      proposals.remove();
     }
   }
 
   // ------------------------------------------------------------------ the follower
 
-  private void appended(
+  private void onAppendRequest(
       SimCoordinator from,
       long term,
       long previous,
       long previousTerm,
       List<LogEntry> entries,
       long committed) {
-    if (!obey(from, term)) {
+    if (!acceptLeader(from, term)) {
       return;
     }
-    if (!log.has(previous, previousTerm)) {
+    if (!log.contains(previous, previousTerm)) {
       long hint = Math.max(commit, Math.min(log.last(), previous - 1));
       long current = log.term();
-      send(from, p -> p.answered(host, current, false, flushed(), hint));
+      send(from, p -> p.onAppendResponse(host, current, false, flushed(), hint));
       return;
     }
-    entries.forEach(entry -> world.covered(CoverageCase.TAIL_OVERWRITTEN, log.take(entry)));
-    verified = Math.max(verified, previous + entries.size());
-    committedThere = Math.max(committedThere, committed);
-    commitKnown();
+    entries.forEach(entry -> cluster.recordCase(CoverageCase.TAIL_OVERWRITTEN, log.appendFromLeader(entry)));
+    verifiedIndex = Math.max(verifiedIndex, previous + entries.size());
+    leaderCommit = Math.max(leaderCommit, committed);
+    advanceFollowerCommit();
     sync();
     if (entries.isEmpty() || log.syncedAt() - scheduler.now() > SLOW_SYNC) {
       acknowledge();
@@ -298,24 +298,24 @@ public final class RaftPeer {
   /**
    * Returns whether the sender is the leader of the current term or a later one, and follows the sender if so. Rejects the request otherwise.
    */
-  private boolean obey(SimCoordinator from, long term) {
+  private boolean acceptLeader(SimCoordinator from, long term) {
     if (term < log.term()) {
       long current = log.term();
-      send(from, p -> p.answered(host, current, false, 0, 0));
+      send(from, p -> p.onAppendResponse(host, current, false, 0, 0));
       return false;
     }
     if (term > log.term() || leader != from) {
-      follow(term, from);
+      becomeFollower(term, from);
     }
-    heard();
+    resetElectionTimer();
     return true;
   }
 
   /**
    * Advances the follower's commit index. As on the leader, it never passes the entries on the local disk.
    */
-  private void commitKnown() {
-    long known = Math.min(committedThere, Math.min(verified, flushed()));
+  private void advanceFollowerCommit() {
+    long known = Math.min(leaderCommit, Math.min(verifiedIndex, flushed()));
     if (known > commit) {
       commit = known;
       host.applySoon();
@@ -326,20 +326,20 @@ public final class RaftPeer {
     SimCoordinator to = leader;
     if (to != null && to != host) {
       long term = log.term();
-      long onDisk = Math.min(flushed(), verified);
-      long inMemory = verified;
-      send(to, p -> p.answered(host, term, true, onDisk, inMemory));
+      long onDisk = Math.min(flushed(), verifiedIndex);
+      long inMemory = verifiedIndex;
+      send(to, p -> p.onAppendResponse(host, term, true, onDisk, inMemory));
     }
   }
 
-  private void installed(SimCoordinator from, long term, SimCoordinator.Snapshot snapshot) {
-    if (!obey(from, term)) {
+  private void onInstallSnapshot(SimCoordinator from, long term, SimCoordinator.Snapshot snapshot) {
+    if (!acceptLeader(from, term)) {
       return;
     }
     if (snapshot.index() > commit) {
       log.reset(snapshot.index(), snapshot.term());
       commit = snapshot.index();
-      verified = commit;
+      verifiedIndex = commit;
       host.install(snapshot);
     }
     acknowledge();
@@ -347,12 +347,12 @@ public final class RaftPeer {
 
   // ------------------------------------------------------------------ elections
 
-  private void heard() {
-    heardAt = scheduler.now();
-    election.set(heardAt + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
+  private void resetElectionTimer() {
+    lastContactAt = scheduler.now();
+    election.set(lastContactAt + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
   }
 
-  private void electionDue() {
+  private void onElectionTimeout() {
     if (role != RaftRole.LEADER) {
       campaign(true);
     }
@@ -361,66 +361,66 @@ public final class RaftPeer {
   /**
    * Starts a pre-vote or an election. The pre-vote keeps a node that cannot win from disrupting a healthy leader.
    */
-  private void campaign(boolean question) {
-    if (!question) {
-      log.enter(log.term() + 1);
+  private void campaign(boolean preVote) {
+    if (!preVote) {
+      log.advanceTerm(log.term() + 1);
       log.vote(host.index());
       role = RaftRole.CANDIDATE;
-      lead(null);
+      setLeader(null);
     }
     votes = 1;
-    long mine = ++ballot;
-    long term = question ? log.term() + 1 : log.term();
+    long ballotNumber = ++ballot;
+    long term = preVote ? log.term() + 1 : log.term();
     long last = log.last();
     long lastTerm = log.lastTerm();
     election.set(scheduler.now() + ELECTION_MIN + (long) (random.nextDouble() * ELECTION_SPREAD));
-    sendAll(p -> p.asked(host, question, mine, term, last, lastTerm));
+    sendAll(p -> p.onVoteRequest(host, preVote, ballotNumber, term, last, lastTerm));
   }
 
-  private void asked(
-      SimCoordinator by, boolean question, long number, long term, long last, long lastTerm) {
+  private void onVoteRequest(
+      SimCoordinator candidate, boolean preVote, long number, long term, long last, long lastTerm) {
     boolean upToDate =
         lastTerm > log.lastTerm() || (lastTerm == log.lastTerm() && last >= log.last());
-    boolean content = role == RaftRole.LEADER || scheduler.now() - heardAt < ELECTION_MIN;
-    if (!question && term > log.term()) {
-      follow(term, null);
+    boolean hasLeader = role == RaftRole.LEADER || scheduler.now() - lastContactAt < ELECTION_MIN;
+    if (!preVote && term > log.term()) {
+      becomeFollower(term, null);
     }
     boolean granted =
         upToDate
-            && (question
-                ? term > log.term() && !content
-                : term == log.term() && role == RaftRole.FOLLOWER && log.vote(by.index()));
-    if (granted && !question) {
-      heard();
+            && (preVote
+                ? term > log.term() && !hasLeader
+                : term == log.term() && role == RaftRole.FOLLOWER && log.vote(candidate.index()));
+    if (granted && !preVote) {
+      resetElectionTimer();
     }
     long current = log.term();
-    send(by, p -> p.voted(question, number, current, granted));
+    send(candidate, p -> p.onVoteResponse(preVote, number, current, granted));
   }
 
-  private void voted(boolean question, long number, long term, boolean granted) {
+  private void onVoteResponse(boolean preVote, long number, long term, boolean granted) {
     if (term > log.term()) {
-      follow(term, null);
+      becomeFollower(term, null);
     } else if (granted
         && number == ballot
         && role != RaftRole.LEADER
         && ++votes == followers.majority()) {
-      if (question) {
+      if (preVote) {
         campaign(false);
       } else {
-        win();
+        becomeLeader();
       }
     }
   }
 
-  private void win() {
+  private void becomeLeader() {
     ballot++;
     role = RaftRole.LEADER;
     long now = scheduler.now();
-    followers.begin(log.last(), now);
+    followers.reset(log.last(), now);
     LogEntry first = new LogEntry(log.term(), log.last() + 1, null);
     host.readyAt(first.index(), log.term());
-    lead(host);
-    world.leaderChanged(host);
+    setLeader(host);
+    cluster.onLeaderChanged(host);
     append(first);
     heartbeat.set(now + HEARTBEAT);
   }
@@ -428,22 +428,22 @@ public final class RaftPeer {
   /**
    * Becomes a follower in the given term. The leader is null if it is not yet known.
    */
-  private void follow(long term, @Nullable SimCoordinator to) {
-    boolean led = role == RaftRole.LEADER;
+  private void becomeFollower(long term, @Nullable SimCoordinator to) {
+    boolean wasLeader = role == RaftRole.LEADER;
     if (term > log.term() || to != null) {
-      verified = commit;
+      verifiedIndex = commit;
     }
-    log.enter(term);
+    log.advanceTerm(term);
     role = RaftRole.FOLLOWER;
     ballot++;
-    if (led) {
-      own.forEach(each -> fail(idOf(each.entry)));
-      own.clear();
-      heard();
+    if (wasLeader) {
+      proposals.forEach(each -> fail(idOf(each.entry)));
+      proposals.clear();
+      resetElectionTimer();
     }
-    lead(to);
-    if (led) {
-      host.renounce();
+    setLeader(to);
+    if (wasLeader) {
+      host.onLeadershipLost();
     }
   }
 
@@ -455,10 +455,10 @@ public final class RaftPeer {
     return round.id();
   }
 
-  private void lead(@Nullable SimCoordinator next) {
+  private void setLeader(@Nullable SimCoordinator next) {
     if (leader != next) {
       leader = next;
-      host.learnLeader(log.term(), next == null ? "" : next.id());
+      host.onLeaderChanged(log.term(), next == null ? "" : next.id());
     }
   }
 
@@ -467,7 +467,7 @@ public final class RaftPeer {
    */
   public void stepDown() {
     if (role == RaftRole.LEADER) {
-      follow(log.term(), null);
+      becomeFollower(log.term(), null);
       election.set(scheduler.now() + 2 * (ELECTION_MIN + ELECTION_SPREAD));
     }
   }
@@ -475,10 +475,10 @@ public final class RaftPeer {
   /**
    * Transfers leadership to the most up-to-date follower that is responding.
    */
-  public void transfer() {
+  public void transferLeadership() {
     SimCoordinator best = null;
-    for (SimCoordinator each : world.coordinators()) {
-      if (each != host && !silent(each)) {
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (each != host && !isSilent(each)) {
         boolean better =
             best == null || followers.match(each.index()) > followers.match(best.index());
         best = better ? each : best;
@@ -500,8 +500,8 @@ public final class RaftPeer {
   /**
    * Returns the age in nanoseconds of the oldest round that this node proposed and has not applied, or 0 if there is none.
    */
-  public long oldestInFlight() {
-    Own oldest = own.peek();
+  public long oldestInFlightNanos() {
+    Proposal oldest = proposals.peek();
     return oldest == null ? 0 : scheduler.now() - oldest.at;
   }
 
@@ -509,23 +509,23 @@ public final class RaftPeer {
    * Returns the last time at which this leader had responses from a majority or committed an entry.
    */
   public long lastSuccessAt() {
-    return Math.max(followers.majorityHeardAt(scheduler.now()), committedAt);
+    return Math.max(followers.majorityRespondedAt(scheduler.now()), committedAt);
   }
 
   LogStatus status(long appliedIndex) {
-    List<LogStatus.LogCopy> peers = new ArrayList<>();
-    for (SimCoordinator each : world.coordinators()) {
+    List<LogStatus.PeerStatus> peers = new ArrayList<>();
+    for (SimCoordinator each : cluster.coordinators()) {
       if (each != host) {
         int index = each.index();
-        long silentMillis = followers.silence(index, scheduler.now()) / SimScheduler.MILLI;
-        boolean leads = role == RaftRole.LEADER;
+        long silentMillis = followers.nanosSinceResponse(index, scheduler.now()) / SimScheduler.MILLI;
+        boolean isLeader = role == RaftRole.LEADER;
         peers.add(
-            new LogStatus.LogCopy(
+            new LogStatus.PeerStatus(
                 each.id(),
                 each.id(),
                 true,
-                leads ? followers.match(index) : -1,
-                leads ? silentMillis : -1));
+                isLeader ? followers.match(index) : -1,
+                isLeader ? silentMillis : -1));
       }
     }
     return new LogStatus(

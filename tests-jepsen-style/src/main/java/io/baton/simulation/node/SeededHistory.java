@@ -16,8 +16,8 @@ import java.util.Map;
  */
 public final class SeededHistory {
   private static final long EVENTS = StateLimits.EVENTS_KEPT - 60L;
-  private static final List<HistoryEvent> HISTORY = history();
-  private static final SimCoordinator.Snapshot SNAPSHOT = make();
+  private static final List<HistoryEvent> HISTORY = createHistory();
+  private static final SimCoordinator.Snapshot SNAPSHOT = createSnapshot();
 
   private SeededHistory() {}
 
@@ -35,7 +35,7 @@ public final class SeededHistory {
     return HISTORY;
   }
 
-  private static List<HistoryEvent> history() {
+  private static List<HistoryEvent> createHistory() {
     List<HistoryEvent> events = new ArrayList<>();
     for (long revision = 1; revision <= EVENTS; revision++) {
       events.add(event(revision));
@@ -43,23 +43,23 @@ public final class SeededHistory {
     return List.copyOf(events);
   }
 
-  private static SimCoordinator.Snapshot make() {
-    ClusterInfo begun = ClusterState.empty().cluster();
+  private static SimCoordinator.Snapshot createSnapshot() {
+    ClusterInfo empty = ClusterState.empty().cluster();
     ClusterInfo info =
         new ClusterInfo(
-            begun.id(),
+            empty.id(),
             EVENTS,
             0,
             0,
-            begun.maxTtlMillis(),
-            begun.defaultTtlMillis(),
-            begun.featureLevel(),
+            empty.maxTtlMillis(),
+            empty.defaultTtlMillis(),
+            empty.featureLevel(),
             0,
             null,
-            begun.levelVersion(),
+            empty.levelVersion(),
             0);
-    List<Entity> image = List.of(info);
-    return new SimCoordinator.Snapshot(0, 0, image, new InMemoryStore(image, HISTORY));
+    List<Entity> entities = List.of(info);
+    return new SimCoordinator.Snapshot(0, 0, entities, new InMemoryStore(entities, HISTORY));
   }
 
   private static HistoryEvent event(long revision) {

@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * Simulates the administrator of the groups, who drains members and hosts, pauses groups, revokes leases, and periodically checks whether a group is waiting for a decision.
  */
 public final class SimAdministrator {
-  private static final long LOOKS_EVERY = 7 * SimScheduler.SECOND;
+  private static final long REVIEW_INTERVAL_NANOS = 7 * SimScheduler.SECOND;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final RandomGenerator random;
   private final HandoverOperator handovers;
 
-  public SimAdministrator(SimulatedCluster world) {
-    this.world = world;
-    this.random = world.random();
-    this.handovers = new HandoverOperator(world);
+  public SimAdministrator(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.random = cluster.random();
+    this.handovers = new HandoverOperator(cluster);
   }
 
   public HandoverOperator handovers() {
@@ -42,41 +42,41 @@ public final class SimAdministrator {
    * Starts the periodic review of the groups.
    */
   public void begin() {
-    world
+    cluster
         .scheduler()
         .after(
-            LOOKS_EVERY,
+            REVIEW_INTERVAL_NANOS,
             () -> {
-              ClusterState state = someState();
+              ClusterState state = randomState();
               if (state != null) {
-                state.groups().values().forEach(group -> decide(state, group));
+                state.groups().values().forEach(group -> review(state, group));
               }
               begin();
             });
   }
 
-  private void decide(ClusterState state, Group group) {
+  private void review(ClusterState state, Group group) {
     String name = group.info().name();
     handovers.review(group);
     PeerAgreement agreement = state.agreement(name);
-    if (agreement != null && agreement.isOpen(group) && isDead(agreement.holder())) {
-      world.covered(CoverageCase.HOLDER_VOUCHED_DEAD);
-      world.operator().insist(new OperatorCommand.Failover(name, 0, "", true));
+    if (agreement != null && agreement.mayBeRunningWithoutLease(group) && isDead(agreement.holder())) {
+      cluster.recordCase(CoverageCase.HOLDER_VOUCHED_DEAD);
+      cluster.operator().sendWithRetries(new OperatorCommand.Failover(name, 0, "", true));
     }
-    if (group.info().operating().flapping()) {
-      world.operator().insist(new OperatorCommand.Acknowledge(name));
+    if (group.info().operating().isFlapping()) {
+      cluster.operator().sendWithRetries(new OperatorCommand.Acknowledge(name));
     }
     HostDrainOrder drains = new HostDrainOrder(state);
     if (group.slots().values().stream().anyMatch(s -> drains.waitsFor(group, s.lease()) != null)) {
-      world.coverage().met(FailoverRule.NOT_ITS_TURN);
+      cluster.coverage().recordRule(FailoverRule.NOT_ITS_TURN);
     }
     for (Map.Entry<Slot, FailoverRule> each :
         PlacementExplanation.heldBack(state, group).entrySet()) {
-      world.coverage().met(each.getValue());
+      cluster.coverage().recordRule(each.getValue());
       if (each.getValue() == FailoverRule.MANUAL || each.getValue() == FailoverRule.OBSERVE) {
-        world
+        cluster
             .operator()
-            .insist(new OperatorCommand.Failover(name, each.getKey().index(), "", false));
+            .sendWithRetries(new OperatorCommand.Failover(name, each.getKey().index(), "", false));
       }
     }
   }
@@ -85,115 +85,115 @@ public final class SimAdministrator {
    * Returns whether the holder's process is really dead, as an operator would verify on the machine.
    */
   private boolean isDead(Peer holder) {
-    return world.agents().stream().noneMatch(agent -> agent.isAlive(holder.incarnation()));
+    return cluster.agents().stream().noneMatch(agent -> agent.isAlive(holder.incarnation()));
   }
 
   /**
    * Returns the state of a random coordinator, which may be stale, or null if that coordinator is not running.
    */
-  private @Nullable ClusterState someState() {
-    List<SimCoordinator> all = world.coordinators();
-    SimCoordinator one = all.get(random.nextInt(all.size()));
-    return one.life().running() ? one.state() : null;
+  private @Nullable ClusterState randomState() {
+    List<SimCoordinator> all = cluster.coordinators();
+    SimCoordinator coordinator = all.get(random.nextInt(all.size()));
+    return coordinator.process().isRunning() ? coordinator.state() : null;
   }
 
   // ------------------------------------------------------------------ actions triggered by faults
 
   public void drain(SimAgent agent, long nanos) {
     drain(agent, true);
-    world.scheduler().after(nanos, () -> drain(agent, false));
+    cluster.scheduler().after(nanos, () -> drain(agent, false));
   }
 
   private void drain(SimAgent agent, boolean drained) {
-    world
+    cluster
         .operator()
-        .insist(new OperatorCommand.DrainMember(agent.group(), agent.member(), drained));
+        .sendWithRetries(new OperatorCommand.DrainMember(agent.group(), agent.member(), drained));
   }
 
   public void drainHost(SimAgent agent, long nanos) {
     drainHost(agent.host(), true);
-    world.scheduler().after(nanos, () -> drainHost(agent.host(), false));
+    cluster.scheduler().after(nanos, () -> drainHost(agent.host(), false));
   }
 
   private void drainHost(String host, boolean drained) {
-    world.operator().insist(new OperatorCommand.DrainHost(host, drained));
+    cluster.operator().sendWithRetries(new OperatorCommand.DrainHost(host, drained));
   }
 
   /**
    * Pauses a random group or the whole cluster. The pause either expires on its own or is ended by a resume command.
    */
   public void pause(long nanos) {
-    String group = random.nextInt(3) == 0 ? "" : anyGroup();
-    boolean byItself = random.nextBoolean();
-    long millis = byItself ? nanos / SimScheduler.MILLI : 0;
-    world.operator().insist(new OperatorCommand.Pause(group, millis));
-    if (!byItself) {
-      world.scheduler().after(nanos, () -> resume(group));
+    String group = random.nextInt(3) == 0 ? "" : randomGroup();
+    boolean expires = random.nextBoolean();
+    long millis = expires ? nanos / SimScheduler.MILLI : 0;
+    cluster.operator().sendWithRetries(new OperatorCommand.Pause(group, millis));
+    if (!expires) {
+      cluster.scheduler().after(nanos, () -> resume(group));
     }
   }
 
   private void resume(String group) {
-    world.operator().insist(new OperatorCommand.Resume(group));
+    cluster.operator().sendWithRetries(new OperatorCommand.Resume(group));
   }
 
   /**
    * Requests a failover of a random slot regardless of its state. Usually the slot needs none.
    */
   public void failover() {
-    String group = anyGroup();
-    String to = random.nextBoolean() ? "" : anyMember();
-    world.operator().insist(new OperatorCommand.Failover(group, anySlot(group), to, false));
+    String group = randomGroup();
+    String to = random.nextBoolean() ? "" : randomMember();
+    cluster.operator().sendWithRetries(new OperatorCommand.Failover(group, randomSlot(group), to, false));
   }
 
   public void revoke() {
-    String group = anyGroup();
-    world.operator().insist(new OperatorCommand.Revoke(group, anySlot(group), ""));
+    String group = randomGroup();
+    cluster.operator().sendWithRetries(new OperatorCommand.Revoke(group, randomSlot(group), ""));
   }
 
   /**
    * Requests a switchover of a random slot. Sometimes names a target, which may not be ready yet, and a time to wait for it.
    */
   public void switchover(boolean force) {
-    String group = anyGroup();
+    String group = randomGroup();
     boolean named = random.nextBoolean();
-    long patience = named ? random.nextInt(5_000) : 0;
-    String to = named ? anyMember() : "";
-    world
+    long waitMillis = named ? random.nextInt(5_000) : 0;
+    String to = named ? randomMember() : "";
+    cluster
         .operator()
-        .insist(
+        .sendWithRetries(
             new OperatorCommand.Switchover(
                 group,
-                anySlot(group),
+                randomSlot(group),
                 "",
                 to,
-                patience,
-                force && world.versions().clusterLevel() >= FeatureLevel.THIRD));
+                waitMillis,
+                force && cluster.upgrades().clusterLevel() >= FeatureLevel.THIRD));
   }
 
   /**
    * Undrains all members and hosts, and resumes all groups.
    */
-  public void tidyUp() {
-    for (SimAgent each : world.agents()) {
+  public void undoDrainsAndPauses() {
+    for (SimAgent each : cluster.agents()) {
       if (!each.host().isEmpty()) {
         drain(each, false);
         drainHost(each.host(), false);
       }
     }
-    world.groups().forEach(this::resume);
+    cluster.groups().forEach(this::resume);
     resume("");
   }
 
-  private String anyGroup() {
-    return world.groups().get(random.nextInt(world.groups().size()));
+  private String randomGroup() {
+    return cluster.groups().get(random.nextInt(cluster.groups().size()));
   }
 
-  private String anyMember() {
-    return world.agents().get(random.nextInt(world.agents().size())).member();
+  private String randomMember() {
+    return cluster.agents().get(random.nextInt(cluster.agents().size())).member();
   }
 
-  private int anySlot(String name) {
-    ClusterState state = someState();
+  private int randomSlot(String name) {
+    ClusterState state = randomState();
     Group group = state == null ? null : state.group(name);
     List<Integer> slots = group == null ? List.of() : List.copyOf(group.slots().keySet());
     return slots.isEmpty() ? 0 : slots.get(random.nextInt(slots.size()));

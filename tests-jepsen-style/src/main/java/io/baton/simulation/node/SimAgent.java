@@ -48,24 +48,24 @@ public final class SimAgent implements SimMachine {
 
   private static final long SHORTEST_DEFAULT_CLOSE = 15 * SimScheduler.SECOND;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final String id;
   private final int index;
-  private final Seating seating;
+  private final MemberSetup setup;
   private final DriftingClock clock;
-  private final List<String> dead = new ArrayList<>();
+  private final List<String> deadIncarnations = new ArrayList<>();
   private final SimService service;
   private final CallbackThreads threads = new CallbackThreads();
-  private SimProcess life;
+  private SimProcess process;
   private SimLocks locks;
   private AgentCore core;
-  private Alarm wake;
+  private Alarm wakeAlarm;
   private String incarnation = "";
   private SimNetwork.@Nullable Stream stream;
   private long streamNumber;
-  private MachineSuspension slumber;
+  private MachineSuspension suspension;
   private SimWork work;
   private SimCallbacks callbacks;
   private ConfirmationTracker confirmations = new ConfirmationTracker();
@@ -73,40 +73,40 @@ public final class SimAgent implements SimMachine {
   private long closingSince = Long.MAX_VALUE;
   private boolean restartsWhenClosed;
   private boolean closed;
-  private boolean together;
+  private boolean multiSlot;
 
   /**
    * The configuration of the member that an agent runs.
    * @param directory the directory that stores the proof that earlier incarnations are dead, or empty if there is none
-   * @param together whether the member initially uses one callback for several slots
+   * @param multiSlot whether the member initially uses one callback for several slots
    * @param resyncs whether the member must catch up after its membership has ended
    */
-  public record Seating(
+  public record MemberSetup(
       String group,
       String member,
       String directory,
-      ReportedLocation site,
-      boolean together,
+      ReportedLocation location,
+      boolean multiSlot,
       boolean resyncs) {}
 
   public SimAgent(
-      SimulatedCluster world, int index, String id, Seating seating, DriftingClock clock) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
+      SimulatedCluster cluster, int index, String id, MemberSetup setup, DriftingClock clock) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
     this.index = index;
     this.id = id;
-    this.seating = seating;
+    this.setup = setup;
     this.clock = clock;
-    this.together = seating.together;
-    this.service = new SimService(world, this, clock);
-    this.life = new SimProcess(scheduler);
-    this.locks = new SimLocks(world, this, life, clock);
-    this.slumber = new MachineSuspension(world);
-    this.work = working();
-    this.callbacks = calling();
-    this.core = make();
-    this.wake = waking();
+    this.multiSlot = setup.multiSlot;
+    this.service = new SimService(cluster, this, clock);
+    this.process = new SimProcess(scheduler);
+    this.locks = new SimLocks(cluster, this, process, clock);
+    this.suspension = new MachineSuspension(cluster);
+    this.work = newWork();
+    this.callbacks = newCallbacks();
+    this.core = newCore();
+    this.wakeAlarm = newWakeAlarm();
   }
 
   public String id() {
@@ -118,62 +118,62 @@ public final class SimAgent implements SimMachine {
   }
 
   public String group() {
-    return seating.group;
+    return setup.group;
   }
 
   public String member() {
-    return seating.member;
+    return setup.member;
   }
 
   String host() {
-    return seating.site.host();
+    return setup.location.host();
   }
 
   @Override
-  public SimProcess life() {
-    return life;
+  public SimProcess process() {
+    return process;
   }
 
-  private SimWork working() {
-    return new SimWork(world, this, this::taskReturned);
+  private SimWork newWork() {
+    return new SimWork(cluster, this, this::taskReturned);
   }
 
   private void taskReturned() {
     callbacks.taskReturned();
-    act(life, () -> core.tick(reading()));
+    runStep(process, () -> core.tick(currentInstant()));
   }
 
-  private SimCallbacks calling() {
-    SimProcess mine = life;
-    return new SimCallbacks(world, work, action -> act(mine, action), new Returns());
+  private SimCallbacks newCallbacks() {
+    SimProcess owner = process;
+    return new SimCallbacks(cluster, work, action -> runStep(owner, action), new CallbackListener());
   }
 
-  private long drawCloseTimeout() {
+  private long randomCloseTimeout() {
     if (!handlesReleaseRequests()) {
       return LONGEST_CLOSE;
     }
     return random.nextBoolean()
-        ? CoreConfig.DEFAULT_CLOSE
+        ? CoreConfig.DEFAULT_CLOSE_TIMEOUT
         : random.nextInt(2, 10) * SimScheduler.SECOND;
   }
 
-  private AgentCore make() {
-    closeTimeout = drawCloseTimeout();
+  private AgentCore newCore() {
+    closeTimeout = randomCloseTimeout();
     incarnation = new UUID(random.nextLong(), random.nextLong()).toString();
     MemberConfig member =
         new MemberConfig(
-            seating.group,
-            seating.member,
+            setup.group,
+            setup.member,
             incarnation,
-            seating.directory,
-            seating.directory.isEmpty() ? List.of() : provenDead(),
+            setup.directory,
+            setup.directory.isEmpty() ? List.of() : provenDead(),
             id + ":80",
             Map.of(),
-            seating.site,
+            setup.location,
             Readiness.READY,
-            together,
-            seating.resyncs);
-    List<String> endpoints = world.coordinators().stream().map(SimCoordinator::id).toList();
+            multiSlot,
+            setup.resyncs);
+    List<String> endpoints = cluster.coordinators().stream().map(SimCoordinator::id).toList();
     return new AgentCore(
         new CoreConfig(
             incarnation,
@@ -182,7 +182,7 @@ public final class SimAgent implements SimMachine {
             0,
             false,
             closeTimeout,
-            world.versions().comesBack(id)),
+            cluster.upgrades().announcesReturn(id)),
         random,
         new SimEffects());
   }
@@ -191,22 +191,22 @@ public final class SimAgent implements SimMachine {
    * Returns the incarnations that this agent claims are dead. A twin sometimes has a copied directory, which lists the live original.
    */
   private List<String> provenDead() {
-    List<String> proven = new ArrayList<>(dead);
-    if (world.isTwin(this) && random.nextBoolean()) {
-      proven.add(world.originalOf(this).incarnation);
+    List<String> proven = new ArrayList<>(deadIncarnations);
+    if (cluster.isTwin(this) && random.nextBoolean()) {
+      proven.add(cluster.originalOf(this).incarnation);
     }
     return List.copyOf(proven);
   }
 
   public void start() {
-    act(life, () -> core.start(reading()));
-    if (world.wantsLocks()) {
-      locks.keepAsking();
+    runStep(process, () -> core.start(currentInstant()));
+    if (cluster.wantsLocks()) {
+      locks.keepClaiming();
     }
   }
 
-  private AgentInstant reading() {
-    return new AgentInstant(clock.nanos(), slumber.count(), slumber.doubts());
+  private AgentInstant currentInstant() {
+    return new AgentInstant(clock.nanos(), suspension.count(), suspension.unmeasuredCount());
   }
 
   // ------------------------------------------------------------------ queries
@@ -214,15 +214,15 @@ public final class SimAgent implements SimMachine {
   /**
    * Returns the leases that this agent currently considers valid by its own clock, even if its process is paused.
    */
-  public List<LeaseLifecycle> beliefs() {
-    return life.alive() ? service.beliefs() : List.of();
+  public List<LeaseLifecycle> validLeases() {
+    return process.alive() ? service.validLeases() : List.of();
   }
 
   /**
    * Returns whether this agent runs a release that supports feature level 3.
    */
   public boolean handlesReleaseRequests() {
-    return world.versions().known(id) >= FeatureLevel.THIRD;
+    return cluster.upgrades().supportedLevel(id) >= FeatureLevel.THIRD;
   }
 
   public SimWork work() {
@@ -233,8 +233,8 @@ public final class SimAgent implements SimMachine {
    * Returns whether this agent is releasing a lease gracefully.
    */
   public boolean isReleasing() {
-    return life.alive()
-        && work.unfinished().stream().anyMatch(each -> each.tenure.isReleaseRequested());
+    return process.alive()
+        && work.unfinished().stream().anyMatch(each -> each.lifecycle.isReleaseRequested());
   }
 
   public boolean isClosing() {
@@ -245,7 +245,7 @@ public final class SimAgent implements SimMachine {
    * Returns whether four fifths of the close timeout may have passed.
    */
   public boolean isNearCloseTimeout() {
-    long timeout = closeTimeout == CoreConfig.DEFAULT_CLOSE ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
+    long timeout = closeTimeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
     return nanos() - timeout / 5 * 4 >= closingSince;
   }
 
@@ -266,8 +266,8 @@ public final class SimAgent implements SimMachine {
   /**
    * Returns the true time until which the work under a lease may run.
    */
-  public long trueStopOf(LeaseLifecycle tenure) {
-    return clock.trueTimeOf(nanos() + tenure.remainingToStopAt(nanos()));
+  public long trueStopOf(LeaseLifecycle lifecycle) {
+    return clock.trueTimeOf(nanos() + lifecycle.remainingToStopAt(nanos()));
   }
 
   public SimLocks locks() {
@@ -277,34 +277,34 @@ public final class SimAgent implements SimMachine {
   /**
    * Returns the time at which a lease stops being valid, on this agent's clock.
    */
-  public long endOf(LeaseLifecycle tenure) {
+  public long endOf(LeaseLifecycle lifecycle) {
     long now = clock.nanos();
-    return now + tenure.remainingAt(now);
+    return now + lifecycle.remainingAt(now);
   }
 
   /**
    * Returns the true time at which a lease stops being valid for this agent.
    */
-  public long trueEndOf(LeaseLifecycle tenure) {
-    return clock.trueTimeOf(endOf(tenure));
+  public long trueEndOf(LeaseLifecycle lifecycle) {
+    return clock.trueTimeOf(endOf(lifecycle));
   }
 
   /**
    * Returns the time, on this agent's clock, beyond which no lease may be valid until it is confirmed after a suspension.
    */
   public long unconfirmedLimit() {
-    return slumber.limit();
+    return suspension.limit();
   }
 
   public boolean isActiveUnder(long epoch) {
-    return beliefs().stream().anyMatch(tenure -> tenure.epoch() == epoch);
+    return validLeases().stream().anyMatch(lifecycle -> lifecycle.epoch() == epoch);
   }
 
   /**
    * Returns whether a callback for the epoch is running or still has to run.
    */
   public boolean isBusyWith(long epoch) {
-    return life.alive() && service.isBusyWith(epoch);
+    return process.alive() && service.isBusyWith(epoch);
   }
 
   /**
@@ -319,58 +319,58 @@ public final class SimAgent implements SimMachine {
    */
   public boolean isConnectedTo(SimCoordinator coordinator) {
     SimNetwork.Stream current = stream;
-    return life.running()
+    return process.isRunning()
         && !closed
         && current != null
-        && current.flows()
+        && current.isFlowing()
         && core.isConnected()
         && core.streamAddress().equals(coordinator.id());
   }
 
   public boolean joined() {
-    return core.isJoined(seating.group);
+    return core.isJoined(setup.group);
   }
 
   // ------------------------------------------------------------------ inputs
 
-  private void act(SimProcess mine, Runnable action) {
-    mine.run(
+  private void runStep(SimProcess owner, Runnable action) {
+    owner.run(
         () -> {
           if (!closed) {
             long retry = CallbackThreads.attempt(action);
-            world.acted(this);
-            plan(retry);
+            cluster.onAgentStep(this);
+            scheduleWakeUp(retry);
           }
         });
   }
 
-  private Alarm waking() {
-    SimProcess mine = life;
-    return new Alarm(scheduler, () -> act(mine, () -> core.tick(reading())));
+  private Alarm newWakeAlarm() {
+    SimProcess owner = process;
+    return new Alarm(scheduler, () -> runStep(owner, () -> core.tick(currentInstant())));
   }
 
-  private void plan(long retry) {
+  private void scheduleWakeUp(long retry) {
     long next = core.nextWakeNanos();
     if (retry != Long.MAX_VALUE) {
       next = Math.min(next, clock.nanos() + retry);
     }
-    wake.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(next));
+    wakeAlarm.set(next == Long.MAX_VALUE ? next : clock.trueTimeOf(next));
   }
 
-  public void received(SimProcess by, long number, InboundMessage message) {
-    act(
-        by,
+  public void received(SimProcess receiver, long number, InboundMessage message) {
+    runStep(
+        receiver,
         () -> {
-          world.covered(CoverageCase.OLD_STREAM_IGNORED, number < streamNumber);
-          slumber.received(message);
-          core.received(reading(), number, message);
-          if (message instanceof InboundMessage.JoinAnswer answer && answer.refused() != null) {
-            refused(answer.refused());
+          cluster.recordCase(CoverageCase.OLD_STREAM_IGNORED, number < streamNumber);
+          suspension.onReceived(message);
+          core.onMessage(currentInstant(), number, message);
+          if (message instanceof InboundMessage.JoinAnswer response && response.refused() != null) {
+            onJoinRejected(response.refused());
           }
         });
     // This runs afterwards because an acknowledgement cannot save a lease whose deadline has just
     // passed.
-    by.run(
+    receiver.run(
         () -> {
           if (number == streamNumber) {
             confirmations.received(message);
@@ -381,58 +381,58 @@ public final class SimAgent implements SimMachine {
   /**
    * Handles a rejected join. If the group has become sharded and rejects a single-slot listener, restarts the service with a multi-slot listener, as its operator would.
    */
-  private void refused(InboundMessage.JoinRefused why) {
-    if (together || why.reason() != InboundMessage.JoinRefused.Reason.INVALID) {
+  private void onJoinRejected(InboundMessage.JoinRefused rejection) {
+    if (multiSlot || rejection.reason() != InboundMessage.JoinRefused.Reason.INVALID) {
       return;
     }
-    world.covered(CoverageCase.LISTENER_REFUSED);
-    together = true;
-    SimProcess mine = life;
+    cluster.recordCase(CoverageCase.LISTENER_REFUSED);
+    multiSlot = true;
+    SimProcess owner = process;
     scheduler.after(
         SimScheduler.SECOND,
         () -> {
-          if (mine == life && life.alive() && !closed) {
+          if (owner == process && process.alive() && !closed) {
             crash();
             restart();
           }
         });
   }
 
-  public void streamClosed(SimProcess by, long number, StreamCloseReason end) {
-    act(by, () -> core.streamClosed(reading(), number, end));
+  public void streamClosed(SimProcess receiver, long number, StreamCloseReason end) {
+    runStep(receiver, () -> core.onStreamClosed(currentInstant(), number, end));
   }
 
-  public void hinted(SimProcess by, LeaderHint hint) {
-    act(by, () -> core.leaderHint(reading(), hint));
+  public void onLeaderHint(SimProcess receiver, LeaderHint hint) {
+    runStep(receiver, () -> core.onLeaderHint(currentInstant(), hint));
   }
 
   /**
    * Handles a promise request from a peer. A dead process does not respond.
    */
-  public void asked(PromiseRequest ask, Consumer<PromiseResponse> answer) {
-    SimProcess mine = life;
-    act(
-        mine,
+  public void onRequest(PromiseRequest ask, Consumer<PromiseResponse> response) {
+    SimProcess owner = process;
+    runStep(
+        owner,
         () -> {
-          PromiseResponse promise = core.asked(reading(), ask);
-          world.observer().answered(mine, ask, promise);
-          answer.accept(promise);
+          PromiseResponse promise = core.onPromiseRequest(currentInstant(), ask);
+          cluster.observer().onResponse(owner, ask, promise);
+          response.accept(promise);
         });
   }
 
   /**
    * Returns whether the given incarnation of this agent is still running.
    */
-  boolean isAlive(String someIncarnation) {
-    return life.alive() && !closed && incarnation.equals(someIncarnation);
+  boolean isAlive(String expectedIncarnation) {
+    return process.alive() && !closed && incarnation.equals(expectedIncarnation);
   }
 
   public void resign() {
-    act(
-        life,
+    runStep(
+        process,
         () -> {
           work.resigned(nanos());
-          core.resign(reading(), seating.group, random.nextBoolean(), "simulated");
+          core.resign(currentInstant(), setup.group, random.nextBoolean(), "simulated");
         });
   }
 
@@ -441,11 +441,11 @@ public final class SimAgent implements SimMachine {
    */
   public void fail() {
     if (handlesReleaseRequests()) {
-      act(
-          life,
+      runStep(
+          process,
           () -> {
             work.failed();
-            core.fail(reading(), seating.group, "simulated");
+            core.fail(currentInstant(), setup.group, "simulated");
           });
     }
   }
@@ -453,32 +453,32 @@ public final class SimAgent implements SimMachine {
   /**
    * Reports whether the service is ready to take a lease.
    */
-  public void say(Readiness readiness) {
-    act(life, () -> core.setReadiness(reading(), seating.group, readiness, "simulated"));
+  public void report(Readiness readiness) {
+    runStep(process, () -> core.setReadiness(currentInstant(), setup.group, readiness, "simulated"));
   }
 
   /**
    * Reports the service's replication progress.
    */
-  void say(MemberProgress progress) {
-    act(life, () -> core.setProgress(reading(), seating.group, progress));
+  void report(MemberProgress progress) {
+    runStep(process, () -> core.setProgress(currentInstant(), setup.group, progress));
   }
 
   void claim(LockClaim.Terms terms, Consumer<LockClaim> onClaimed) {
-    act(life, () -> onClaimed.accept(core.claim(reading(), seating.group, terms, () -> {})));
+    runStep(process, () -> onClaimed.accept(core.claim(currentInstant(), setup.group, terms, () -> {})));
   }
 
   void release(LockClaim claim) {
-    act(life, () -> core.release(reading(), seating.group, claim));
+    runStep(process, () -> core.release(currentInstant(), setup.group, claim));
   }
 
   public void close() {
-    act(
-        life,
+    runStep(
+        process,
         () -> {
           closingSince = Math.min(closingSince, nanos());
           work.closing();
-          core.close(reading());
+          core.close(currentInstant());
         });
   }
 
@@ -495,10 +495,10 @@ public final class SimAgent implements SimMachine {
   @Override
   public void pause(long nanos) {
     long woken = scheduler.now() + nanos;
-    for (LeaseLifecycle tenure : beliefs()) {
-      world.covered(CoverageCase.PAUSED_PAST_DEADLINE, trueEndOf(tenure) < woken);
+    for (LeaseLifecycle lifecycle : validLeases()) {
+      cluster.recordCase(CoverageCase.PAUSED_PAST_DEADLINE, trueEndOf(lifecycle) < woken);
     }
-    life.pause(nanos);
+    process.pause(nanos);
   }
 
   /**
@@ -506,33 +506,33 @@ public final class SimAgent implements SimMachine {
    */
   @Override
   public void suspend(long nanos) {
-    boolean joining = life.alive() && random.nextInt(3) == 0;
+    boolean joining = process.alive() && random.nextInt(3) == 0;
     if (joining) {
       crash();
       restart();
     }
-    slumber.order(nanos, joining);
+    suspension.schedule(nanos, joining);
   }
 
   /**
    * Pauses the process for the duration of a suspension, which the agent detects when it resumes.
    */
   private void sleep(long nanos) {
-    world.covered(CoverageCase.SUSPENDED_HOLDER, !beliefs().isEmpty());
-    life.pause(nanos);
-    SimProcess mine = life;
-    scheduler.after(nanos, () -> woken(mine));
+    cluster.recordCase(CoverageCase.SUSPENDED_HOLDER, !validLeases().isEmpty());
+    process.pause(nanos);
+    SimProcess owner = process;
+    scheduler.after(nanos, () -> woken(owner));
   }
 
-  private void woken(SimProcess mine) {
-    if (mine == life && life.alive()) {
+  private void woken(SimProcess owner) {
+    if (owner == process && process.alive()) {
       confirmations.suspended();
-      slumber.woken();
-      List<LeaseLifecycle> believed = beliefs();
-      if (!believed.isEmpty()) {
-        slumber.believesUntil(believed.stream().mapToLong(this::endOf).max().getAsLong());
+      suspension.onResume();
+      List<LeaseLifecycle> valid = validLeases();
+      if (!valid.isEmpty()) {
+        suspension.limitValidityTo(valid.stream().mapToLong(this::endOf).max().getAsLong());
       } else if (!joined()) {
-        slumber.believesUntil(clock.nanos());
+        suspension.limitValidityTo(clock.nanos());
       }
     }
   }
@@ -541,20 +541,20 @@ public final class SimAgent implements SimMachine {
    * Suspends the machine so that the agent cannot measure the duration, and can only detect that a suspension may have occurred.
    */
   public void loseClock(long nanos) {
-    SimProcess mine = life;
+    SimProcess owner = process;
     scheduler.after(
         nanos,
         () -> {
-          if (mine.running()) {
-            clock.slept(nanos);
+          if (owner.isRunning()) {
+            clock.onSuspended(nanos);
             confirmations.suspended();
-            slumber.wokenInDoubt(clock.nanos());
-            act(mine, () -> core.tick(reading()));
+            suspension.onUnmeasuredResume(clock.nanos());
+            runStep(owner, () -> core.tick(currentInstant()));
           } else {
-            woken(mine);
+            woken(owner);
           }
         });
-    life.pause(nanos);
+    process.pause(nanos);
   }
 
   public CallbackThreads threads() {
@@ -563,11 +563,11 @@ public final class SimAgent implements SimMachine {
 
   @Override
   public void crash() {
-    if (life.alive()) {
-      life.kill();
-      service.forget();
-      world.network().agentDied(this);
-      dead.add(incarnation);
+    if (process.alive()) {
+      process.kill();
+      service.clear();
+      cluster.network().agentDied(this);
+      deadIncarnations.add(incarnation);
     }
   }
 
@@ -576,62 +576,62 @@ public final class SimAgent implements SimMachine {
    */
   @Override
   public void restart() {
-    if (life.alive() && !closed) {
+    if (process.alive() && !closed) {
       return;
     }
-    life.kill();
-    life = new SimProcess(scheduler);
-    locks = new SimLocks(world, this, life, clock);
+    process.kill();
+    process = new SimProcess(scheduler);
+    locks = new SimLocks(cluster, this, process, clock);
     closed = false;
-    slumber = new MachineSuspension(world);
+    suspension = new MachineSuspension(cluster);
     stream = null;
-    service.forget();
-    work = working();
-    callbacks = calling();
+    service.clear();
+    work = newWork();
+    callbacks = newCallbacks();
     confirmations = new ConfirmationTracker();
     closingSince = Long.MAX_VALUE;
     restartsWhenClosed = false;
-    core = make();
-    wake = waking();
+    core = newCore();
+    wakeAlarm = newWakeAlarm();
     start();
   }
 
   // ------------------------------------------------------------------ effects
 
-  private final class Returns implements SimCallbacks.Listener {
+  private final class CallbackListener implements SimCallbacks.Listener {
     @Override
-    public void returned(LeaseLifecycle first, CallbackType which, @Nullable String error) {
-      core.callbackReturned(reading(), seating.group, first.slot(), first.epoch(), which, error);
+    public void returned(LeaseLifecycle first, CallbackType type, @Nullable String error) {
+      core.onCallbackReturned(currentInstant(), setup.group, first.slot(), first.epoch(), type, error);
     }
 
     @Override
     public void stoppedByForce(LeaseLifecycle first) {
-      core.stoppedByForce(reading(), seating.group, first.slot(), first.epoch(), "simulated");
+      core.onStoppedByForce(currentInstant(), setup.group, first.slot(), first.epoch(), "simulated");
     }
   }
 
   private final class SimEffects implements CoreEffects {
-    private final SimProcess mine = life;
+    private final SimProcess owner = process;
 
     @Override
     public void openStream(long number, String address, OutboundMessage.Open open) {
-      world.trace(id, () -> "opens " + open + " to " + address);
-      world.covered(CoverageCase.RESUMED, open.session() != 0 && !beliefs().isEmpty());
+      cluster.trace(id, () -> "opens " + open + " to " + address);
+      cluster.recordCase(CoverageCase.RESUMED, open.session() != 0 && !validLeases().isEmpty());
       streamNumber = number;
-      stream = world.network().open(SimAgent.this, world.coordinator(address), number, open);
+      stream = cluster.network().open(SimAgent.this, cluster.coordinator(address), number, open);
     }
 
     @Override
     public void send(long number, OutboundMessage message) {
-      confirmations.sent(message, nanos());
-      world.releases().sent(SimAgent.this, message);
-      long nanos = slumber.sent(message);
+      confirmations.onSent(message, nanos());
+      cluster.releases().onSent(SimAgent.this, message);
+      long nanos = suspension.sent(message);
       if (nanos > 0) {
         scheduler.after(0, () -> sleep(nanos));
       }
       SimNetwork.Stream current = stream;
       if (current != null && number == streamNumber) {
-        current.say(message);
+        current.sendToCoordinator(message);
       }
     }
 
@@ -645,92 +645,92 @@ public final class SimAgent implements SimMachine {
     }
 
     @Override
-    public void runOnActive(List<LeaseLifecycle> tenures) {
-      threads.take();
-      tenures.forEach(service::begin);
-      tenures.forEach(work::begin);
-      callbacks.begin(tenures, CallbackType.ON_ACTIVE);
-      tenures.forEach(tenure -> service.keepWriting(mine, tenure));
+    public void runOnActive(List<LeaseLifecycle> lifecycles) {
+      threads.acquire();
+      lifecycles.forEach(service::begin);
+      lifecycles.forEach(work::begin);
+      callbacks.begin(lifecycles, CallbackType.ON_ACTIVE);
+      lifecycles.forEach(lifecycle -> service.keepWriting(owner, lifecycle));
     }
 
     @Override
-    public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
-      threads.take();
-      tenures.forEach(tenure -> world.observer().ended(SimAgent.this, tenure, cause));
-      callbacks.begin(tenures, CallbackType.ON_PASSIVE);
+    public void runOnPassive(List<LeaseLifecycle> lifecycles, Cause cause) {
+      threads.acquire();
+      lifecycles.forEach(lifecycle -> cluster.observer().onEnded(SimAgent.this, lifecycle, cause));
+      callbacks.begin(lifecycles, CallbackType.ON_PASSIVE);
     }
 
     @Override
-    public void ask(long number, Peer peer, PromiseRequest ask) {
-      int asleep = slumber.count();
-      world
+    public void requestPromise(long number, Peer peer, PromiseRequest ask) {
+      int suspensionsAtRequest = suspension.count();
+      cluster
           .network()
-          .ask(
+          .requestPromise(
               SimAgent.this,
-              world.peer(peer.address()),
+              cluster.peer(peer.address()),
               ask,
               millis ->
-                  act(
-                      mine,
+                  runStep(
+                      owner,
                       () -> {
-                        slumber.promised(asleep);
-                        core.answered(reading(), ask.group(), number, millis);
+                        suspension.onPeerResponse(suspensionsAtRequest);
+                        core.onPromiseResponse(currentInstant(), ask.group(), number, millis);
                       }));
     }
 
     @Override
-    public boolean hasTasksInFlight(LeaseLifecycle tenure) {
-      return work.hasTask(tenure);
+    public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
+      return work.hasTask(lifecycle);
     }
 
     @Override
-    public void admissionChanged(LeaseLifecycle tenure) {
-      world.trace(id, () -> tenure + (tenure.isReleaseRequested() ? " is being released" : " resumes"));
-      work.admissionChanged(tenure);
+    public void admissionChanged(LeaseLifecycle lifecycle) {
+      cluster.trace(id, () -> lifecycle + (lifecycle.isReleaseRequested() ? " is being released" : " resumes"));
+      work.admissionChanged(lifecycle);
     }
 
     @Override
-    public void interruptTasks(LeaseLifecycle tenure) {
-      work.interruptTask(tenure);
+    public void interruptTasks(LeaseLifecycle lifecycle) {
+      work.interruptTask(lifecycle);
     }
 
     @Override
-    public void interrupt(LeaseLifecycle tenure) {
-      world.trace(id, () -> "interrupts " + tenure);
-      callbacks.interrupt(tenure);
+    public void interrupt(LeaseLifecycle lifecycle) {
+      cluster.trace(id, () -> "interrupts " + lifecycle);
+      callbacks.interrupt(lifecycle);
     }
 
     @Override
-    public void emergency(LeaseLifecycle tenure) {
-      world.covered(CoverageCase.EMERGENCY);
+    public void runEmergencyHook(LeaseLifecycle lifecycle) {
+      cluster.recordCase(CoverageCase.EMERGENCY);
     }
 
     @Override
-    public void halt(LeaseLifecycle tenure) {
+    public void halt(LeaseLifecycle lifecycle) {
       crash();
     }
 
     @Override
-    public void moved(LeaseLifecycle tenure) {
-      boolean ending = tenure.phase() == LeaseLifecycle.Phase.STOPPING;
-      world.covered(CoverageCase.ENDED_WHILE_STARTING, ending && callbacks.isStarting(tenure));
+    public void phaseChanged(LeaseLifecycle lifecycle) {
+      boolean ending = lifecycle.phase() == LeaseLifecycle.Phase.STOPPING;
+      cluster.recordCase(CoverageCase.ENDED_WHILE_STARTING, ending && callbacks.isStarting(lifecycle));
       boolean neverStarted =
-          tenure.phase() == LeaseLifecycle.Phase.STOPPED && !service.started(tenure);
-      world.covered(CoverageCase.REPEATED_GRANT, neverStarted && tenure.cause() == Cause.LOST);
-      world.trace(id, tenure::toString);
+          lifecycle.phase() == LeaseLifecycle.Phase.STOPPED && !service.hasStarted(lifecycle);
+      cluster.recordCase(CoverageCase.REPEATED_GRANT, neverStarted && lifecycle.cause() == Cause.LOST);
+      cluster.trace(id, lifecycle::toString);
     }
 
     @Override
-    public void joined(String joinedGroup) {
-      dead.clear();
+    public void groupJoined(String joinedGroup) {
+      deadIncarnations.clear();
     }
 
     @Override
-    public void left(String group) {
-      if (seating.resyncs) {
-        long takes = random.nextInt(2_000) * SimScheduler.MILLI;
-        Runnable done = () -> core.setReadiness(reading(), group, Readiness.READY, "");
-        scheduler.after(takes, () -> act(mine, done));
+    public void membershipEnded(String group) {
+      if (setup.resyncs) {
+        long catchUpNanos = random.nextInt(2_000) * SimScheduler.MILLI;
+        Runnable done = () -> core.setReadiness(currentInstant(), group, Readiness.READY, "");
+        scheduler.after(catchUpNanos, () -> runStep(owner, done));
       }
     }
 
@@ -738,25 +738,25 @@ public final class SimAgent implements SimMachine {
     public void viewChanged(String viewedGroup, int slots, List<ActiveMember> active) {}
 
     @Override
-    public void problem(@Nullable String inGroup, @Nullable String text) {
-      world.trace(id, () -> "problem: " + text);
+    public void reportProblem(@Nullable String inGroup, @Nullable String text) {
+      cluster.trace(id, () -> "problem: " + text);
     }
 
     @Override
     public void log(String line) {
-      world.trace(id, () -> line);
+      cluster.trace(id, () -> line);
     }
 
     @Override
-    public void gaveUp(String unfinished) {
-      world.covered(CoverageCase.CLOSE_GAVE_UP, !work.unfinished().isEmpty());
+    public void closeTimedOut(String unfinished) {
+      cluster.recordCase(CoverageCase.CLOSE_GAVE_UP, !work.unfinished().isEmpty());
     }
 
     @Override
     public void closed() {
       closed = true;
       if (restartsWhenClosed) {
-        scheduler.after(SimScheduler.SECOND, () -> mine.run(SimAgent.this::restart));
+        scheduler.after(SimScheduler.SECOND, () -> owner.run(SimAgent.this::restart));
       }
     }
   }

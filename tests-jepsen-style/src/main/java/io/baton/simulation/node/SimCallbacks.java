@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * Simulates the callbacks of one process, which run one at a time. A callback takes a random time, can fail, and usually responds to an interrupt. As in the real runtime, {@code onPassive} does not return before the tasks in flight have finished.
  */
 final class SimCallbacks {
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimWork work;
   private final Consumer<Runnable> process;
   private final Listener listener;
-  private @Nullable Running running;
+  private @Nullable RunningCall running;
   private @Nullable Runnable afterTasks;
   private long calls;
 
-  private record Running(List<LeaseLifecycle> tenures, CallbackType which, long number) {}
+  private record RunningCall(List<LeaseLifecycle> lifecycles, CallbackType type, long number) {}
 
   /**
    * Receives the result of each callback. A call is identified by its first lease.
@@ -29,7 +29,7 @@ final class SimCallbacks {
     /**
      * Reports that a callback has returned. The error is null on success.
      */
-    void returned(LeaseLifecycle first, CallbackType which, @Nullable String error);
+    void returned(LeaseLifecycle first, CallbackType type, @Nullable String error);
 
     /**
      * Reports that {@code onPassive} threw a {@code ForcedStopException}.
@@ -42,37 +42,37 @@ final class SimCallbacks {
    * @param process runs an action in the agent's process, as soon as that is not paused
    */
   SimCallbacks(
-      SimulatedCluster world, SimWork work, Consumer<Runnable> process, Listener listener) {
-    this.world = world;
+      SimulatedCluster cluster, SimWork work, Consumer<Runnable> process, Listener listener) {
+    this.cluster = cluster;
     this.work = work;
     this.process = process;
     this.listener = listener;
   }
 
-  void begin(List<LeaseLifecycle> tenures, CallbackType which) {
-    Running call = new Running(List.copyOf(tenures), which, ++calls);
+  void begin(List<LeaseLifecycle> lifecycles, CallbackType type) {
+    RunningCall call = new RunningCall(List.copyOf(lifecycles), type, ++calls);
     running = call;
-    boolean starts = which == CallbackType.ON_ACTIVE;
-    boolean fails = starts && world.faults().callbackFails();
-    long nanos = starts ? world.faults().callbackNanos() : work.beginStop(tenures);
-    world.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
+    boolean starts = type == CallbackType.ON_ACTIVE;
+    boolean fails = starts && cluster.faults().shouldFailCallback();
+    long nanos = starts ? cluster.faults().callbackNanos() : work.beginStop(lifecycles);
+    cluster.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
 
   /**
    * Interrupts the lease's callback, or a graceful stop that the lease is waiting for.
    */
-  void interrupt(LeaseLifecycle tenure) {
-    Running call = running;
+  void interrupt(LeaseLifecycle lifecycle) {
+    RunningCall call = running;
     if (call == null
-        || !(call.tenures.contains(tenure) || call.tenures.get(0).isReleaseRequested())) {
+        || !(call.lifecycles.contains(lifecycle) || call.lifecycles.get(0).isReleaseRequested())) {
       return;
     }
-    if (call.which == CallbackType.ON_PASSIVE) {
-      call.tenures.forEach(work::interrupted);
+    if (call.type == CallbackType.ON_PASSIVE) {
+      call.lifecycles.forEach(work::interrupted);
     }
-    call.tenures.forEach(work::interruptTask);
-    if (world.random().nextInt(5) != 0) {
-      world.scheduler().after(SimScheduler.MILLI, () -> end(call, "interrupted"));
+    call.lifecycles.forEach(work::interruptTask);
+    if (cluster.random().nextInt(5) != 0) {
+      cluster.scheduler().after(SimScheduler.MILLI, () -> end(call, "interrupted"));
     }
   }
 
@@ -84,36 +84,36 @@ final class SimCallbacks {
     }
   }
 
-  boolean isStarting(LeaseLifecycle tenure) {
-    Running call = running;
-    return call != null && call.which == CallbackType.ON_ACTIVE && call.tenures.contains(tenure);
+  boolean isStarting(LeaseLifecycle lifecycle) {
+    RunningCall call = running;
+    return call != null && call.type == CallbackType.ON_ACTIVE && call.lifecycles.contains(lifecycle);
   }
 
-  private void end(Running call, @Nullable String error) {
+  private void end(RunningCall call, @Nullable String error) {
     process.accept(
         () -> {
           if (!call.equals(running)) {
             return;
           }
-          if (call.which == CallbackType.ON_ACTIVE) {
+          if (call.type == CallbackType.ON_ACTIVE) {
             running = null;
-            listener.returned(call.tenures.get(0), call.which, error);
-          } else if (call.tenures.stream().anyMatch(work::hasTask)) {
+            listener.returned(call.lifecycles.get(0), call.type, error);
+          } else if (call.lifecycles.stream().anyMatch(work::hasTask)) {
             afterTasks = () -> end(call, error);
           } else {
             running = null;
-            stopped(call.tenures, error);
+            finishStop(call.lifecycles, error);
           }
         });
   }
 
-  private void stopped(List<LeaseLifecycle> tenures, @Nullable String error) {
+  private void finishStop(List<LeaseLifecycle> lifecycles, @Nullable String error) {
     boolean forced = error == null && work.stopsByForce();
-    work.endStop(tenures, error == null && !forced);
+    work.endStop(lifecycles, error == null && !forced);
     if (forced) {
-      listener.stoppedByForce(tenures.get(0));
+      listener.stoppedByForce(lifecycles.get(0));
     } else {
-      listener.returned(tenures.get(0), CallbackType.ON_PASSIVE, error);
+      listener.returned(lifecycles.get(0), CallbackType.ON_PASSIVE, error);
     }
   }
 }

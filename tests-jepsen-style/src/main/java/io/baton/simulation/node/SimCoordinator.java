@@ -37,9 +37,9 @@ public final class SimCoordinator implements SimMachine {
   /**
    * The number of entries that the log keeps after a snapshot, so that slightly lagging followers can catch up without the snapshot.
    */
-  private static final int KEPT = 20;
+  private static final int ENTRIES_KEPT = 20;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final int index;
@@ -47,9 +47,9 @@ public final class SimCoordinator implements SimMachine {
   private final DriftingClock clock;
   private final SimDisk disk;
   private final RaftLog log = new RaftLog();
-  private SimProcess life;
+  private SimProcess process;
   private RaftPeer raft;
-  private CoordinatorCore node;
+  private CoordinatorCore core;
   private WireRoundTrip wire;
   private Alarm ticks;
   private ClusterState state;
@@ -67,25 +67,25 @@ public final class SimCoordinator implements SimMachine {
   /**
    * The state at a log index, and the history up to that index.
    */
-  record Snapshot(long index, long term, List<Entity> image, InMemoryStore store) {}
+  record Snapshot(long index, long term, List<Entity> entities, InMemoryStore store) {}
 
-  public SimCoordinator(SimulatedCluster world, int index, DriftingClock clock) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
+  public SimCoordinator(SimulatedCluster cluster, int index, DriftingClock clock) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
     this.index = index;
     this.id = "n" + (index + 1);
     this.clock = clock;
     this.disk = new SimDisk(scheduler, random);
     this.snapshot = SeededHistory.snapshot();
-    this.life = new SimProcess(scheduler);
+    this.process = new SimProcess(scheduler);
     this.store = snapshot.store.copy();
-    this.state = ClusterState.restore(snapshot.image.stream());
-    this.raft = new RaftPeer(world, this, log, disk, applied);
-    this.node = make();
-    this.wire = new WireRoundTrip(node);
-    this.ticks = ticking();
-    tellWhoLeads();
+    this.state = ClusterState.restore(snapshot.entities.stream());
+    this.raft = new RaftPeer(cluster, this, log, disk, applied);
+    this.core = newCore();
+    this.wire = new WireRoundTrip(core);
+    this.ticks = newTickAlarm();
+    publishLeaderHints();
   }
 
   public String id() {
@@ -97,8 +97,8 @@ public final class SimCoordinator implements SimMachine {
   }
 
   @Override
-  public SimProcess life() {
-    return life;
+  public SimProcess process() {
+    return process;
   }
 
   public RaftPeer raft() {
@@ -126,7 +126,7 @@ public final class SimCoordinator implements SimMachine {
   }
 
   public CoordinatorApi api() {
-    return node;
+    return core;
   }
 
   public WireRoundTrip wire() {
@@ -137,11 +137,11 @@ public final class SimCoordinator implements SimMachine {
    * Schedules the first tick.
    */
   public void begin() {
-    replan();
+    scheduleTick();
   }
 
-  private CoordinatorCore make() {
-    CoreSettings settings = new CoreSettings("sim", id, 600, 10, world.rounds());
+  private CoordinatorCore newCore() {
+    CoreSettings settings = new CoreSettings("sim", id, 600, 10, cluster.rounds());
     UUID proposer = new UUID(random.nextLong(), random.nextLong());
     return new CoordinatorCore(
         settings,
@@ -151,62 +151,62 @@ public final class SimCoordinator implements SimMachine {
             () -> scheduler.now() / SimScheduler.MILLI,
             new SimLog(),
             store,
-            this::founding,
+            this::bootstrapCommands,
             () -> false,
             EventJournal.SILENT),
         state);
   }
 
-  private List<Command> founding() {
-    return world
-        .versions()
-        .founding(
+  private List<Command> bootstrapCommands() {
+    return cluster
+        .upgrades()
+        .bootstrapCommands(
             new ClusterCommand.Found(
                 "sim-cluster",
                 60_000,
                 5_000,
-                world.coordinators().stream()
+                cluster.coordinators().stream()
                     .map(c -> new CoordinatorInfo(c.id, "dir-" + c.id, c.id, c.id, c.id, false))
                     .toList()));
   }
 
-  private Alarm ticking() {
-    SimProcess mine = life;
-    return new Alarm(scheduler, () -> mine.run(this::tick));
+  private Alarm newTickAlarm() {
+    SimProcess owner = process;
+    return new Alarm(scheduler, () -> owner.run(this::tick));
   }
 
   private void tick() {
-    node.tick();
-    replan();
+    core.tick();
+    scheduleTick();
   }
 
   /**
    * Schedules the next tick. A tick that is already scheduled is never postponed.
    */
-  private void replan() {
-    ticks.setEarlier(clock.trueTimeOf(node.nextTickNanos()));
+  private void scheduleTick() {
+    ticks.setEarlier(clock.trueTimeOf(core.nextTickNanos()));
   }
 
   /**
    * Runs an action against the core, as an adapter would.
    */
-  public void act(Runnable action) {
-    life.run(
+  public void runStep(Runnable action) {
+    process.run(
         () -> {
           action.run();
-          replan();
+          scheduleTick();
         });
   }
 
   /**
    * Sends a leader hint to all agents now and whenever the leader changes.
    */
-  private void tellWhoLeads() {
-    SimProcess mine = life;
-    node.leaders(
+  private void publishLeaderHints() {
+    SimProcess owner = process;
+    core.watchLeader(
         hint -> {
-          byte[] said = wire.coordinatorHints(hint);
-          world.agents().forEach(agent -> world.network().hint(mine, this, agent, said));
+          byte[] encoded = wire.encodeHint(hint);
+          cluster.agents().forEach(agent -> cluster.network().sendHint(owner, this, agent, encoded));
         });
   }
 
@@ -221,11 +221,11 @@ public final class SimCoordinator implements SimMachine {
       return;
     }
     applying = true;
-    SimProcess mine = life;
+    SimProcess owner = process;
     scheduler.after(
         random.nextInt(50) * SimScheduler.MILLI,
         () ->
-            mine.run(
+            owner.run(
                 () -> {
                   applying = false;
                   applyCommitted();
@@ -244,34 +244,34 @@ public final class SimCoordinator implements SimMachine {
       apply(log.entry(applied + 1));
     }
     applying = false;
-    replan();
+    scheduleTick();
   }
 
   private void apply(LogEntry entry) {
-    boolean first = world.raft().applies(entry);
+    boolean first = cluster.raft().recordApply(entry);
     applied = entry.index();
-    raft.applied(applied);
+    raft.onApplied(applied);
     Round round = entry.round();
     if (round == null) {
-      node.appliedOwn(entry.term(), entry.index());
+      core.appliedInternalEntry(entry.term(), entry.index());
     } else {
       if (first) {
-        world.observer().applying(round, entry.term(), state);
+        cluster.observer().beforeFirstApply(round, entry.term(), state);
       }
-      world.versions().applying(this, round);
+      cluster.upgrades().beforeApply(this, round);
       long before = state.revision();
-      node.applied(entry.term(), entry.index(), round);
-      world.observer().applied(this, round);
-      world.applied(this, first, before);
+      core.applied(entry.term(), entry.index(), round);
+      cluster.observer().onRoundApplied(this, round);
+      cluster.onEntryApplied(this, first, before);
     }
     if (applied == readyIndex) {
-      node.ready(readyTerm);
-      world.observer().ready(this);
+      core.ready(readyTerm);
+      cluster.observer().onLeaderReady(this);
     }
     if (applied - snapshot.index >= SNAPSHOT_EVERY) {
-      List<Entity> image = store.image(state.sessionEntities());
-      snapshot = new Snapshot(applied, entry.term(), image, store.copy());
-      log.purge(applied - KEPT);
+      List<Entity> entities = store.snapshotEntities(state.sessionEntities());
+      snapshot = new Snapshot(applied, entry.term(), entities, store.copy());
+      log.purge(applied - ENTRIES_KEPT);
     }
   }
 
@@ -283,33 +283,33 @@ public final class SimCoordinator implements SimMachine {
     readyTerm = term;
   }
 
-  void learnLeader(long term, String leaderId) {
-    node.leaderChanged(term, leaderId);
-    replan();
+  void onLeaderChanged(long term, String leaderId) {
+    core.leaderChanged(term, leaderId);
+    scheduleTick();
   }
 
   /**
    * Handles the loss of leadership.
    */
-  void renounce() {
+  void onLeadershipLost() {
     readyIndex = 0;
-    node.notLeader();
-    replan();
+    core.notLeader();
+    scheduleTick();
   }
 
   /**
    * Returns whether this coordinator is the leader and is ready to serve requests.
    */
   public boolean isReady() {
-    return life.alive() && readyIndex != 0 && applied >= readyIndex && raft.leads();
+    return process.alive() && readyIndex != 0 && applied >= readyIndex && raft.isLeader();
   }
 
   /**
    * Handles a failed proposal.
    */
-  void failed(RoundId round) {
-    node.proposalFailed(round);
-    replan();
+  void onProposalFailed(RoundId round) {
+    core.proposalFailed(round);
+    scheduleTick();
   }
 
   /**
@@ -319,21 +319,21 @@ public final class SimCoordinator implements SimMachine {
     long before = state.revision();
     snapshot = installed;
     applied = installed.index;
-    state = ClusterState.restore(installed.image.stream());
-    store.replaceBy(installed.store);
-    node.stateReplaced(state);
-    world.versions().installing(this);
-    world.observer().adopted(this, false);
-    world.covered(CoverageCase.SNAPSHOT_INSTALLED);
-    world.covered(CoverageCase.WATCH_OVER_SNAPSHOT, state.revision() > before);
-    replan();
+    state = ClusterState.restore(installed.entities.stream());
+    store.replaceWith(installed.store);
+    core.stateReplaced(state);
+    cluster.upgrades().onSnapshotInstalled(this);
+    cluster.observer().onSnapshotLoaded(this, false);
+    cluster.recordCase(CoverageCase.SNAPSHOT_INSTALLED);
+    cluster.recordCase(CoverageCase.WATCH_OVER_SNAPSHOT, state.revision() > before);
+    scheduleTick();
   }
 
   // ------------------------------------------------------------------ faults
 
   @Override
   public void pause(long nanos) {
-    life.pause(nanos);
+    process.pause(nanos);
   }
 
   /**
@@ -341,17 +341,17 @@ public final class SimCoordinator implements SimMachine {
    */
   @Override
   public void suspend(long nanos) {
-    if (!life.alive()) {
+    if (!process.alive()) {
       return;
     }
-    life.pause(nanos);
-    SimProcess mine = life;
+    process.pause(nanos);
+    SimProcess owner = process;
     scheduler.after(
         nanos,
         () -> {
-          if (mine == life) {
-            clock.slept(nanos);
-            mine.run(this::tick);
+          if (owner == process) {
+            clock.onSuspended(nanos);
+            owner.run(this::tick);
           }
         });
   }
@@ -365,15 +365,15 @@ public final class SimCoordinator implements SimMachine {
    * Kills the process. If power is lost, the unsynced log entries are lost too.
    */
   public void crash(boolean powerLost) {
-    if (!life.alive()) {
+    if (!process.alive()) {
       return;
     }
     if (log.flushed(scheduler.now()) < log.last()) {
-      world.covered(powerLost ? CoverageCase.TAIL_DROPPED : CoverageCase.TAIL_KEPT);
+      cluster.recordCase(powerLost ? CoverageCase.TAIL_DROPPED : CoverageCase.TAIL_KEPT);
     }
-    life.kill();
+    process.kill();
     log.afterCrash(powerLost, scheduler.now());
-    world.network().coordinatorDied(this);
+    cluster.network().coordinatorDied(this);
   }
 
   /**
@@ -381,35 +381,35 @@ public final class SimCoordinator implements SimMachine {
    */
   @Override
   public void restart() {
-    if (life.alive()) {
+    if (process.alive()) {
       return;
     }
-    life = new SimProcess(scheduler);
+    process = new SimProcess(scheduler);
     applying = false;
     readyIndex = 0;
     applied = snapshot.index;
-    state = ClusterState.restore(snapshot.image.stream());
+    state = ClusterState.restore(snapshot.entities.stream());
     store = snapshot.store.copy();
-    raft = new RaftPeer(world, this, log, disk, applied);
-    node = make();
-    wire = new WireRoundTrip(node);
-    ticks = ticking();
-    tellWhoLeads();
-    replan();
-    world.covered(CoverageCase.RESTARTED_FROM_SNAPSHOT, snapshot.index > 0);
-    world.observer().adopted(this, true);
-    world.operator().restarted(this);
+    raft = new RaftPeer(cluster, this, log, disk, applied);
+    core = newCore();
+    wire = new WireRoundTrip(core);
+    ticks = newTickAlarm();
+    publishLeaderHints();
+    scheduleTick();
+    cluster.recordCase(CoverageCase.RESTARTED_FROM_SNAPSHOT, snapshot.index > 0);
+    cluster.observer().onSnapshotLoaded(this, true);
+    cluster.operator().onCoordinatorRestarted(this);
   }
 
   /**
    * The {@link ReplicatedLog} implementation for one run of the process.
    */
   private final class SimLog implements ReplicatedLog {
-    private final SimProcess mine = life;
+    private final SimProcess owner = process;
 
     @Override
     public void propose(Round round) {
-      world.observer().proposing(SimCoordinator.this, round, state);
+      cluster.observer().onProposal(SimCoordinator.this, round, state);
       raft.propose(round);
     }
 
@@ -419,18 +419,18 @@ public final class SimCoordinator implements SimMachine {
     }
 
     @Override
-    public void stepDown(String why) {
-      world.covered(
-          why.contains("disk")
+    public void stepDown(String reason) {
+      cluster.recordCase(
+          reason.contains("disk")
               ? CoverageCase.STEPPED_DOWN_FOR_ITS_DISK
               : CoverageCase.STEPPED_DOWN_UNHEARD);
-      scheduler.after(SimScheduler.MILLI, () -> mine.run(raft::stepDown));
+      scheduler.after(SimScheduler.MILLI, () -> owner.run(raft::stepDown));
     }
 
     @Override
-    public void transferLeadership(String why) {
-      world.observer().suspectedItself(SimCoordinator.this);
-      scheduler.after(SimScheduler.MILLI, () -> mine.run(raft::transfer));
+    public void transferLeadership(String reason) {
+      cluster.observer().onMassExpirySuspected(SimCoordinator.this);
+      scheduler.after(SimScheduler.MILLI, () -> owner.run(raft::transferLeadership));
     }
   }
 }

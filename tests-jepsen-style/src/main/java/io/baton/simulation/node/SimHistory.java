@@ -12,32 +12,32 @@ public final class SimHistory {
   /**
    * The events that predate the run, from revision 1 without gaps. They are followed by {@code events}.
    */
-  private final List<HistoryEvent> past;
+  private final List<HistoryEvent> initialEvents;
 
   private final List<HistoryEvent> events = new ArrayList<>();
 
-  public SimHistory(List<HistoryEvent> past) {
-    this.past = past;
+  public SimHistory(List<HistoryEvent> initialEvents) {
+    this.initialEvents = initialEvents;
   }
 
   /**
    * Returns the revision of the last event.
    */
   public long newest() {
-    return past.size() + (long) events.size();
+    return initialEvents.size() + (long) events.size();
   }
 
   /**
    * Appends the events that the coordinator has applied and that are not yet in this history.
    */
-  public void learn(SimCoordinator from) {
+  public void appendNewEvents(SimCoordinator from) {
     if (from.state().revision() > newest()) {
       append(from.events(newest() + 1));
     }
   }
 
-  public void append(List<HistoryEvent> more) {
-    events.addAll(more);
+  public void append(List<HistoryEvent> newEvents) {
+    events.addAll(newEvents);
   }
 
   /**
@@ -47,7 +47,7 @@ public final class SimHistory {
     if (revision < 1 || revision > newest()) {
       return null;
     }
-    int place = (int) revision - 1;
-    return place < past.size() ? past.get(place) : events.get(place - past.size());
+    int index = (int) revision - 1;
+    return index < initialEvents.size() ? initialEvents.get(index) : events.get(index - initialEvents.size());
   }
 }

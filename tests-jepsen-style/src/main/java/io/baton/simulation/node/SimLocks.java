@@ -14,26 +14,26 @@ import java.util.random.RandomGenerator;
  * Simulates the lock usage of one service process, which acquires and releases locks at random intervals.
  */
 public final class SimLocks {
-  private static final int MOST = 3;
+  private static final int MAX_CLAIMS = 3;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimAgent agent;
-  private final SimProcess life;
+  private final SimProcess process;
   private final DriftingClock clock;
   private final List<LockClaim> claims = new ArrayList<>();
 
-  SimLocks(SimulatedCluster world, SimAgent agent, SimProcess life, DriftingClock clock) {
-    this.world = world;
+  SimLocks(SimulatedCluster cluster, SimAgent agent, SimProcess process, DriftingClock clock) {
+    this.cluster = cluster;
     this.agent = agent;
-    this.life = life;
+    this.process = process;
     this.clock = clock;
   }
 
   /**
    * Returns the claims that the process currently considers valid by its own clock, even if it is paused.
    */
-  public List<LockClaim> beliefs() {
-    return claims.isEmpty() || !life.alive()
+  public List<LockClaim> validClaims() {
+    return claims.isEmpty() || !process.alive()
         ? List.of()
         : claims.stream().filter(claim -> claim.isValidAt(clock.nanos())).toList();
   }
@@ -41,21 +41,21 @@ public final class SimLocks {
   /**
    * Requests locks periodically until the faults end or the process dies.
    */
-  void keepAsking() {
-    later(
-        world.random().nextInt(1_500),
+  void keepClaiming() {
+    runAfter(
+        cluster.random().nextInt(1_500),
         () -> {
-          if (claims.size() < MOST) {
-            agent.claim(terms(), this::asked);
+          if (claims.size() < MAX_CLAIMS) {
+            agent.claim(terms(), this::onClaimed);
           }
-          if (world.wantsLocks()) {
-            keepAsking();
+          if (cluster.wantsLocks()) {
+            keepClaiming();
           }
         });
   }
 
   private LockClaim.Terms terms() {
-    RandomGenerator random = world.random();
+    RandomGenerator random = cluster.random();
     long atLeast = random.nextInt(4) == 0 ? random.nextLong(SimScheduler.SECOND) : 0;
     return new LockClaim.Terms(
         "Job/" + random.nextInt(3),
@@ -68,14 +68,14 @@ public final class SimLocks {
   /**
    * Tracks a new claim and schedules its release. Some locks are held for longer than a TTL.
    */
-  private void asked(LockClaim claim) {
+  private void onClaimed(LockClaim claim) {
     claims.add(claim);
-    later(
-        world.random().nextInt(world.random().nextInt(4) == 0 ? 12_000 : 2_000),
+    runAfter(
+        cluster.random().nextInt(cluster.random().nextInt(4) == 0 ? 12_000 : 2_000),
         () -> {
-          world.covered(CoverageCase.LOCK_HELD, claim.wasHeld());
-          world.covered(CoverageCase.LOCK_WAITED_FOR, claim.wasHeld() && claim.isQueued());
-          world.covered(
+          cluster.recordCase(CoverageCase.LOCK_HELD, claim.wasHeld());
+          cluster.recordCase(CoverageCase.LOCK_WAITED_FOR, claim.wasHeld() && claim.isQueued());
+          cluster.recordCase(
               CoverageCase.LOCK_LOST,
               claim.wasHeld()
                   && claim.terms().atMostNanos() == Long.MAX_VALUE
@@ -85,7 +85,7 @@ public final class SimLocks {
         });
   }
 
-  private void later(long millis, Runnable action) {
-    world.scheduler().after(millis * SimScheduler.MILLI, () -> life.run(action));
+  private void runAfter(long millis, Runnable action) {
+    cluster.scheduler().after(millis * SimScheduler.MILLI, () -> process.run(action));
   }
 }

@@ -37,58 +37,58 @@ public final class SimOperator {
   /**
    * The prefix of all actor names. Each command has a unique actor, so that its effects can be identified.
    */
-  public static final String NAME = "operator-";
+  public static final String ACTOR_PREFIX = "operator-";
 
   private static final long OLD_WATCH_EVERY = 15 * SimScheduler.SECOND;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final NothingAcknowledgedIsLost acknowledged = new NothingAcknowledgedIsLost();
-  private final AcknowledgedIsInHistory done;
+  private final AcknowledgedIsInHistory historyCheck;
   private final List<SimWatcher> watchers = new ArrayList<>();
   private @Nullable SimCoordinator lastReader;
   private long sequence;
   private final TreeSet<Long> unanswered = new TreeSet<>();
   private final GroupShapes shapes;
   private final Map<String, GroupSpec> specs = new HashMap<>();
-  private final Set<String> impatient = new HashSet<>();
+  private final Set<String> groupsWithDisconnectGrace = new HashSet<>();
   private long ttlMillis;
 
-  public SimOperator(SimulatedCluster world, Scenario scenario) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
+  public SimOperator(SimulatedCluster cluster, Scenario scenario) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
     this.shapes = scenario.shapes();
     this.ttlMillis = scenario.ttlMillis();
-    this.done = new AcknowledgedIsInHistory(world.history());
+    this.historyCheck = new AcknowledgedIsInHistory(cluster.history());
   }
 
   public List<Invariant> invariants() {
-    return List.of(acknowledged, done);
+    return List.of(acknowledged, historyCheck);
   }
 
   /** Creates the groups, then starts reading and watching. */
   public void begin() {
-    world.groups().forEach(this::create);
-    for (SimCoordinator each : world.coordinators()) {
+    cluster.groups().forEach(this::create);
+    for (SimCoordinator each : cluster.coordinators()) {
       readLoop(each);
       long from = each.state().revision() + 1;
-      String group = world.groups().get(0);
-      watchers.add(new SimWatcher(world, each, "", from, SimWatcher.Manner.SLOW));
-      watchers.add(new SimWatcher(world, each, group, from, SimWatcher.Manner.STEADY));
+      String group = cluster.groups().get(0);
+      watchers.add(new SimWatcher(cluster, each, "", from, SimWatcher.Behavior.SLOW));
+      watchers.add(new SimWatcher(cluster, each, group, from, SimWatcher.Behavior.STEADY));
     }
     watchers.forEach(SimWatcher::subscribe);
-    watchOld();
+    scheduleOldWatch();
   }
 
   /**
    * Resumes the watches on a coordinator that has restarted.
    */
-  void restarted(SimCoordinator coordinator) {
+  void onCoordinatorRestarted(SimCoordinator coordinator) {
     for (SimWatcher each : watchers) {
       if (each.watches(coordinator)) {
-        world.covered(CoverageCase.WATCH_RESUMED);
+        cluster.recordCase(CoverageCase.WATCH_RESUMED);
         each.subscribe();
       }
     }
@@ -97,96 +97,96 @@ public final class SimOperator {
   /**
    * Checks at the end of the run that all permanent watchers have received everything up to the revision.
    */
-  public void settled(long revision) {
-    watchers.forEach(each -> each.settled(revision));
+  public void checkAtEnd(long revision) {
+    watchers.forEach(each -> each.checkAtEnd(revision));
   }
 
   /**
    * Periodically starts a watch from an old revision, which may already be compacted.
    */
-  private void watchOld() {
+  private void scheduleOldWatch() {
     scheduler.after(
         OLD_WATCH_EVERY,
         () -> {
-          List<SimCoordinator> all = world.coordinators();
-          SimCoordinator one = all.get(random.nextInt(all.size()));
-          long floor = one.state().cluster().compactedRevision();
-          long newest = one.state().revision();
+          List<SimCoordinator> all = cluster.coordinators();
+          SimCoordinator chosen = all.get(random.nextInt(all.size()));
+          long floor = chosen.state().cluster().compactedRevision();
+          long newest = chosen.state().revision();
           long from = random.nextInt(3) == 0 ? floor - 2 : newest - random.nextInt(900);
-          new SimWatcher(world, one, "", Math.max(1, from), SimWatcher.Manner.PASSING).subscribe();
-          watchOld();
+          new SimWatcher(cluster, chosen, "", Math.max(1, from), SimWatcher.Behavior.PASSING).subscribe();
+          scheduleOldWatch();
         });
   }
 
   // ------------------------------------------------------------------ commands
 
   private GroupSpec spec(String group) {
-    GroupSpec spec = specs.computeIfAbsent(group, g -> shapes.draw(random, members(g)));
+    GroupSpec spec = specs.computeIfAbsent(group, g -> shapes.randomSpec(random, members(g)));
     if (spec.failover().disconnectGraceMillis() > 0) {
-      impatient.add(group);
+      groupsWithDisconnectGrace.add(group);
     }
-    return world
-        .versions()
-        .settings(spec)
-        .withTimes(ttlMillis, 5_000, world.versions().demoteMillis());
+    return cluster
+        .upgrades()
+        .withRandomSettings(spec)
+        .withTimes(ttlMillis, 5_000, cluster.upgrades().demoteMillis());
   }
 
   public boolean hasGivenUpOneHolder(String group) {
-    return impatient.contains(group);
+    return groupsWithDisconnectGrace.contains(group);
   }
 
   private List<String> members(String group) {
-    return world.agents().stream()
-        .filter(a -> a.group().equals(group) && !world.isTwin(a))
+    return cluster.agents().stream()
+        .filter(a -> a.group().equals(group) && !cluster.isTwin(a))
         .map(SimAgent::member)
         .toList();
   }
 
   private void create(String group) {
-    insist(new GroupCommand.CreateGroup(group, spec(group)));
+    sendWithRetries(new GroupCommand.CreateGroup(group, spec(group)));
   }
 
   public void switchover() {
     if (shapes == GroupShapes.ANY) {
-      world.administrator().switchover(false);
+      cluster.administrator().switchover(false);
     } else {
-      insist(new OperatorCommand.Switchover(anyGroup(), 0, "", "", 0));
+      sendWithRetries(new OperatorCommand.Switchover(randomGroup(), 0, "", "", 0));
     }
   }
 
   public void changeTtl(long millis) {
     ttlMillis = millis;
-    world.groups().forEach(this::update);
+    cluster.groups().forEach(this::update);
   }
 
   public void changePolicy() {
-    String group = anyGroup();
-    specs.put(group, shapes.policy(spec(group), random, members(group)));
+    String group = randomGroup();
+    specs.put(group, shapes.withRandomPolicy(spec(group), random, members(group)));
     update(group);
   }
 
   private void update(String group) {
-    insist(new GroupCommand.UpdateGroup(group, spec(group), 0));
+    sendWithRetries(new GroupCommand.UpdateGroup(group, spec(group), 0));
   }
 
   public void recreateGroup(long millis) {
     ttlMillis = millis;
-    String group = anyGroup();
+    String group = randomGroup();
     specs.remove(group);
-    insist(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
+    sendWithRetries(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
   }
 
   /**
    * Drains a member, and undrains it as soon as the response arrives.
    */
   void drainAndUndrain(String group, String member) {
-    insist(
+    sendWithRetries(
         new OperatorCommand.DrainMember(group, member, true),
-        outcome -> insist(new OperatorCommand.DrainMember(group, member, false)));
+        outcome -> sendWithRetries(new OperatorCommand.DrainMember(group, member, false)));
   }
 
   private void createWhenFree(String group) {
-    insist(
+    sendWithRetries(
         new GroupCommand.CreateGroup(group, spec(group)),
         outcome -> {
           if (outcome instanceof Outcome.Rejected) {
@@ -195,65 +195,65 @@ public final class SimOperator {
         });
   }
 
-  private String anyGroup() {
-    return world.groups().get(random.nextInt(world.groups().size()));
+  private String randomGroup() {
+    return cluster.groups().get(random.nextInt(cluster.groups().size()));
   }
 
   /**
    * Sends a command with retries, and ignores the response.
    */
-  public void insist(Command command) {
-    insist(command, outcome -> {});
+  public void sendWithRetries(Command command) {
+    sendWithRetries(command, outcome -> {});
   }
 
   /**
    * Sends a command to random coordinators, with the same request ID, until one of them responds.
    */
-  private void insist(Command command, Consumer<Outcome> then) {
+  private void sendWithRetries(Command command, Consumer<Outcome> onOutcome) {
     long number = ++sequence;
     unanswered.add(number);
-    world.releases().ordered(NAME + number, command);
+    cluster.releases().onCommandSent(ACTOR_PREFIX + number, command);
     CommandRequest request =
         new CommandRequest(
             new RequestId("operator", number, acknowledged.newest(), unanswered.first()),
-            new Actor(NAME + number, ""),
+            new Actor(ACTOR_PREFIX + number, ""),
             command);
-    attempt(new Asked(request, then));
+    attempt(new PendingCommand(request, onOutcome));
   }
 
-  private void attempt(Asked asked) {
-    if (asked.answered) {
+  private void attempt(PendingCommand pending) {
+    if (pending.answered) {
       return;
     }
-    List<SimCoordinator> all = world.coordinators();
+    List<SimCoordinator> all = cluster.coordinators();
     SimCoordinator to = all.get(random.nextInt(all.size()));
-    int attempt = ++asked.attempts;
-    long patience = random.nextInt(4) == 0 ? 2 * SimScheduler.MILLI : 2 * SimScheduler.SECOND;
+    int attempt = ++pending.attempts;
+    long timeoutNanos = random.nextInt(4) == 0 ? 2 * SimScheduler.MILLI : 2 * SimScheduler.SECOND;
     scheduler.after(
-        patience,
+        timeoutNanos,
         () -> {
-          if (attempt == asked.attempts) {
-            attempt(asked);
+          if (attempt == pending.attempts) {
+            attempt(pending);
           }
         });
-    if (to.life().running()) {
-      to.act(() -> to.api().submit(asked.request, new Try(asked, to, attempt)));
+    if (to.process().isRunning()) {
+      to.runStep(() -> to.api().submit(pending.request, new Attempt(pending, to, attempt)));
     }
   }
 
   /**
    * A command that is retried with the same request ID until it receives a response.
    */
-  private static final class Asked {
+  private static final class PendingCommand {
     private final CommandRequest request;
-    private final Consumer<Outcome> then;
+    private final Consumer<Outcome> onOutcome;
     private int attempts;
-    private boolean doubtful;
+    private boolean outcomeWasUnknown;
     private boolean answered;
 
-    Asked(CommandRequest request, Consumer<Outcome> then) {
+    PendingCommand(CommandRequest request, Consumer<Outcome> onOutcome) {
       this.request = request;
-      this.then = then;
+      this.onOutcome = onOutcome;
     }
 
     long number() {
@@ -264,14 +264,14 @@ public final class SimOperator {
   /**
    * One attempt to send a command to one coordinator.
    */
-  private final class Try implements ResponseHandler<Outcome> {
-    private final Asked asked;
-    private final SimCoordinator at;
+  private final class Attempt implements ResponseHandler<Outcome> {
+    private final PendingCommand pending;
+    private final SimCoordinator target;
     private final int number;
 
-    Try(Asked asked, SimCoordinator at, int number) {
-      this.asked = asked;
-      this.at = at;
+    Attempt(PendingCommand pending, SimCoordinator target, int number) {
+      this.pending = pending;
+      this.target = target;
       this.number = number;
     }
 
@@ -279,35 +279,35 @@ public final class SimOperator {
      * Handles a response. A rejection of an abandoned attempt is ignored, because another attempt may still succeed.
      */
     @Override
-    public void answer(Outcome outcome) {
-      boolean givenUp = number < asked.attempts || asked.answered;
-      if (givenUp && outcome instanceof Outcome.Rejected) {
+    public void onResponse(Outcome outcome) {
+      boolean abandoned = number < pending.attempts || pending.answered;
+      if (abandoned && outcome instanceof Outcome.Rejected) {
         return;
       }
-      world.observer().answered(asked.request.actor().name(), outcome);
+      cluster.observer().onResponse(pending.request.actor().name(), outcome);
       if (outcome instanceof Outcome.Applied applied) {
         applied(applied);
       }
-      if (!asked.answered) {
-        asked.answered = true;
-        unanswered.remove(asked.number());
-        asked.then.accept(outcome);
+      if (!pending.answered) {
+        pending.answered = true;
+        unanswered.remove(pending.number());
+        pending.onOutcome.accept(outcome);
       }
     }
 
     private void applied(Outcome.Applied answer) {
-      world.history().learn(at);
-      boolean changed = done.answered(asked.request, answer);
-      world.covered(changed ? CoverageCase.CHANGE_FOUND : CoverageCase.NOTHING_TO_CHANGE);
-      world.covered(CoverageCase.ANSWERED_AFTER_DOUBT, changed && asked.doubtful);
-      acknowledged.answered(answer.revision());
+      cluster.history().appendNewEvents(target);
+      boolean changed = historyCheck.onResponse(pending.request, answer);
+      cluster.recordCase(changed ? CoverageCase.CHANGE_FOUND : CoverageCase.NOTHING_TO_CHANGE);
+      cluster.recordCase(CoverageCase.ANSWERED_AFTER_DOUBT, changed && pending.outcomeWasUnknown);
+      acknowledged.onAcknowledged(answer.revision());
     }
 
     @Override
-    public void refuse(RequestFailure why) {
-      asked.doubtful |= why instanceof RequestFailure.OutcomeUnknown;
-      world.covered(CoverageCase.OUTCOME_UNKNOWN, why instanceof RequestFailure.OutcomeUnknown);
-      scheduler.after(50 * SimScheduler.MILLI, () -> attempt(asked));
+    public void onFailure(RequestFailure failure) {
+      pending.outcomeWasUnknown |= failure instanceof RequestFailure.OutcomeUnknown;
+      cluster.recordCase(CoverageCase.OUTCOME_UNKNOWN, failure instanceof RequestFailure.OutcomeUnknown);
+      scheduler.after(50 * SimScheduler.MILLI, () -> attempt(pending));
     }
   }
 
@@ -320,7 +320,7 @@ public final class SimOperator {
     scheduler.after(
         (200 + random.nextInt(400)) * SimScheduler.MILLI,
         () -> {
-          if (pinned.life().running()) {
+          if (pinned.process().isRunning()) {
             read(pinned);
           }
           readLoop(pinned);
@@ -329,8 +329,8 @@ public final class SimOperator {
 
   private void read(SimCoordinator pinned) {
     long atLeast = acknowledged.newest();
-    boolean led = pinned.raft().leads();
-    pinned.act(
+    boolean wasLeader = pinned.raft().isLeader();
+    pinned.runStep(
         () ->
             pinned
                 .api()
@@ -339,15 +339,15 @@ public final class SimOperator {
                     view -> view.state().revision(),
                     new ResponseHandler<>() {
                       @Override
-                      public void answer(Long revision) {
-                        acknowledged.read(pinned.id(), atLeast, revision);
-                        world.covered(CoverageCase.READ_BY_NEW_LEADER, lastReader != pinned);
+                      public void onResponse(Long revision) {
+                        acknowledged.onRead(pinned.id(), atLeast, revision);
+                        cluster.recordCase(CoverageCase.READ_BY_NEW_LEADER, lastReader != pinned);
                         lastReader = pinned;
                       }
 
                       @Override
-                      public void refuse(RequestFailure why) {
-                        world.covered(CoverageCase.READ_REFUSED, led);
+                      public void onFailure(RequestFailure failure) {
+                        cluster.recordCase(CoverageCase.READ_REFUSED, wasLeader);
                       }
                     }));
   }

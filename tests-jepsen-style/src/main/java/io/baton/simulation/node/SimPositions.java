@@ -10,44 +10,44 @@ import java.util.Map;
  * Simulates the replication positions of the members of the last group: active members advance, and the others trail behind. Members of other groups report no position, so that other failover rules decide there.
  */
 public final class SimPositions {
-  private static final long EVERY = SimScheduler.SECOND / 2;
-  private static final int STEP = 20;
-  private static final int FURTHEST_BEHIND = 300;
+  private static final long INTERVAL_NANOS = SimScheduler.SECOND / 2;
+  private static final int MAX_STEP = 20;
+  private static final int MAX_LAG = 300;
 
-  private final SimulatedCluster world;
-  private final Map<SimAgent, Long> said = new HashMap<>();
+  private final SimulatedCluster cluster;
+  private final Map<SimAgent, Long> reported = new HashMap<>();
 
-  private long furthest;
+  private long highestPosition;
 
-  public SimPositions(SimulatedCluster world) {
-    this.world = world;
+  public SimPositions(SimulatedCluster cluster) {
+    this.cluster = cluster;
   }
 
   public void begin() {
-    world
+    cluster
         .scheduler()
         .after(
-            EVERY,
+            INTERVAL_NANOS,
             () -> {
-              String last = world.groups().get(world.groups().size() - 1);
-              world.agents().stream().filter(a -> a.group().equals(last)).forEach(this::move);
+              String last = cluster.groups().get(cluster.groups().size() - 1);
+              cluster.agents().stream().filter(a -> a.group().equals(last)).forEach(this::advance);
               begin();
             });
   }
 
-  private void move(SimAgent agent) {
-    if (!agent.life().running()) {
+  private void advance(SimAgent agent) {
+    if (!agent.process().isRunning()) {
       return;
     }
-    long position = said.getOrDefault(agent, 0L);
-    if (!agent.beliefs().isEmpty()) {
-      position += world.random().nextInt(STEP);
-      furthest = Math.max(furthest, position);
-    } else if (world.random().nextInt(4) == 0) {
-      long behind = world.random().nextInt(FURTHEST_BEHIND);
-      position = Math.max(position, furthest - behind);
+    long position = reported.getOrDefault(agent, 0L);
+    if (!agent.validLeases().isEmpty()) {
+      position += cluster.random().nextInt(MAX_STEP);
+      highestPosition = Math.max(highestPosition, position);
+    } else if (cluster.random().nextInt(4) == 0) {
+      long lag = cluster.random().nextInt(MAX_LAG);
+      position = Math.max(position, highestPosition - lag);
     }
-    said.put(agent, position);
-    agent.say(new MemberProgress(position, MemberProgress.NONE.resyncPermille()));
+    reported.put(agent, position);
+    agent.report(new MemberProgress(position, MemberProgress.NONE.resyncPermille()));
   }
 }

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * A global view of the simulated Raft cluster. Identifies the leader, and verifies that committed entries never change.
  */
 public final class SimRaft {
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final List<LogEntry> committed = new ArrayList<>();
 
-  public SimRaft(SimulatedCluster world) {
-    this.world = world;
+  public SimRaft(SimulatedCluster cluster) {
+    this.cluster = cluster;
   }
 
   /**
@@ -21,8 +21,8 @@ public final class SimRaft {
    */
   public @Nullable SimCoordinator leader() {
     SimCoordinator latest = null;
-    for (SimCoordinator each : world.coordinators()) {
-      if (each.life().alive() && each.raft().leads()) {
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (each.process().alive() && each.raft().isLeader()) {
         boolean later = latest == null || each.raft().term() > latest.raft().term();
         latest = later ? each : latest;
       }
@@ -34,7 +34,7 @@ public final class SimRaft {
    * Verifies that an entry about to be applied matches the entry that other coordinators applied at that index.
    * @return whether this is the first time that any coordinator applies the entry
    */
-  boolean applies(LogEntry entry) {
+  boolean recordApply(LogEntry entry) {
     if (entry.index() == committed.size() + 1L) {
       committed.add(entry);
       return true;

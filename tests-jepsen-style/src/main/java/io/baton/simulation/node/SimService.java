@@ -16,15 +16,15 @@ final class SimService {
   /**
    * The number of ended leases that are kept, so that the invariants would detect one becoming valid again.
    */
-  private static final int REMEMBERED = 3;
+  private static final int ENDED_LEASES_KEPT = 3;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimAgent agent;
   private final DriftingClock clock;
   private final List<LeaseLifecycle> held = new ArrayList<>();
 
-  SimService(SimulatedCluster world, SimAgent agent, DriftingClock clock) {
-    this.world = world;
+  SimService(SimulatedCluster cluster, SimAgent agent, DriftingClock clock) {
+    this.cluster = cluster;
     this.agent = agent;
     this.clock = clock;
   }
@@ -34,15 +34,15 @@ final class SimService {
   /**
    * Returns the leases that are currently valid by the service's own clock.
    */
-  List<LeaseLifecycle> beliefs() {
+  List<LeaseLifecycle> validLeases() {
     if (held.isEmpty()) {
       return held;
     }
     long now = clock.nanos();
     List<LeaseLifecycle> valid = new ArrayList<>(held.size());
-    for (LeaseLifecycle tenure : held) {
-      if (tenure.isValidAt(now)) {
-        valid.add(tenure);
+    for (LeaseLifecycle lifecycle : held) {
+      if (lifecycle.isValidAt(now)) {
+        valid.add(lifecycle);
       }
     }
     return valid;
@@ -52,9 +52,9 @@ final class SimService {
    * Returns whether a callback for the epoch is running or still has to run.
    */
   boolean isBusyWith(long epoch) {
-    for (LeaseLifecycle tenure : held) {
-      if (tenure.epoch() == epoch) {
-        return tenure.phase() != LeaseLifecycle.Phase.STOPPED;
+    for (LeaseLifecycle lifecycle : held) {
+      if (lifecycle.epoch() == epoch) {
+        return lifecycle.phase() != LeaseLifecycle.Phase.STOPPED;
       }
     }
     return false;
@@ -63,8 +63,8 @@ final class SimService {
   /**
    * Returns whether the service has started the given lease.
    */
-  boolean started(LeaseLifecycle tenure) {
-    return held.contains(tenure);
+  boolean hasStarted(LeaseLifecycle lifecycle) {
+    return held.contains(lifecycle);
   }
 
   // ------------------------------------------------------------------ lifecycle
@@ -72,15 +72,15 @@ final class SimService {
   /**
    * Starts work under a new lease.
    */
-  void begin(LeaseLifecycle tenure) {
-    forgetOldest();
-    held.add(tenure);
-    world.observer().started(agent, tenure);
+  void begin(LeaseLifecycle lifecycle) {
+    evictOldest();
+    held.add(lifecycle);
+    cluster.observer().onActive(agent, lifecycle);
   }
 
-  private void forgetOldest() {
+  private void evictOldest() {
     long ended = held.stream().filter(t -> t.phase() == LeaseLifecycle.Phase.STOPPED).count();
-    for (int i = 0; ended >= REMEMBERED && i < held.size(); i++) {
+    for (int i = 0; ended >= ENDED_LEASES_KEPT && i < held.size(); i++) {
       if (held.get(i).phase() == LeaseLifecycle.Phase.STOPPED) {
         held.remove(i);
         return;
@@ -91,27 +91,27 @@ final class SimService {
   /**
    * Discards all leases after the process has died.
    */
-  void forget() {
+  void clear() {
     held.clear();
   }
 
   /**
    * Writes at random intervals for as long as the process is alive and holds the lease.
    */
-  void keepWriting(SimProcess mine, LeaseLifecycle tenure) {
-    long pause = (150 + world.random().nextInt(400)) * SimScheduler.MILLI;
-    world
+  void keepWriting(SimProcess process, LeaseLifecycle lifecycle) {
+    long pause = (150 + cluster.random().nextInt(400)) * SimScheduler.MILLI;
+    cluster
         .scheduler()
         .after(
             pause,
             () ->
-                mine.run(
+                process.run(
                     () -> {
                       long now = clock.nanos();
-                      if (tenure.isHeldAt(now)) {
-                        world.covered(CoverageCase.WORKED_ON, !tenure.isValidAt(now));
-                        write(mine, tenure);
-                        keepWriting(mine, tenure);
+                      if (lifecycle.isHeldAt(now)) {
+                        cluster.recordCase(CoverageCase.WORKED_ON, !lifecycle.isValidAt(now));
+                        write(process, lifecycle);
+                        keepWriting(process, lifecycle);
                       }
                     }));
   }
@@ -119,18 +119,18 @@ final class SimService {
   /**
    * Performs a write, occasionally after a long delay. Anything can happen between the lease check and the write.
    */
-  private void write(SimProcess mine, LeaseLifecycle tenure) {
-    boolean slow = world.random().nextInt(30) == 0;
-    long delay = slow ? (long) (world.random().nextDouble() * 6 * SimScheduler.SECOND) : 100_000;
-    world
+  private void write(SimProcess process, LeaseLifecycle lifecycle) {
+    boolean slow = cluster.random().nextInt(30) == 0;
+    long delay = slow ? (long) (cluster.random().nextDouble() * 6 * SimScheduler.SECOND) : 100_000;
+    cluster
         .scheduler()
         .after(
             delay,
             () ->
-                mine.run(
+                process.run(
                     () ->
-                        world
+                        cluster
                             .observer()
-                            .written(agent, mine, tenure, tenure.isValidAt(clock.nanos()))));
+                            .onWrite(agent, process, lifecycle, lifecycle.isValidAt(clock.nanos()))));
   }
 }

@@ -6,8 +6,8 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
  * Identifies a slot of a group. Each slot has one fenced resource.
  */
 public record SimSlot(String group, int slot) {
-  public static SimSlot of(LeaseLifecycle tenure) {
-    return new SimSlot(tenure.group(), tenure.slot());
+  public static SimSlot of(LeaseLifecycle lifecycle) {
+    return new SimSlot(lifecycle.group(), lifecycle.slot());
   }
 
   @Override

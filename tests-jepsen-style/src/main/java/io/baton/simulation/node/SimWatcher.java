@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * A watch client of one coordinator. It can apply backpressure, and resumes from its last revision after the coordinator restarts.
  */
 final class SimWatcher implements CoordinatorApi.WatchSink {
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final RevisionHasNoGaps revisions;
   private final SimCoordinator coordinator;
   private final String group;
-  private final Manner manner;
+  private final Behavior behavior;
   private SimProcess watched;
   private CoordinatorApi.@Nullable Subscription subscription;
   private long next;
@@ -27,7 +27,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
   /**
    * The behavior of a watcher.
    */
-  enum Manner {
+  enum Behavior {
     /**
      * Accepts every delivery immediately, until the end of the run.
      */
@@ -47,73 +47,73 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
    * @param group the group to watch, or empty for all groups
    */
   SimWatcher(
-      SimulatedCluster world, SimCoordinator coordinator, String group, long from, Manner manner) {
-    this.world = world;
-    this.revisions = world.revisions();
+      SimulatedCluster cluster, SimCoordinator coordinator, String group, long from, Behavior behavior) {
+    this.cluster = cluster;
+    this.revisions = cluster.revisions();
     this.coordinator = coordinator;
     this.group = group;
-    this.watched = coordinator.life();
+    this.watched = coordinator.process();
     this.next = from;
-    this.manner = manner;
+    this.behavior = behavior;
   }
 
-  boolean watches(SimCoordinator one) {
-    return one == coordinator;
+  boolean watches(SimCoordinator other) {
+    return other == coordinator;
   }
 
   void subscribe() {
-    watched = coordinator.life();
+    watched = coordinator.process();
     if (watched.alive()) {
-      coordinator.act(() -> subscription = coordinator.api().watch(next, group, this));
+      coordinator.runStep(() -> subscription = coordinator.api().watch(next, group, this));
     }
   }
 
   /**
    * Checks at the end of the run that this watcher has received everything up to the revision.
    */
-  void settled(long revision) {
+  void checkAtEnd(long revision) {
     String name = "the watch of " + (group.isEmpty() ? "all groups" : group) + " at " + coordinator.id();
-    world.watches().settled(name, next, revision);
+    cluster.watches().checkAtEnd(name, next, revision);
   }
 
   @Override
-  public boolean ready() {
-    return !busy && watched == coordinator.life();
+  public boolean isReady() {
+    return !busy && watched == coordinator.process();
   }
 
   @Override
   public void deliver(List<HistoryEvent> events, long revision) {
-    world.history().learn(coordinator);
-    long passedOver = world.watches().delivered(group, next, events, revision);
-    world.covered(CoverageCase.WATCH_PASSED_OVER, passedOver > 0);
+    cluster.history().appendNewEvents(coordinator);
+    long skipped = cluster.watches().onDelivered(group, next, events, revision);
+    cluster.recordCase(CoverageCase.WATCH_PASSED_OVER, skipped > 0);
     if (group.isEmpty()) {
-      revisions.delivered(next, events);
+      revisions.onDelivered(next, events);
     }
     next = Math.max(next, revision + 1);
     if (!events.isEmpty()) {
-      world.covered(CoverageCase.WATCH_READ_OLD, revision < coordinator.state().revision() - 100);
-      rest();
+      cluster.recordCase(CoverageCase.WATCH_READ_OLD, revision < coordinator.state().revision() - 100);
+      maybePause();
     }
-    CoordinatorApi.Subscription mine = subscription;
-    if (manner == Manner.PASSING && mine != null && revision == coordinator.state().revision()) {
-      coordinator.act(mine::cancel);
+    CoordinatorApi.Subscription current = subscription;
+    if (behavior == Behavior.PASSING && current != null && revision == coordinator.state().revision()) {
+      coordinator.runStep(current::cancel);
     }
   }
 
-  private void rest() {
-    if (manner != Manner.STEADY && world.random().nextInt(10) == 0) {
+  private void maybePause() {
+    if (behavior != Behavior.STEADY && cluster.random().nextInt(10) == 0) {
       busy = true;
-      SimProcess at = watched;
-      world
+      SimProcess process = watched;
+      cluster
           .scheduler()
           .after(
-              world.random().nextInt(800) * SimScheduler.MILLI,
+              cluster.random().nextInt(800) * SimScheduler.MILLI,
               () -> {
                 busy = false;
-                CoordinatorApi.Subscription mine = subscription;
-                if (mine != null && at == coordinator.life() && at.alive()) {
-                  world.covered(CoverageCase.WATCH_SLOW);
-                  coordinator.act(mine::resume);
+                CoordinatorApi.Subscription current = subscription;
+                if (current != null && process == coordinator.process() && process.alive()) {
+                  cluster.recordCase(CoverageCase.WATCH_SLOW);
+                  coordinator.runStep(current::resume);
                 }
               });
     }
@@ -121,10 +121,10 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
 
   @Override
   public void compacted(long compactedRevision) {
-    world.covered(CoverageCase.WATCH_COMPACTED);
-    world.watches().compacted(next, compactedRevision, coordinator.state().revision());
+    cluster.recordCase(CoverageCase.WATCH_COMPACTED);
+    cluster.watches().onCompacted(next, compactedRevision, coordinator.state().revision());
     next = compactedRevision + 1;
-    if (manner != Manner.PASSING) {
+    if (behavior != Behavior.PASSING) {
       subscribe();
     }
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimWork {
   private static final int LONGEST_MILLIS = 30_000;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimAgent agent;
   private final RandomGenerator random;
   private final Runnable taskReturned;
@@ -28,10 +28,10 @@ public final class SimWork {
    * Creates an instance without any work.
    * @param taskReturned runs in the agent's process after each task
    */
-  SimWork(SimulatedCluster world, SimAgent agent, Runnable taskReturned) {
-    this.world = world;
+  SimWork(SimulatedCluster cluster, SimAgent agent, Runnable taskReturned) {
+    this.cluster = cluster;
     this.agent = agent;
-    this.random = world.random();
+    this.random = cluster.random();
     this.taskReturned = taskReturned;
   }
 
@@ -46,16 +46,16 @@ public final class SimWork {
     return unfinished.get(epoch);
   }
 
-  void begin(LeaseLifecycle tenure) {
-    LeaseWork work = new LeaseWork(tenure);
-    unfinished.put(tenure.epoch(), work);
-    world.releases().began(agent, work);
+  void begin(LeaseLifecycle lifecycle) {
+    LeaseWork work = new LeaseWork(lifecycle);
+    unfinished.put(lifecycle.epoch(), work);
+    cluster.releases().onActive(agent, work);
   }
 
-  private LeaseWork of(LeaseLifecycle tenure) {
-    LeaseWork work = of(tenure.epoch());
+  private LeaseWork of(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle.epoch());
     if (work == null) {
-      throw new IllegalStateException("no work is running under " + tenure);
+      throw new IllegalStateException("no work is running under " + lifecycle);
     }
     return work;
   }
@@ -65,36 +65,36 @@ public final class SimWork {
   /**
    * Handles the start or withdrawal of a release. A release that starts may find a task in flight.
    */
-  void admissionChanged(LeaseLifecycle tenure) {
-    LeaseWork work = of(tenure);
-    world.covered(CoverageCase.RESUMED_AFTER_ABORT, !tenure.isReleaseRequested());
-    boolean active = tenure.phase() == LeaseLifecycle.Phase.ACTIVE;
-    if (tenure.isReleaseRequested() && active && !work.taskRunning && isSlow()) {
+  void admissionChanged(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle);
+    cluster.recordCase(CoverageCase.RESUMED_AFTER_ABORT, !lifecycle.isReleaseRequested());
+    boolean active = lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE;
+    if (lifecycle.isReleaseRequested() && active && !work.taskRunning && isSlow()) {
       work.taskRunning = true;
-      world.covered(CoverageCase.TASK_IN_FLIGHT);
+      cluster.recordCase(CoverageCase.TASK_IN_FLIGHT);
       endTask(work, slowNanos());
     }
   }
 
-  boolean hasTask(LeaseLifecycle tenure) {
-    LeaseWork work = of(tenure.epoch());
+  boolean hasTask(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle.epoch());
     return work != null && work.taskRunning;
   }
 
   /**
    * Interrupts the lease's task, if there is one. Most tasks respond to the interrupt.
    */
-  void interruptTask(LeaseLifecycle tenure) {
-    if (hasTask(tenure)) {
-      interrupted(tenure);
+  void interruptTask(LeaseLifecycle lifecycle) {
+    if (hasTask(lifecycle)) {
+      interrupted(lifecycle);
       if (random.nextInt(5) != 0) {
-        endTask(of(tenure), SimScheduler.MILLI);
+        endTask(of(lifecycle), SimScheduler.MILLI);
       }
     }
   }
 
   private void endTask(LeaseWork work, long afterNanos) {
-    SimProcess process = agent.life();
+    SimProcess process = agent.process();
     Runnable end =
         () -> {
           if (work.taskRunning) {
@@ -102,39 +102,39 @@ public final class SimWork {
             taskReturned.run();
           }
         };
-    world.scheduler().after(afterNanos, () -> process.run(end));
+    cluster.scheduler().after(afterNanos, () -> process.run(end));
   }
 
   // ------------------------------------------------------------------ onPassive
 
   /** Begins onPassive, and returns how long it takes. */
-  long beginStop(List<LeaseLifecycle> tenures) {
-    tenures.forEach(tenure -> of(tenure).onPassiveBegan = true);
-    return tenures.get(0).isReleaseRequested() && isSlow()
+  long beginStop(List<LeaseLifecycle> lifecycles) {
+    lifecycles.forEach(lifecycle -> of(lifecycle).onPassiveBegan = true);
+    return lifecycles.get(0).isReleaseRequested() && isSlow()
         ? slowNanos()
-        : world.faults().callbackNanos();
+        : cluster.faults().callbackNanos();
   }
 
   /**
    * Randomly decides whether an {@code onPassive} call that was not interrupted had to stop the service by force.
    */
   boolean stopsByForce() {
-    return agent.handlesReleaseRequests() && world.faults().callbackFails();
+    return agent.handlesReleaseRequests() && cluster.faults().shouldFailCallback();
   }
 
   /**
    * Records that a task or the {@code onPassive} call of this lease was interrupted.
    */
-  void interrupted(LeaseLifecycle tenure) {
-    LeaseWork work = of(tenure);
+  void interrupted(LeaseLifecycle lifecycle) {
+    LeaseWork work = of(lifecycle);
     work.cutShort = true;
-    world.releases().interrupted(agent, work);
+    cluster.releases().onInterrupted(agent, work);
   }
 
-  void endStop(List<LeaseLifecycle> tenures, boolean clean) {
-    for (LeaseLifecycle tenure : tenures) {
-      of(tenure).cutShort |= !clean;
-      unfinished.remove(tenure.epoch());
+  void endStop(List<LeaseLifecycle> lifecycles, boolean clean) {
+    for (LeaseLifecycle lifecycle : lifecycles) {
+      of(lifecycle).cutShort |= !clean;
+      unfinished.remove(lifecycle.epoch());
     }
   }
 
@@ -142,7 +142,7 @@ public final class SimWork {
 
   void resigned(long agentNanos) {
     unfinished().stream()
-        .filter(work -> !work.tenure.hasEnded())
+        .filter(work -> !work.lifecycle.hasEnded())
         .forEach(work -> work.resignedAt = Math.min(work.resignedAt, agentNanos));
   }
 
@@ -152,12 +152,12 @@ public final class SimWork {
 
   void failed() {
     unfinished().stream()
-        .filter(work -> !work.tenure.hasEnded())
+        .filter(work -> !work.lifecycle.hasEnded())
         .forEach(work -> work.serviceFailed = true);
   }
 
   private boolean isSlow() {
-    return world.faults().allowsSlowWork() && random.nextInt(3) == 0;
+    return cluster.faults().allowsSlowWork() && random.nextInt(3) == 0;
   }
 
   private long slowNanos() {

@@ -23,8 +23,8 @@ public final class Alarm {
     due = time;
     if (time < pending) {
       pending = Math.max(time, scheduler.now());
-      long mine = pending;
-      scheduler.at(mine, () -> ring(mine));
+      long scheduledAt = pending;
+      scheduler.at(scheduledAt, () -> fire(scheduledAt));
     }
   }
 
@@ -37,8 +37,8 @@ public final class Alarm {
     }
   }
 
-  private void ring(long mine) {
-    if (mine != pending) {
+  private void fire(long scheduledAt) {
+    if (scheduledAt != pending) {
       return;
     }
     pending = NEVER;

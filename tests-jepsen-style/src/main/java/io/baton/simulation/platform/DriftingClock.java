@@ -31,7 +31,7 @@ public final class DriftingClock {
   /**
    * Adjusts the clock for a machine suspension of the given duration, during which the clock did not advance.
    */
-  public void slept(long nanos) {
+  public void onSuspended(long nanos) {
     origin -= (long) (nanos * rate);
   }
 }

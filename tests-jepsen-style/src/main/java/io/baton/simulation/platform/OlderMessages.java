@@ -18,7 +18,7 @@ final class OlderMessages {
   /**
    * Returns the message as seen by a release that supports feature levels up to {@code level}.
    */
-  static AgentMessage at(int level, AgentMessage message) {
+  static AgentMessage downgrade(int level, AgentMessage message) {
     if (level >= FeatureLevel.THIRD) {
       return message;
     }
@@ -26,7 +26,7 @@ final class OlderMessages {
     if (message.hasJoin()) {
       older.setJoin(message.getJoin().toBuilder().clearHandlesReleaseRequests());
     } else if (message.hasReport()) {
-      older.setReport(at(level, message.getReport()));
+      older.setReport(downgrade(level, message.getReport()));
     } else if (message.hasOpen() && level == FeatureLevel.FIRST) {
       older.setOpen(message.getOpen().toBuilder().clearSeenRevision());
     }
@@ -36,7 +36,7 @@ final class OlderMessages {
   /**
    * Returns the message as seen by a release that supports feature levels up to {@code level}.
    */
-  static CoordinatorMessage at(int level, CoordinatorMessage message) {
+  static CoordinatorMessage downgrade(int level, CoordinatorMessage message) {
     if (level >= FeatureLevel.THIRD) {
       return message;
     }
@@ -63,7 +63,7 @@ final class OlderMessages {
     return message;
   }
 
-  private static Report at(int level, Report report) {
+  private static Report downgrade(int level, Report report) {
     Report.Builder older =
         report.toBuilder()
             .clearReleasing()

@@ -26,23 +26,23 @@ public final class SimDisk {
   /**
    * Ends any stall and makes all later syncs fast.
    */
-  public void mend() {
+  public void repair() {
     stalledUntil = 0;
     spikes = false;
   }
 
-  public boolean stalled() {
+  public boolean isStalled() {
     return scheduler.now() < stalledUntil;
   }
 
   /**
    * Returns the time at which a sync that starts now completes. A few syncs take much longer than usual.
    */
-  public long doneAt() {
-    long usual = 100_000L + random.nextInt(1_200_000);
+  public long nextSyncDoneAt() {
+    long latency = 100_000L + random.nextInt(1_200_000);
     if (spikes && random.nextInt(200) == 0) {
-      usual += random.nextInt(200) * SimScheduler.MILLI;
+      latency += random.nextInt(200) * SimScheduler.MILLI;
     }
-    return Math.max(scheduler.now(), stalledUntil) + usual;
+    return Math.max(scheduler.now(), stalledUntil) + latency;
   }
 }

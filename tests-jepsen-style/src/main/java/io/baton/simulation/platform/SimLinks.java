@@ -54,7 +54,7 @@ public final class SimLinks {
   /**
    * Restores all links and ends lag and latency spikes.
    */
-  public void mend() {
+  public void repair() {
     for (long[] row : cutUntil) {
       java.util.Arrays.fill(row, 0);
     }
@@ -69,11 +69,11 @@ public final class SimLinks {
   /**
    * Returns whether the link between two nodes is cut in either direction.
    */
-  public boolean cutBetween(int one, int other) {
+  public boolean isCutBetween(int one, int other) {
     return isCut(one, other) || isCut(other, one);
   }
 
-  public boolean lagging() {
+  public boolean isLagging() {
     return scheduler.now() < lagUntil;
   }
 
@@ -100,10 +100,10 @@ public final class SimLinks {
   }
 
   long delay() {
-    long usual = 100_000L + random.nextInt(1_000_000);
+    long latency = 100_000L + random.nextInt(1_000_000);
     if (scheduler.now() < lagUntil || (spikes && random.nextInt(1_000) == 0)) {
-      usual += random.nextInt(600) * SimScheduler.MILLI;
+      latency += random.nextInt(600) * SimScheduler.MILLI;
     }
-    return usual;
+    return latency;
   }
 }

@@ -4,7 +4,7 @@ package io.baton.simulation.platform;
  * The operations that faults can apply to a process and its machine.
  */
 public interface SimMachine {
-  SimProcess life();
+  SimProcess process();
 
   /**
    * Pauses the process.

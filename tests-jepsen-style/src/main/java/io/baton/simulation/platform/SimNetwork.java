@@ -24,28 +24,28 @@ import org.jspecify.annotations.Nullable;
  * <p>Messages are ordered within a stream but not across streams, so a message can arrive after its stream was closed and another was opened. A stream that loses a message delivers nothing further in that direction. A retransmission delays one stream for seconds, without affecting other streams on the same link. Leader hints use separate connections and can be lost, duplicated or delayed.
  */
 public final class SimNetwork {
-  private static final int YOUNG = 4;
-  private static final long LONGEST_HOLD_UP = 5 * SimScheduler.SECOND;
+  private static final int EARLY_MESSAGES = 4;
+  private static final long MAX_RETRANSMIT_NANOS = 5 * SimScheduler.SECOND;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
   private final RandomGenerator random;
   private final SimLinks links;
   private final List<Stream> streams = new ArrayList<>();
 
-  public SimNetwork(SimulatedCluster world) {
-    this.world = world;
-    this.scheduler = world.scheduler();
-    this.random = world.random();
-    this.links = world.links();
+  public SimNetwork(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.scheduler = cluster.scheduler();
+    this.random = cluster.random();
+    this.links = cluster.links();
   }
 
   /**
    * Returns a random retransmission delay for a message, usually 0. The first messages of a stream are delayed more often.
    */
   private long holdUp(int sent) {
-    boolean trouble = links.spikes() && random.nextInt(sent < YOUNG ? 50 : 3_000) == 0;
-    return trouble ? (long) (random.nextDouble() * LONGEST_HOLD_UP) : 0;
+    boolean retransmitted = links.spikes() && random.nextInt(sent < EARLY_MESSAGES ? 50 : 3_000) == 0;
+    return retransmitted ? (long) (random.nextDouble() * MAX_RETRANSMIT_NANOS) : 0;
   }
 
   /**
@@ -54,11 +54,11 @@ public final class SimNetwork {
   public Stream open(SimAgent agent, SimCoordinator to, long number, OutboundMessage.Open open) {
     Stream stream = new Stream(agent, to, number);
     streams.add(stream);
-    if (!to.life().alive()) {
+    if (!to.process().alive()) {
       stream.endForAgent(new StreamCloseReason.Broken("connection refused"));
     } else {
-      byte[] message = WireRoundTrip.agentSays(stream.level, open);
-      stream.up(() -> stream.accept(message));
+      byte[] message = WireRoundTrip.encodeFromAgent(stream.level, open);
+      stream.sendUpstream(() -> stream.accept(message));
     }
     return stream;
   }
@@ -105,8 +105,8 @@ public final class SimNetwork {
   /**
    * Sends a leader hint on the idle connection that every agent keeps to every coordinator.
    */
-  public void hint(SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
-    SimProcess to = agent.life();
+  public void sendHint(SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
+    SimProcess to = agent.process();
     if (!from.alive() || !to.alive()) {
       return;
     }
@@ -114,7 +114,7 @@ public final class SimNetwork {
     for (int i = 0; i < copies; i++) {
       long at = links.arrival(coordinator.index(), agent.index());
       if (at != SimLinks.LOST) {
-        scheduler.at(at, () -> to.run(() -> agent.hinted(to, WireRoundTrip.agentHearsHint(encodedHint))));
+        scheduler.at(at, () -> to.run(() -> agent.onLeaderHint(to, WireRoundTrip.decodeHint(encodedHint))));
       }
     }
   }
@@ -122,19 +122,19 @@ public final class SimNetwork {
   /**
    * Sends a promise request from one member to another. The request and the response can each be lost or delayed.
    */
-  public void ask(SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
-    SimProcess asking = from.life();
-    arrives(
+  public void requestPromise(SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
+    SimProcess requester = from.process();
+    deliver(
         from,
         to,
         () ->
-            to.asked(
+            to.onRequest(
                 request,
                 promise ->
-                    arrives(to, from, () -> asking.run(() -> promised.accept(promise.millis())))));
+                    deliver(to, from, () -> requester.run(() -> promised.accept(promise.millis())))));
   }
 
-  private void arrives(SimAgent from, SimAgent to, Runnable action) {
+  private void deliver(SimAgent from, SimAgent to, Runnable action) {
     long at = links.arrival(from.index(), to.index());
     if (at != SimLinks.LOST && random.nextInt(50) != 0) {
       scheduler.at(at, action);
@@ -146,9 +146,9 @@ public final class SimNetwork {
    */
   public final class Stream implements AgentStream {
     private final SimAgent agent;
-    private final SimProcess agentLife;
+    private final SimProcess agentProcess;
     private final SimCoordinator coordinator;
-    private final SimProcess coordinatorLife;
+    private final SimProcess coordinatorProcess;
     private final long number;
 
     private final int agentLevel;
@@ -159,39 +159,39 @@ public final class SimNetwork {
     private final int level;
 
     private CoordinatorApi.@Nullable AgentConnection connection;
-    private boolean deadUp;
-    private boolean deadDown;
+    private boolean upstreamBroken;
+    private boolean downstreamBroken;
     private boolean ended;
     private long upAt;
     private long downAt;
-    private long heldUpUntil;
+    private long delayedUntil;
     private int sentUp;
     private int sentDown;
 
     Stream(SimAgent agent, SimCoordinator coordinator, long number) {
       this.agent = agent;
-      this.agentLife = agent.life();
+      this.agentProcess = agent.process();
       this.coordinator = coordinator;
-      this.coordinatorLife = coordinator.life();
+      this.coordinatorProcess = coordinator.process();
       this.number = number;
-      this.agentLevel = world.versions().known(agent.id());
-      this.level = Math.min(agentLevel, world.versions().known(coordinator.id()));
+      this.agentLevel = cluster.upgrades().supportedLevel(agent.id());
+      this.level = Math.min(agentLevel, cluster.upgrades().supportedLevel(coordinator.id()));
     }
 
     /**
      * Returns whether messages should currently pass in both directions without delay. A lost message counts only as the longest retransmission delay, because by then the agent must have abandoned the stream.
      */
-    public boolean flows() {
-      return scheduler.now() >= heldUpUntil;
+    public boolean isFlowing() {
+      return scheduler.now() >= delayedUntil;
     }
 
-    private void lost() {
-      heldUpUntil = Math.max(heldUpUntil, scheduler.now() + LONGEST_HOLD_UP);
+    private void onMessageLost() {
+      delayedUntil = Math.max(delayedUntil, scheduler.now() + MAX_RETRANSMIT_NANOS);
     }
 
     private void holdUp(long until) {
       upAt = Math.max(upAt, until);
-      heldUpUntil = Math.max(heldUpUntil, until);
+      delayedUntil = Math.max(delayedUntil, until);
     }
 
     /**
@@ -200,46 +200,46 @@ public final class SimNetwork {
     private long arrival(long at, int sent) {
       long held = SimNetwork.this.holdUp(sent);
       if (held > 0) {
-        heldUpUntil = Math.max(heldUpUntil, at + held);
+        delayedUntil = Math.max(delayedUntil, at + held);
       }
       return at + held;
     }
 
     // ---------------------------------------------------------------- agent to coordinator
 
-    private void up(Runnable action) {
-      long at = deadUp ? SimLinks.LOST : links.arrival(agent.index(), coordinator.index());
+    private void sendUpstream(Runnable action) {
+      long at = upstreamBroken ? SimLinks.LOST : links.arrival(agent.index(), coordinator.index());
       if (at == SimLinks.LOST) {
-        if (!deadUp) {
-          lost();
+        if (!upstreamBroken) {
+          onMessageLost();
         }
-        deadUp = true;
+        upstreamBroken = true;
         return;
       }
       upAt = Math.max(upAt + 1, arrival(at, sentUp++));
       scheduler.at(
           upAt,
           () -> {
-            if (!deadUp && coordinatorLife == coordinator.life()) {
-              coordinator.act(action);
+            if (!upstreamBroken && coordinatorProcess == coordinator.process()) {
+              coordinator.runStep(action);
             }
           });
     }
 
     private void accept(byte[] open) {
-      connection = coordinator.api().open(WireRoundTrip.coordinatorHearsOpen(open), this);
+      connection = coordinator.api().open(WireRoundTrip.decodeOpen(open), this);
     }
 
-    public void say(OutboundMessage message) {
-      byte[] said = WireRoundTrip.agentSays(level, message);
-      up(
+    public void sendToCoordinator(OutboundMessage message) {
+      byte[] encoded = WireRoundTrip.encodeFromAgent(level, message);
+      sendUpstream(
           () -> {
             CoordinatorApi.AgentConnection to = connection;
-            world.covered(
+            cluster.recordCase(
                 CoverageCase.LATE_JOIN,
-                message instanceof OutboundMessage.Join && !agentLife.alive());
+                message instanceof OutboundMessage.Join && !agentProcess.alive());
             if (to != null) {
-              to.received(WireRoundTrip.coordinatorHears(said));
+              to.received(WireRoundTrip.decodeFromAgent(encoded));
             }
           });
     }
@@ -250,15 +250,15 @@ public final class SimNetwork {
     public void closedByAgent() {
       ended = true;
       if (!links.isCut(agent.index(), coordinator.index()) && random.nextInt(4) != 0) {
-        up(this::closeConnection);
+        sendUpstream(this::closeConnection);
       }
       streams.remove(this);
     }
 
     private void agentDied() {
       ended = true;
-      deadDown = true;
-      up(this::closeConnection);
+      downstreamBroken = true;
+      sendUpstream(this::closeConnection);
     }
 
     private void closeConnection() {
@@ -271,81 +271,81 @@ public final class SimNetwork {
 
     // ---------------------------------------------------------------- coordinator to agent
 
-    private void down(Runnable action) {
-      long at = deadDown ? SimLinks.LOST : links.arrival(coordinator.index(), agent.index());
+    private void sendDownstream(Runnable action) {
+      long at = downstreamBroken ? SimLinks.LOST : links.arrival(coordinator.index(), agent.index());
       if (at == SimLinks.LOST) {
-        if (!deadDown) {
-          lost();
+        if (!downstreamBroken) {
+          onMessageLost();
         }
-        deadDown = true;
+        downstreamBroken = true;
         return;
       }
       downAt = Math.max(downAt + 1, arrival(at, sentDown++));
       scheduler.at(
           downAt,
           () -> {
-            if (!deadDown) {
-              agentLife.run(action);
+            if (!downstreamBroken) {
+              agentProcess.run(action);
             }
           });
     }
 
     @Override
     public void send(ToAgent message) {
-      byte[] said = coordinator.wire().coordinatorSays(level, message);
+      byte[] encoded = coordinator.wire().encodeToAgent(level, message);
       if (message instanceof ToAgent.Welcome welcome) {
-        world.releases().welcomed(welcome.session(), agentLevel);
-        world
+        cluster.releases().onStreamAccepted(welcome.session(), agentLevel);
+        cluster
             .newestStream()
-            .welcomed(coordinator, coordinatorLife, agent, agentLife, welcome.session(), number);
+            .onStreamAccepted(coordinator, coordinatorProcess, agent, agentProcess, welcome.session(), number);
       }
-      down(() -> hear(said));
+      sendDownstream(() -> receive(encoded));
     }
 
-    private void hear(byte[] said) {
-      InboundMessage inbound = WireRoundTrip.agentHears(said);
+    private void receive(byte[] encoded) {
+      InboundMessage inbound = WireRoundTrip.decodeToAgent(encoded);
       if (inbound != null) {
-        agent.received(agentLife, number, inbound);
+        agent.received(agentProcess, number, inbound);
       }
     }
 
     @Override
-    public void close(RequestFailure why) {
-      world.covered(
+    public void close(RequestFailure reason) {
+      cluster.recordCase(
           CoverageCase.STALE_OPEN_IGNORED,
-          why instanceof RequestFailure.Replaced replaced && replaced.why().contains("not newer"));
-      StatusRuntimeException end = coordinator.wire().coordinatorEnds(why);
-      down(() -> endForAgentNow(WireRoundTrip.agentHearsEnd(end)));
+          reason instanceof RequestFailure.Replaced replaced && replaced.reason().contains("not newer"));
+      StatusRuntimeException end = coordinator.wire().encodeFailure(reason);
+      sendDownstream(() -> endForAgentNow(WireRoundTrip.decodeFailure(end)));
     }
 
     private void endForAgentNow(StreamCloseReason end) {
       if (!ended) {
         ended = true;
         streams.remove(this);
-        agent.streamClosed(agentLife, number, end);
+        agent.streamClosed(agentProcess, number, end);
       }
     }
 
     private void endForAgent(StreamCloseReason end) {
-      scheduler.after(links.delay(), () -> agentLife.run(() -> endForAgentNow(end)));
+      scheduler.after(links.delay(), () -> agentProcess.run(() -> endForAgentNow(end)));
     }
 
     /**
      * Breaks the connection, and notifies each end that is reachable.
      */
-    void reset(String why) {
-      deadUp = true;
-      deadDown = true;
+    void reset(String reason) {
+      upstreamBroken = true;
+      downstreamBroken = true;
       streams.remove(this);
       if (!links.isCut(coordinator.index(), agent.index())) {
-        endForAgent(new StreamCloseReason.Broken(why));
+        endForAgent(new StreamCloseReason.Broken(reason));
       }
       if (!links.isCut(agent.index(), coordinator.index())) {
         scheduler.after(
             links.delay(),
             () -> {
-              if (coordinatorLife == coordinator.life()) {
-                coordinator.act(this::closeConnection);
+              if (coordinatorProcess == coordinator.process()) {
+                coordinator.runStep(this::closeConnection);
               }
             });
       }

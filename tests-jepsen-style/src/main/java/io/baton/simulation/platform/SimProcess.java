@@ -38,7 +38,7 @@ public final class SimProcess {
     return alive;
   }
 
-  public boolean running() {
+  public boolean isRunning() {
     return alive && scheduler.now() >= pausedUntil;
   }
 }

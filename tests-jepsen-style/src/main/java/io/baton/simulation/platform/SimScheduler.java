@@ -33,7 +33,7 @@ public final class SimScheduler {
   /**
    * Returns the number of tasks scheduled so far.
    */
-  public long planned() {
+  public long scheduledCount() {
     return sequence;
   }
 

@@ -35,11 +35,11 @@ public final class WireRoundTrip {
     this.codec = new CoordinatorMessageCodec(api);
   }
 
-  private static byte[] written(MessageLite message) {
+  private static byte[] serialize(MessageLite message) {
     return message.toByteArray();
   }
 
-  private static <T> T read(Parser<T> parser, byte[] message) {
+  private static <T> T parse(Parser<T> parser, byte[] message) {
     try {
       return parser.parseFrom(message);
     } catch (InvalidProtocolBufferException e) {
@@ -52,16 +52,16 @@ public final class WireRoundTrip {
   /**
    * Encodes a message with the fields that releases of the given feature level support.
    */
-  static byte[] agentSays(int level, OutboundMessage message) {
-    return written(OlderMessages.at(level, message.accept(OutboundCodec.TO_WIRE)));
+  static byte[] encodeFromAgent(int level, OutboundMessage message) {
+    return serialize(OlderMessages.downgrade(level, message.accept(OutboundCodec.INSTANCE)));
   }
 
-  static OpenRequest coordinatorHearsOpen(byte[] message) {
-    return AgentMessageCodec.open(read(AgentMessage.parser(), message));
+  static OpenRequest decodeOpen(byte[] message) {
+    return AgentMessageCodec.open(parse(AgentMessage.parser(), message));
   }
 
-  static FromAgent coordinatorHears(byte[] message) {
-    return AgentMessageCodec.decode(read(AgentMessage.parser(), message));
+  static FromAgent decodeFromAgent(byte[] message) {
+    return AgentMessageCodec.decode(parse(AgentMessage.parser(), message));
   }
 
   // ------------------------------------------------------------------ coordinator to agent
@@ -69,33 +69,33 @@ public final class WireRoundTrip {
   /**
    * Encodes a message with the fields that releases of the given feature level support.
    */
-  byte[] coordinatorSays(int level, ToAgent message) {
-    return written(OlderMessages.at(level, codec.encode(message)));
+  byte[] encodeToAgent(int level, ToAgent message) {
+    return serialize(OlderMessages.downgrade(level, codec.encode(message)));
   }
 
   /**
    * Decodes a message for the agent, or returns null if the agent does not recognize it.
    */
-  static @Nullable InboundMessage agentHears(byte[] message) {
-    return InboundCodec.message(read(CoordinatorMessage.parser(), message));
+  static @Nullable InboundMessage decodeToAgent(byte[] message) {
+    return InboundCodec.message(parse(CoordinatorMessage.parser(), message));
   }
 
-  public byte[] coordinatorHints(LeaderHint hint) {
-    return written(codec.encode(hint));
+  public byte[] encodeHint(LeaderHint hint) {
+    return serialize(codec.encode(hint));
   }
 
-  static io.baton.agent.internal.protocol.LeaderHint agentHearsHint(byte[] hint) {
-    return InboundCodec.hint(read(io.baton.proto.v1.LeaderHint.parser(), hint));
+  static io.baton.agent.internal.protocol.LeaderHint decodeHint(byte[] hint) {
+    return InboundCodec.hint(parse(io.baton.proto.v1.LeaderHint.parser(), hint));
   }
 
   /**
    * Encodes a failure as the status and trailers that gRPC would transmit.
    */
-  StatusRuntimeException coordinatorEnds(RequestFailure why) {
-    return codec.encode(why);
+  StatusRuntimeException encodeFailure(RequestFailure failure) {
+    return codec.encode(failure);
   }
 
-  static StreamCloseReason agentHearsEnd(StatusRuntimeException end) {
-    return InboundCodec.streamEnd(end.getStatus(), end.getTrailers());
+  static StreamCloseReason decodeFailure(StatusRuntimeException end) {
+    return InboundCodec.closeReason(end.getStatus(), end.getTrailers());
   }
 }

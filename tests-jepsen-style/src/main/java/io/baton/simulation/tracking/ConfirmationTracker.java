@@ -10,12 +10,12 @@ import java.util.Map;
  * Computes a lower bound for how long one process's leases are confirmed, from the keepalives that it sent and the acknowledgements that it received. All times are on the agent's clock.
  */
 public final class ConfirmationTracker {
-  private static final long LEAST_MARGIN = 250 * SimScheduler.MILLI;
+  private static final long MIN_MARGIN_NANOS = 250 * SimScheduler.MILLI;
 
   /**
    * The fraction of the TTL that remains after the drift bound on both sides and a small margin.
    */
-  private static final double SURE = 0.97;
+  private static final double SAFE_TTL_FRACTION = 0.97;
 
   private final Map<Long, Long> sentAt = new HashMap<>();
   private long until = Long.MIN_VALUE;
@@ -24,7 +24,7 @@ public final class ConfirmationTracker {
     return until;
   }
 
-  public void sent(OutboundMessage message, long now) {
+  public void onSent(OutboundMessage message, long now) {
     if (message instanceof OutboundMessage.KeepAlive keepAlive) {
       sentAt.putIfAbsent(keepAlive.number(), now);
     }
@@ -38,7 +38,7 @@ public final class ConfirmationTracker {
       Long sendTime = sentAt.remove(ack.number());
       if (sendTime != null && !ack.covered().isEmpty()) {
         long ttl = ack.covered().get(0).ttlMillis() * SimScheduler.MILLI;
-        until = Math.max(until, sendTime + (long) (ttl * SURE) - Math.max(LEAST_MARGIN, ttl / 10));
+        until = Math.max(until, sendTime + (long) (ttl * SAFE_TTL_FRACTION) - Math.max(MIN_MARGIN_NANOS, ttl / 10));
       }
     }
   }

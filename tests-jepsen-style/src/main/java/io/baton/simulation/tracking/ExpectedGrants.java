@@ -44,7 +44,7 @@ public final class ExpectedGrants {
             && !handover.resumed()
             && !handover.cause().isHandover();
     boolean waits =
-        state.waits().stream()
+        state.pendingDelays().stream()
             .anyMatch(
                 w ->
                     w.group().equals(info.name())
@@ -57,16 +57,16 @@ public final class ExpectedGrants {
         || info.operating().pause() != null
         || state.cluster().pause() != null
         || (lost
-            && (info.operating().flapping()
+            && (info.operating().isFlapping()
                 || info.spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC));
   }
 
   /**
    * Returns whether the member's process is in the peer list of a previous holder that may still be active. Returns true if there is no such holder.
    */
-  private static boolean isAsked(@Nullable PeerAgreement agreement, Group group, Member member) {
+  private static boolean isInPeerList(@Nullable PeerAgreement agreement, Group group, Member member) {
     return agreement == null
-        || !agreement.isOpen(group)
+        || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().peers().stream()
             .anyMatch(
                 p ->
@@ -83,7 +83,7 @@ public final class ExpectedGrants {
         && !state.hostDrains().containsKey(member.site().host())
         && preference.priority(member) >= 0
         && preference.maxLag() == Preference.ANY_LAG
-        && isAsked(state.agreement(group.info().name()), group, member)
+        && isInPeerList(state.agreement(group.info().name()), group, member)
         && (group.info().spec().mode() == GroupMode.SHARDED || !holds);
   }
 }

@@ -15,74 +15,74 @@ public final class HealthTracker {
   /**
    * The time that a recovered coordinator has to catch up before it counts as healthy.
    */
-  private static final long RECOVERY = SimScheduler.SECOND;
+  private static final long RECOVERY_NANOS = SimScheduler.SECOND;
 
   /**
    * A leader's lease clock has certainly stopped once its oldest round in flight is this old.
    */
-  private static final long STALLED = 400 * SimScheduler.MILLI;
+  private static final long STALLED_NANOS = 400 * SimScheduler.MILLI;
 
-  private final SimulatedCluster world;
-  private final TrueRenewalTimes notes;
-  private final Map<SimCoordinator, Long> troubledAt = new HashMap<>();
+  private final SimulatedCluster cluster;
+  private final TrueRenewalTimes renewalTimes;
+  private final Map<SimCoordinator, Long> unhealthyAt = new HashMap<>();
   private final Map<SimCoordinator, Long> readyAt = new HashMap<>();
   private final Map<SimCoordinator, Long> stalledAt = new HashMap<>();
-  private final Map<Long, Long> unservedAt = new HashMap<>();
+  private final Map<Long, Long> disconnectedAt = new HashMap<>();
   private @Nullable SimCoordinator leader;
-  private long unwellAt;
+  private long clusterUnhealthyAt;
 
-  public HealthTracker(SimulatedCluster world, TrueRenewalTimes notes) {
-    this.world = world;
-    this.notes = notes;
+  public HealthTracker(SimulatedCluster cluster, TrueRenewalTimes renewalTimes) {
+    this.cluster = cluster;
+    this.renewalTimes = renewalTimes;
   }
 
-  public void ready(SimCoordinator by) {
-    readyAt.put(by, world.scheduler().now());
+  public void onLeaderReady(SimCoordinator coordinator) {
+    readyAt.put(coordinator, cluster.scheduler().now());
   }
 
-  public void look() {
-    long now = world.scheduler().now();
-    SimCoordinator latest = world.raft().leader();
+  public void update() {
+    long now = cluster.scheduler().now();
+    SimCoordinator latest = cluster.raft().leader();
     leader = latest != null && latest.isReady() ? latest : null;
-    int well = 0;
-    for (SimCoordinator each : world.coordinators()) {
-      if (!isWell(each)) {
-        troubledAt.put(each, now);
+    int healthy = 0;
+    for (SimCoordinator each : cluster.coordinators()) {
+      if (!isHealthy(each)) {
+        unhealthyAt.put(each, now);
       }
-      well += now - troubledAt.getOrDefault(each, -RECOVERY) >= RECOVERY ? 1 : 0;
-      countLost(each, now);
+      healthy += now - unhealthyAt.getOrDefault(each, -RECOVERY_NANOS) >= RECOVERY_NANOS ? 1 : 0;
+      recordStalledTime(each, now);
     }
-    boolean majority = well > world.coordinatorCount() / 2;
-    if (leader != null && (!majority || world.links().lagging())) {
-      unwellAt = now;
+    boolean majority = healthy > cluster.coordinatorCount() / 2;
+    if (leader != null && (!majority || cluster.links().isLagging())) {
+      clusterUnhealthyAt = now;
     }
-    for (SimAgent each : world.agents()) {
-      if (leader == null || !isServed(each, leader)) {
-        unservedAt.put(each.session(), now);
+    for (SimAgent each : cluster.agents()) {
+      if (leader == null || !isConnected(each, leader)) {
+        disconnectedAt.put(each.session(), now);
       }
     }
   }
 
-  private boolean isWell(SimCoordinator each) {
+  private boolean isHealthy(SimCoordinator each) {
     SimCoordinator to = leader;
-    return each.life().running()
-        && !each.disk().stalled()
-        && (to == null || to == each || !world.links().cutBetween(each.index(), to.index()));
+    return each.process().isRunning()
+        && !each.disk().isStalled()
+        && (to == null || to == each || !cluster.links().isCutBetween(each.index(), to.index()));
   }
 
-  private void countLost(SimCoordinator each, long now) {
-    boolean stalled = each.isReady() && each.raft().oldestInFlight() > STALLED;
+  private void recordStalledTime(SimCoordinator each, long now) {
+    boolean stalled = each.isReady() && each.raft().oldestInFlightNanos() > STALLED_NANOS;
     Long before = stalledAt.remove(each);
     if (stalled) {
       if (before != null) {
-        notes.lose(each, now - before);
+        renewalTimes.addStalledTime(each, now - before);
       }
       stalledAt.put(each, now);
     }
   }
 
-  private boolean isServed(SimAgent agent, SimCoordinator by) {
-    return agent.isConnectedTo(by) && !world.links().cutBetween(agent.index(), by.index());
+  private boolean isConnected(SimAgent agent, SimCoordinator coordinator) {
+    return agent.isConnectedTo(coordinator) && !cluster.links().isCutBetween(agent.index(), coordinator.index());
   }
 
   /**
@@ -95,8 +95,8 @@ public final class HealthTracker {
   /**
    * Returns the time at which the coordinator last became a ready leader.
    */
-  public long readyAt(SimCoordinator by) {
-    return readyAt.getOrDefault(by, 0L);
+  public long readyAt(SimCoordinator coordinator) {
+    return readyAt.getOrDefault(coordinator, 0L);
   }
 
   /**
@@ -109,15 +109,15 @@ public final class HealthTracker {
   /**
    * Returns the time since which the current leader and a majority have been healthy.
    */
-  public long wellSince() {
-    return Math.max(unwellAt, troubledAt.getOrDefault(leader, 0L));
+  public long healthySince() {
+    return Math.max(clusterUnhealthyAt, unhealthyAt.getOrDefault(leader, 0L));
   }
 
   /**
    * Returns the time since which a session's agent has had a working connection to the leader, or {@code Long.MAX_VALUE} if no agent has that session.
    */
-  public long servedSince(long session) {
-    boolean lives = world.agents().stream().anyMatch(agent -> agent.session() == session);
-    return lives ? unservedAt.getOrDefault(session, 0L) : Long.MAX_VALUE;
+  public long connectedSince(long session) {
+    boolean exists = cluster.agents().stream().anyMatch(agent -> agent.session() == session);
+    return exists ? disconnectedAt.getOrDefault(session, 0L) : Long.MAX_VALUE;
   }
 }

@@ -17,7 +17,7 @@ public final class KeepaliveInterval {
   /**
    * Returns the grace period, in nanoseconds, that a new leader gives agents to reconnect (protocol rule 9).
    */
-  public static long grace(GroupSpec spec) {
+  public static long graceNanos(GroupSpec spec) {
     long ttl = spec.ttlMillis() * SimScheduler.MILLI;
     return Math.min(ttl, 2 * nanos(spec) + SimScheduler.SECOND / 2);
   }

@@ -43,7 +43,7 @@ public final class LeaseHistory {
   /**
    * Returns whether the coordinators still renew the lease.
    */
-  public boolean stands() {
+  public boolean isInForce() {
     return !revoked && !ended;
   }
 

@@ -11,7 +11,7 @@ public final class LeaseMoveClassifier {
   /**
    * Returns whether the event is the first step of a move: a release, or a revocation that does not merely conclude a release. The failover rules are checked against this step.
    */
-  public static boolean begins(HistoryEvent event) {
+  public static boolean startsMove(HistoryEvent event) {
     return event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED
         || (event.type() == HistoryEvent.Type.LEASE_REVOKED && trigger(event).isEmpty());
   }
@@ -26,7 +26,7 @@ public final class LeaseMoveClassifier {
   /**
    * Returns whether the event withdraws a release request, rather than only cancelling a queued drain.
    */
-  static boolean withdraws(HistoryEvent event) {
+  static boolean withdrawsRequest(HistoryEvent event) {
     return event.type() == HistoryEvent.Type.LEASE_RELEASE_ABORTED
         && !event.details().containsKey("queued");
   }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * Tracks, from the history, the handovers whose new holder has not yet become active. If that holder fails first, the same handover continues with the next candidate.
  */
 public final class PendingHandovers {
-  private final Map<SimSlot, Why> open = new HashMap<>();
+  private final Map<SimSlot, Reason> open = new HashMap<>();
   private final Set<SimSlot> approved = new HashSet<>();
 
   /**
    * The reason for a handover.
    */
-  public enum Why {
+  public enum Reason {
     /**
      * An operator requested the handover, or a failover rule moved the lease.
      */
@@ -35,14 +35,14 @@ public final class PendingHandovers {
   }
 
   /**
-   * Records a history event. For a grant, query {@link #before} and {@link #isApproved} before calling this method.
+   * Records a history event. For a grant, query {@link #pending} and {@link #isApproved} before calling this method.
    */
-  public void happened(HistoryEvent event) {
+  public void onEvent(HistoryEvent event) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
       case FAILOVER_APPROVED -> approved.add(slot);
       case LEASE_STARTED -> open.remove(slot);
-      case LEASE_GRANTED -> granted(event, slot);
+      case LEASE_GRANTED -> onLeaseGranted(event, slot);
       case GROUP_REMOVED -> {
         open.keySet().removeIf(s -> s.group().equals(event.group()));
         approved.removeIf(s -> s.group().equals(event.group()));
@@ -51,14 +51,14 @@ public final class PendingHandovers {
     }
   }
 
-  private void granted(HistoryEvent event, SimSlot slot) {
+  private void onLeaseGranted(HistoryEvent event, SimSlot slot) {
     Cause cause = event.cause();
-    boolean ordered = approved.remove(slot) || (cause != null && cause.isHandover());
-    Why why = cause != null && cause.isFailure() ? Why.FAILURE : Why.FREE;
+    boolean deliberate = approved.remove(slot) || (cause != null && cause.isHandover());
+    Reason reason = cause != null && cause.isFailure() ? Reason.FAILURE : Reason.FREE;
     open.merge(
         slot,
-        ordered ? Why.UNDER_WAY : why,
-        (before, now) -> ordered || before == Why.FREE ? now : before);
+        deliberate ? Reason.UNDER_WAY : reason,
+        (pending, now) -> deliberate || pending == Reason.FREE ? now : pending);
   }
 
   /**
@@ -71,7 +71,7 @@ public final class PendingHandovers {
   /**
    * Returns the reason for the handover that a grant would now continue, or null if a grant would start a new one.
    */
-  public @Nullable Why before(SimSlot slot) {
+  public @Nullable Reason pending(SimSlot slot) {
     return open.get(slot);
   }
 }

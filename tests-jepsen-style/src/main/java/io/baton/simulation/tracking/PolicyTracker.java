@@ -20,40 +20,40 @@ import java.util.Map;
  * Forwards events to the policy invariants, together with the group spec that applies to each event.
  */
 public final class PolicyTracker {
-  private final PolicyIsRespected orders = new PolicyIsRespected();
+  private final PolicyIsRespected grantPolicy = new PolicyIsRespected();
   private final DelaysAreRespected delays = new DelaysAreRespected();
-  private final HostsDrainSequentially turns = new HostsDrainSequentially();
-  private final EnoughStayActive enough = new EnoughStayActive();
+  private final HostsDrainSequentially hostDrains = new HostsDrainSequentially();
+  private final EnoughStayActive minActive = new EnoughStayActive();
   private final Map<String, GroupSpec> specs = new HashMap<>();
 
-  public Invariant orders() {
-    return orders;
+  public Invariant grantPolicy() {
+    return grantPolicy;
   }
 
   public Invariant delays() {
     return delays;
   }
 
-  public Invariant turns() {
-    return turns;
+  public Invariant hostDrains() {
+    return hostDrains;
   }
 
-  public Invariant enough() {
-    return enough;
+  public Invariant minActive() {
+    return minActive;
   }
 
   /**
    * Forwards a command that a leader adds to a round.
    */
-  public void proposed(Command command, ClusterState state, SimulatedCluster world) {
-    delays.proposed(command, state, world);
+  public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
+    delays.onProposal(command, state, cluster);
   }
 
   /**
    * Forwards a history event when it is first applied.
    * @param state the state after the event's round
    */
-  public void happened(HistoryEvent event, ClusterState state, SimulatedCluster world) {
+  public void onEvent(HistoryEvent event, ClusterState state, SimulatedCluster cluster) {
     Group group = state.group(event.group());
     if (group != null) {
       switch (event.type()) {
@@ -61,13 +61,13 @@ public final class PolicyTracker {
         default -> {}
       }
     }
-    event.candidates().stream().map(Candidate::rule).forEach(world.coverage()::met);
+    event.candidates().stream().map(Candidate::rule).forEach(cluster.coverage()::recordRule);
     GroupSpec spec = specs.getOrDefault(event.group(), GroupSpec.DEFAULT);
     Member member = group == null ? null : group.member(event.member());
     String host = member == null ? "" : member.site().host();
-    orders.happened(event, spec, host, world);
-    turns.happened(event, host, world);
-    enough.happened(event, spec, host, world);
-    delays.happened(event, spec, world);
+    grantPolicy.onEvent(event, spec, host, cluster);
+    hostDrains.onEvent(event, host, cluster);
+    minActive.onEvent(event, spec, host, cluster);
+    delays.onEvent(event, spec, cluster);
   }
 }

@@ -42,7 +42,7 @@ public final class ReleaseTracker {
   /** A release that lasts this many TTLs could not have finished under a revocation. */
   private static final int MANY_TTLS = 3;
 
-  private final SimulatedCluster world;
+  private final SimulatedCluster cluster;
   private final StoppingWorkIsCovered covered;
   private final HandoversWaitForTheHolder waiting = new HandoversWaitForTheHolder();
   private final StoppingWorkIsLeftAlone leftAlone = new StoppingWorkIsLeftAlone();
@@ -62,11 +62,11 @@ public final class ReleaseTracker {
   /**
    * The sessions that the coordinators have recorded as handling release requests.
    */
-  private final Set<Long> obeying = new HashSet<>();
+  private final Set<Long> handlingRequests = new HashSet<>();
 
-  public ReleaseTracker(SimulatedCluster world, ValidLeaseIsCovered belief) {
-    this.world = world;
-    this.covered = new StoppingWorkIsCovered(belief);
+  public ReleaseTracker(SimulatedCluster cluster, ValidLeaseIsCovered leaseValidity) {
+    this.cluster = cluster;
+    this.covered = new StoppingWorkIsCovered(leaseValidity);
   }
 
   public List<Invariant> invariants() {
@@ -78,69 +78,69 @@ public final class ReleaseTracker {
   /**
    * Records a command that an operator sends. Each command has a unique actor name.
    */
-  public void ordered(String actor, Command command) {
-    waiting.ordered(actor, command);
+  public void onCommandSent(String actor, Command command) {
+    waiting.onCommandSent(actor, command);
   }
 
   /**
    * Handles a history event when it is first applied.
    * @param state the state after the event's round
    */
-  public void happened(HistoryEvent event, ClusterState state) {
+  public void onEvent(HistoryEvent event, ClusterState state) {
     LeaseHistory lease = held.get(event.epoch());
-    aborts.happened(event, lease, world);
+    aborts.onEvent(event, lease, cluster);
     Group group = state.group(event.group());
     switch (event.type()) {
-      case GROUP_CREATED, GROUP_CHANGED -> specChanged(group);
-      case LEVEL_RAISED -> raised(state.cluster().featureLevel());
-      case MEMBER_JOINED -> joined(event, group == null ? null : group.member(event.member()));
-      case READINESS_CHANGED -> waiting.readinessChanged(event);
+      case GROUP_CREATED, GROUP_CHANGED -> onSpecChanged(group);
+      case LEVEL_RAISED -> onLevelRaised(state.cluster().featureLevel());
+      case MEMBER_JOINED -> onMemberJoined(event, group == null ? null : group.member(event.member()));
+      case READINESS_CHANGED -> waiting.onReadinessChanged(event);
       case RELEASE_REQUESTS_ENABLED -> {
-        obeying.add(event.session());
-        world.covered(CoverageCase.ENABLED_BY_RAISE);
+        handlingRequests.add(event.session());
+        cluster.recordCase(CoverageCase.ENABLED_BY_RAISE);
       }
-      case LEASE_GRANTED -> granted(new LeaseHistory(event));
+      case LEASE_GRANTED -> onLeaseGranted(new LeaseHistory(event));
       default -> {
         if (lease != null) {
-          changed(event, lease);
+          onLeaseEvent(event, lease);
         }
       }
     }
   }
 
-  private void specChanged(@Nullable Group group) {
+  private void onSpecChanged(@Nullable Group group) {
     if (group != null) {
       specs.put(group.info().name(), group.info().spec());
-      specChangedAt.put(group.info().name(), world.scheduler().now());
-      held.values().forEach(this::notePolicy);
+      specChangedAt.put(group.info().name(), cluster.scheduler().now());
+      held.values().forEach(this::recordPolicy);
     }
   }
 
-  private void raised(int to) {
-    world.covered(CoverageCase.LEVEL_RAISED, !specs.isEmpty());
-    world.covered(CoverageCase.RAISED_TWO_LEVELS, !specs.isEmpty() && to == level + 2);
-    world.covered(
+  private void onLevelRaised(int to) {
+    cluster.recordCase(CoverageCase.LEVEL_RAISED, !specs.isEmpty());
+    cluster.recordCase(CoverageCase.RAISED_TWO_LEVELS, !specs.isEmpty() && to == level + 2);
+    cluster.recordCase(
         CoverageCase.RAISED_DURING_HANDOVER,
         to == FeatureLevel.THIRD && held.values().stream().anyMatch(lease -> lease.revoked));
     level = to;
   }
 
-  private void joined(HistoryEvent event, @Nullable Member member) {
-    waiting.readinessChanged(event);
+  private void onMemberJoined(HistoryEvent event, @Nullable Member member) {
+    waiting.onReadinessChanged(event);
     if (member != null && member.session() == event.session() && member.handlesReleaseRequests()) {
-      obeying.add(event.session());
+      handlingRequests.add(event.session());
     } else {
-      obeying.remove(event.session());
+      handlingRequests.remove(event.session());
     }
   }
 
-  private void granted(LeaseHistory lease) {
+  private void onLeaseGranted(LeaseHistory lease) {
     leases.put(lease.epoch, lease);
     held.put(lease.epoch, lease);
-    notePolicy(lease);
+    recordPolicy(lease);
   }
 
-  private void notePolicy(LeaseHistory lease) {
+  private void recordPolicy(LeaseHistory lease) {
     lease.fenced |=
         spec(lease).failover().onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED;
   }
@@ -149,60 +149,60 @@ public final class ReleaseTracker {
     return specs.getOrDefault(lease.slot.group(), GroupSpec.DEFAULT);
   }
 
-  private void changed(HistoryEvent event, LeaseHistory lease) {
-    if (LeaseMoveClassifier.begins(event)) {
-      oldAgents.moved(event, lease, agentLevels.getOrDefault(lease.session, level), level, world);
+  private void onLeaseEvent(HistoryEvent event, LeaseHistory lease) {
+    if (LeaseMoveClassifier.startsMove(event)) {
+      oldAgents.onMoveStarted(event, lease, agentLevels.getOrDefault(lease.session, level), level, cluster);
     }
     switch (event.type()) {
       case LEASE_STARTED -> lease.started = true;
-      case SWITCHOVER_PLANNED -> waiting.planned(event);
-      case LEASE_RELEASE_REQUESTED -> releasing(event.cause(), lease);
+      case SWITCHOVER_PLANNED -> waiting.onSwitchoverPlanned(event);
+      case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event.cause(), lease);
       case LEASE_RELEASE_ABORTED -> {
-        if (LeaseMoveClassifier.withdraws(event)) {
-          waiting.withdrawn(event, lease, spec(lease), world);
+        if (LeaseMoveClassifier.withdrawsRequest(event)) {
+          waiting.onRequestWithdrawn(event, lease, spec(lease), cluster);
           lease.release = null;
           lease.aborted = true;
-          lease.changedAt = world.scheduler().now();
+          lease.changedAt = cluster.scheduler().now();
         }
       }
-      case LEASE_REVOKED -> revoked(event, lease);
-      case LEASE_ENDED -> ended(event, lease);
+      case LEASE_REVOKED -> onLeaseRevoked(event, lease);
+      case LEASE_ENDED -> onLeaseEnded(event, lease);
       default -> {}
     }
   }
 
-  private void releasing(@Nullable Cause cause, LeaseHistory lease) {
+  private void onReleaseRequested(@Nullable Cause cause, LeaseHistory lease) {
     lease.release = cause;
     lease.aborted &= cause == Cause.HANDOVER_ABORTED;
-    lease.changedAt = world.scheduler().now();
-    world.covered(CoverageCase.RELEASE_REQUESTED, LeaseMoveClassifier.isPlanned(cause));
+    lease.changedAt = cluster.scheduler().now();
+    cluster.recordCase(CoverageCase.RELEASE_REQUESTED, LeaseMoveClassifier.isPlanned(cause));
   }
 
-  private void revoked(HistoryEvent event, LeaseHistory lease) {
+  private void onLeaseRevoked(HistoryEvent event, LeaseHistory lease) {
     GroupSpec spec = spec(lease);
-    waiting.revoked(event, lease, obeying.contains(lease.session), spec, world);
+    waiting.onLeaseRevoked(event, lease, handlingRequests.contains(lease.session), spec, cluster);
     String trigger = LeaseMoveClassifier.trigger(event);
-    long millis = (world.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
+    long millis = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
     if (trigger.equals(Cause.STOPPED.name()) && millis > MANY_TTLS * spec.ttlMillis()) {
-      world.covered(CoverageCase.WAITED_MANY_TTLS, LeaseMoveClassifier.isPlanned(lease.release));
-      world.covered(CoverageCase.RESIGNED_SLOWLY, lease.release == Cause.RESIGNED);
-      world.covered(CoverageCase.CLOSED_SLOWLY, lease.release == Cause.LEFT);
+      cluster.recordCase(CoverageCase.WAITED_MANY_TTLS, LeaseMoveClassifier.isPlanned(lease.release));
+      cluster.recordCase(CoverageCase.RESIGNED_SLOWLY, lease.release == Cause.RESIGNED);
+      cluster.recordCase(CoverageCase.CLOSED_SLOWLY, lease.release == Cause.LEFT);
     }
-    world.covered(
+    cluster.recordCase(
         CoverageCase.EXPIRED_DURING_REQUEST, trigger.equals(Cause.SESSION_EXPIRED.name()));
-    world.covered(CoverageCase.SERVICE_FAILED, event.cause() == Cause.SERVICE_FAILED);
+    cluster.recordCase(CoverageCase.SERVICE_FAILED, event.cause() == Cause.SERVICE_FAILED);
     lease.revoked = true;
     lease.aborted &= event.cause() == Cause.HANDOVER_ABORTED;
   }
 
-  private void ended(HistoryEvent event, LeaseHistory lease) {
+  private void onLeaseEnded(HistoryEvent event, LeaseHistory lease) {
     lease.ended = true;
     held.remove(lease.epoch);
-    stops.ended(event, lease, world);
-    for (SimAgent agent : world.agents()) {
-      LeaseWork work = agent.life().alive() ? agent.work().of(lease.epoch) : null;
+    stops.onLeaseEnded(event, lease, cluster);
+    for (SimAgent agent : cluster.agents()) {
+      LeaseWork work = agent.process().alive() ? agent.work().of(lease.epoch) : null;
       if (work != null) {
-        covered.look(agent, work, lease, world);
+        covered.check(agent, work, lease, cluster);
       }
     }
   }
@@ -210,14 +210,14 @@ public final class ReleaseTracker {
   /**
    * Checks that pending releases finish in time. Called ten times a second.
    */
-  public void look(HealthTracker health) {
-    if (level < FeatureLevel.THIRD || health.leader() == null || !world.withinDrift()) {
+  public void checkPeriodically(HealthTracker health) {
+    if (level < FeatureLevel.THIRD || health.leader() == null || !cluster.isWithinDriftBound()) {
       return;
     }
     for (LeaseHistory lease : held.values()) {
       if (!lease.revoked && (lease.release != null || lease.aborted)) {
-        ending.look(
-            lease, spec(lease), specChangedAt.getOrDefault(lease.slot.group(), 0L), health, world);
+        ending.check(
+            lease, spec(lease), specChangedAt.getOrDefault(lease.slot.group(), 0L), health, cluster);
       }
     }
   }
@@ -227,46 +227,46 @@ public final class ReleaseTracker {
   /**
    * Records the feature level of an agent whose session a coordinator has accepted.
    */
-  public void welcomed(long session, int agentLevel) {
+  public void onStreamAccepted(long session, int agentLevel) {
     agentLevels.put(session, agentLevel);
   }
 
   /**
    * Handles a call to {@code onActive}.
    */
-  public void began(SimAgent agent, LeaseWork work) {
-    LeaseHistory lease = story(work);
+  public void onActive(SimAgent agent, LeaseWork work) {
+    LeaseHistory lease = historyOf(work);
     lease.work = work;
-    for (SimAgent other : world.agents()) {
-      if (other != agent && other.life().alive()) {
+    for (SimAgent other : cluster.agents()) {
+      if (other != agent && other.process().alive()) {
         for (LeaseWork theirs : other.work().unfinished()) {
-          if (story(theirs).slot.equals(lease.slot)) {
-            covered.succeeded(other, theirs, story(theirs), agent, world);
+          if (historyOf(theirs).slot.equals(lease.slot)) {
+            covered.onSuccessorStarted(other, theirs, historyOf(theirs), agent, cluster);
           }
         }
       }
     }
   }
 
-  public void acted(SimAgent agent) {
+  public void onAgentStep(SimAgent agent) {
     for (LeaseWork work : agent.work().unfinished()) {
-      revival.look(agent, work);
-      if (work.tenure.phase() == LeaseLifecycle.Phase.STOPPING) {
-        covered.look(agent, work, story(work), world);
-        leftAlone.look(agent, work, story(work));
+      revival.check(agent, work);
+      if (work.lifecycle.phase() == LeaseLifecycle.Phase.STOPPING) {
+        covered.check(agent, work, historyOf(work), cluster);
+        leftAlone.check(agent, work, historyOf(work));
       }
     }
   }
 
-  public void interrupted(SimAgent agent, LeaseWork work) {
-    leftAlone.interrupted(agent, work, story(work), world);
+  public void onInterrupted(SimAgent agent, LeaseWork work) {
+    leftAlone.onInterrupted(agent, work, historyOf(work), cluster);
   }
 
-  public void sent(SimAgent agent, OutboundMessage message) {
-    closes.sent(agent, message);
+  public void onSent(SimAgent agent, OutboundMessage message) {
+    closes.onSent(agent, message);
   }
 
-  private LeaseHistory story(LeaseWork work) {
+  private LeaseHistory historyOf(LeaseWork work) {
     LeaseHistory lease = leases.get(work.epoch());
     if (lease == null) {
       throw new IllegalStateException("epoch " + work.epoch() + " was never granted");

@@ -18,15 +18,15 @@ public final class TrueRenewalTimes {
    * An applied renewal.
    * @param number the renewal number
    * @param at the true time at which it was applied
-   * @param lost the total time for which the coordinator's lease clock had been stopped by then
+   * @param stalledNanos the total time for which the coordinator's lease clock had been stopped by then
    */
-  public record Note(long number, long at, long lost) {}
+  public record AppliedRenewal(long number, long at, long stalledNanos) {}
 
-  private static final Note NEVER = new Note(0, 0, 0);
+  private static final AppliedRenewal NEVER = new AppliedRenewal(0, 0, 0);
 
   private final SimScheduler scheduler;
-  private final Map<SimCoordinator, Map<Long, Note>> notes = new HashMap<>();
-  private final Map<SimCoordinator, Long> lost = new HashMap<>();
+  private final Map<SimCoordinator, Map<Long, AppliedRenewal>> renewals = new HashMap<>();
+  private final Map<SimCoordinator, Long> stalledNanos = new HashMap<>();
 
   public TrueRenewalTimes(SimScheduler scheduler) {
     this.scheduler = scheduler;
@@ -35,65 +35,65 @@ public final class TrueRenewalTimes {
   /**
    * Records the renewals in a round that a coordinator has applied.
    */
-  public void applied(SimCoordinator by, Round round) {
+  public void onRoundApplied(SimCoordinator coordinator, Round round) {
     for (Renewal renewal : round.renewals()) {
-      Session session = by.state().session(renewal.session());
+      Session session = coordinator.state().session(renewal.session());
       if (session != null && !session.superseded()) {
-        note(by, session);
+        recordRenewal(coordinator, session);
       }
     }
     for (CommandRequest request : round.requests()) {
       if (request.command() instanceof AgentCommand.Join join) {
-        Session session = by.state().session(join.session());
+        Session session = coordinator.state().session(join.session());
         if (session != null && join.member().equals(session.memberships().get(join.group()))) {
-          note(by, session);
+          recordRenewal(coordinator, session);
         }
       }
     }
   }
 
-  private void note(SimCoordinator by, Session session) {
-    of(by).put(session.id(), new Note(session.renewalNumber(), scheduler.now(), lost(by)));
+  private void recordRenewal(SimCoordinator coordinator, Session session) {
+    of(coordinator).put(session.id(), new AppliedRenewal(session.renewalNumber(), scheduler.now(), stalledNanos(coordinator)));
   }
 
   /**
    * Records the sessions in a snapshot that a coordinator has loaded, either from its own disk after a restart or from the leader.
    */
-  public void adopted(SimCoordinator by, boolean restarted) {
-    Map<Long, Note> mine = of(by);
+  public void onSnapshotLoaded(SimCoordinator coordinator, boolean restarted) {
+    Map<Long, AppliedRenewal> bySession = of(coordinator);
     if (restarted) {
-      mine.clear();
+      bySession.clear();
     }
-    for (Session session : by.state().sessions()) {
-      Note previous = mine.get(session.id());
+    for (Session session : coordinator.state().sessions()) {
+      AppliedRenewal previous = bySession.get(session.id());
       if (previous == null || previous.number != session.renewalNumber()) {
-        note(by, session);
+        recordRenewal(coordinator, session);
       }
     }
   }
 
-  private Map<Long, Note> of(SimCoordinator by) {
-    return notes.computeIfAbsent(by, c -> new HashMap<>());
+  private Map<Long, AppliedRenewal> of(SimCoordinator coordinator) {
+    return renewals.computeIfAbsent(coordinator, c -> new HashMap<>());
   }
 
   /**
    * Returns the last renewal of a session that a coordinator has applied.
    */
-  public Note of(SimCoordinator by, long session) {
-    return of(by).getOrDefault(session, NEVER);
+  public AppliedRenewal of(SimCoordinator coordinator, long session) {
+    return of(coordinator).getOrDefault(session, NEVER);
   }
 
   /**
    * Adds time during which a coordinator's lease clock was certainly stopped.
    */
-  void lose(SimCoordinator by, long nanos) {
-    lost.merge(by, nanos, Long::sum);
+  void addStalledTime(SimCoordinator coordinator, long nanos) {
+    stalledNanos.merge(coordinator, nanos, Long::sum);
   }
 
   /**
    * Returns the total time for which a coordinator's lease clock was certainly stopped.
    */
-  public long lost(SimCoordinator by) {
-    return lost.getOrDefault(by, 0L);
+  public long stalledNanos(SimCoordinator coordinator) {
+    return stalledNanos.getOrDefault(coordinator, 0L);
   }
 }

@@ -22,6 +22,6 @@ public final class DiskTargets {
             .encode();
     return List.of(
         FuzzTarget.ofBytes("Marker", m -> m.bytes(marker), DirectoryMarker::decode)
-            .refusingWith(IOException.class));
+            .rejectingWith(IOException.class));
   }
 }

@@ -32,15 +32,15 @@ public final class RaftTargets {
         FuzzTarget.of(
             "VoteFile",
             m -> m.text("#Thu Jan 01\nvotedFor=n1\nterm=17\n"),
-            bytes -> VoteFile.termIn(bytes).isPresent()),
+            bytes -> VoteFile.parseTerm(bytes).isPresent()),
         FuzzTarget.of(
             "CommitIndexFile",
             m -> m.bytes(CommitIndexFile.encode(group, 17)),
             bytes -> CommitIndexFile.decode(group, bytes).isPresent()),
         FuzzTarget.ofMessage(
                 "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)
-            .refusingWith(IOException.class)
-            .withShare(1),
+            .rejectingWith(IOException.class)
+            .withWeight(1),
         FuzzTarget.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
   }
 
@@ -77,11 +77,11 @@ public final class RaftTargets {
   /** Makes the same calls as {@link SegmentCheck}, on bytes instead of a file. */
   private static boolean isCleanOrTorn(byte[] bytes) {
     SegmentRecords records = new SegmentRecords(bytes);
-    int at = 0;
-    while (at < bytes.length && records.isWhole(at)) {
-      at = (int) records.end(at);
+    int offset = 0;
+    while (offset < bytes.length && records.isValid(offset)) {
+      offset = (int) records.end(offset);
     }
-    return records.zeros(at, bytes.length)
-        || !(records.isWholeButForOneBitOfItsLength(at) || records.anyWholeAfter(at));
+    return records.isAllZeros(offset, bytes.length)
+        || !(records.hasFlippedLengthBit(offset) || records.hasValidRecordAfter(offset));
   }
 }

@@ -19,16 +19,16 @@ public final class StorageTargets {
         record(ManifestRecords.BLOCK_BYTES - 10).concat(ByteString.copyFrom(new byte[3]));
     return List.of(
         manifest(m -> m.bytes(small.toByteArray())),
-        manifest(m -> withOddEnd(block.concat(small), m)).withShare(3));
+        manifest(m -> withMutatedTail(block.concat(small), m)).withWeight(3));
   }
 
   private static FuzzTarget manifest(Function<Mutator, byte[]> input) {
     return FuzzTarget.of(
-        "ManifestRecords", input, bytes -> new ManifestRecords(bytes).damaged().isEmpty());
+        "ManifestRecords", input, bytes -> new ManifestRecords(bytes).findCorruption().isEmpty());
   }
 
   /** Mutates only the bytes from just before the end of the first block onwards. */
-  private static byte[] withOddEnd(ByteString file, Mutator mutator) {
+  private static byte[] withMutatedTail(ByteString file, Mutator mutator) {
     int kept = ManifestRecords.BLOCK_BYTES - 10;
     byte[] end = mutator.bytes(file.substring(kept).toByteArray());
     return file.substring(0, kept).concat(ByteString.copyFrom(end)).toByteArray();

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Test;
 
 class BulkJoinTest {
   @Test
-  void everySessionJoinsOnceAndNotAllAtATime() throws InterruptedException {
+  void joinsEverySessionWithBoundedConcurrency() throws InterruptedException {
     Set<Integer> joined = ConcurrentHashMap.newKeySet();
     AtomicInteger waiting = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
+    AtomicInteger maxWaiting = new AtomicInteger();
 
-    BulkJoin.all(
+    BulkJoin.joinAll(
         new Sessions() {
           @Override
           public CompletableFuture<?> join(int session) {
-            most.accumulateAndGet(waiting.incrementAndGet(), Math::max);
+            maxWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
             return CompletableFuture.runAsync(
                 () -> {
                   joined.add(session);
@@ -31,11 +31,11 @@ class BulkJoinTest {
         });
 
     assertThat(joined).hasSize(Sessions.SIZE);
-    assertThat(most.get()).isBetween(1, 256);
+    assertThat(maxWaiting.get()).isBetween(1, 256);
   }
 
   @Test
-  void oneThatCannotJoinEndsIt() {
+  void failsIfOneSessionCannotJoin() {
     Sessions sessions =
         new Sessions() {
           @Override
@@ -47,7 +47,7 @@ class BulkJoinTest {
         };
 
     assertThatExceptionOfType(CompletionException.class)
-        .isThrownBy(() -> BulkJoin.all(sessions))
+        .isThrownBy(() -> BulkJoin.joinAll(sessions))
         .withMessageContaining("simulated failure");
   }
 
@@ -76,7 +76,7 @@ class BulkJoinTest {
     }
 
     @Override
-    public int left() {
+    public int remaining() {
       return SIZE;
     }
 

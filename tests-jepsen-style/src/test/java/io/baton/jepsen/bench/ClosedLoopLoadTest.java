@@ -16,15 +16,15 @@ class ClosedLoopLoadTest {
   @Test
   void eachClientHasOneRequestAtATimeAndFailuresDoNotCount() throws InterruptedException {
     Set<Integer> waiting = ConcurrentHashMap.newKeySet();
-    AtomicBoolean atOnce = new AtomicBoolean();
-    AtomicInteger asked = new AtomicInteger();
+    AtomicBoolean overlapped = new AtomicBoolean();
+    AtomicInteger requests = new AtomicInteger();
     AtomicInteger failed = new AtomicInteger();
 
     Latencies latencies =
         ClosedLoopLoad.run(
             client -> {
-              atOnce.compareAndSet(false, !waiting.add(client));
-              int number = asked.incrementAndGet();
+              overlapped.compareAndSet(false, !waiting.add(client));
+              int number = requests.incrementAndGet();
               return CompletableFuture.runAsync(
                   () -> {
                     waiting.remove(client);
@@ -38,21 +38,21 @@ class ClosedLoopLoadTest {
             3,
             Duration.ofMillis(300));
 
-    assertThat(atOnce)
+    assertThat(overlapped)
         .as("a client sent a request before it received the previous response")
         .isFalse();
-    assertThat(latencies.answers())
+    assertThat(latencies.samples())
         .isNotEmpty()
-        .hasSizeLessThanOrEqualTo(asked.get() - failed.get());
+        .hasSizeLessThanOrEqualTo(requests.get() - failed.get());
     assertThat(latencies.medianMillis()).isGreaterThanOrEqualTo(1);
   }
 
   @Test
-  void answersAreCountedInTheSecondInWhichTheyCame() {
+  void countsResponsesInTheSecondInWhichTheyArrive() {
     Latencies latencies =
         new Latencies(List.of(at(100), at(900), at(1_500), at(2_900), at(3_100)), 3.2);
 
-    assertThat(latencies.eachSecond()).containsExactly(2, 1, 1);
+    assertThat(latencies.countsPerSecond()).containsExactly(2, 1, 1);
   }
 
   private static Latencies.Sample at(long millis) {

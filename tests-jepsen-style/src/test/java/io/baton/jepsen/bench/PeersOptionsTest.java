@@ -27,7 +27,7 @@ class PeersOptionsTest {
   }
 
   @Test
-  void anotherVersionOfBatonIsAContenderOfItsOwn() throws IOException {
+  void treatsAnotherBatonVersionAsASeparateSystem() throws IOException {
     Path command = Files.createDirectories(folder.resolve("bin")).resolve("baton");
     Files.createFile(command);
     assertThat(command.toFile().setExecutable(true)).isTrue();
@@ -41,29 +41,29 @@ class PeersOptionsTest {
     assertThat(options.homes())
         .containsExactly(Map.entry("Baton", HERE), Map.entry("Baton 1.0", folder));
     assertThat(options.names())
-        .filteredOn(options::takesPart)
+        .filteredOn(options::isIncluded)
         .containsExactly("Baton", "Baton 1.0", "etcd");
     assertThat(options.rounds()).isEqualTo(2);
     assertThat(options.page()).isEqualTo(Path.of("p"));
   }
 
   @Test
-  void whatComesAfterQuickCounts() {
+  void anOptionAfterQuickOverridesIt() {
     assertThat(PeersOptions.parse(List.of("--quick", "--rounds", "7"), HERE).rounds()).isEqualTo(7);
   }
 
   @Test
-  void whatMakesNoSenseIsRefusedByName() {
-    refused("unknown option --hom", "--hom", "x");
-    refused("--rounds needs a value", "--rounds");
-    refused("--rounds: '0' is not a number from 1 to 999", "--rounds", "0");
-    refused("--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
-    refused("--home: there is no bin/baton in " + folder, "--home", "old=" + folder);
+  void rejectsAnInvalidOptionAndNamesIt() {
+    assertRejected("unknown option --hom", "--hom", "x");
+    assertRejected("--rounds needs a value", "--rounds");
+    assertRejected("--rounds: '0' is not a number from 1 to 999", "--rounds", "0");
+    assertRejected("--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
+    assertRejected("--home: there is no bin/baton in " + folder, "--home", "old=" + folder);
   }
 
-  private static void refused(String why, String... arguments) {
+  private static void assertRejected(String message, String... arguments) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> PeersOptions.parse(List.of(arguments), HERE))
-        .withMessageContaining(why);
+        .withMessageContaining(message);
   }
 }

@@ -6,15 +6,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResultsTableTest {
-  private final BenchmarkResults figures = new BenchmarkResults();
+  private final BenchmarkResults results = new BenchmarkResults();
 
   @Test
-  void aRowHasMediansWithTheirRangeAndSaysWhetherItsTargetIsMet() {
+  void aRowShowsMediansWithTheirRangeAndWhetherTheTargetIsMet() {
     for (double millis : List.of(9.0, 4.0, 5.0)) {
-      figures.add(BenchmarkMetric.HANDOVER, "Baton", millis);
+      results.add(BenchmarkMetric.HANDOVER, "Baton", millis);
     }
-    figures.add(BenchmarkMetric.HANDOVER, "etcd", 10);
-    figures.add(BenchmarkMetric.HANDOVER, "ZooKeeper", 4);
+    results.add(BenchmarkMetric.HANDOVER, "etcd", 10);
+    results.add(BenchmarkMetric.HANDOVER, "ZooKeeper", 4);
 
     assertThat(row("planned handover, p50, warm"))
         .isEqualTo(
@@ -23,10 +23,10 @@ class ResultsTableTest {
   }
 
   @Test
-  void whereMoreIsBetterTheBetterOneIsTheFaster() {
-    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
-    figures.add(BenchmarkMetric.READS, "etcd", 12_000);
-    figures.add(BenchmarkMetric.READS, "ZooKeeper", 3_000);
+  void comparesWithTheHighestValueIfHigherIsBetter() {
+    results.add(BenchmarkMetric.READS, "Baton", 18_000);
+    results.add(BenchmarkMetric.READS, "etcd", 12_000);
+    results.add(BenchmarkMetric.READS, "ZooKeeper", 3_000);
 
     assertThat(row("linearizable reads, 256 in flight, warm"))
         .endsWith("| 18,000 | 12,000 | 3,000 | ≥ 1.5 × best peer: 1.50, met |");
@@ -37,36 +37,36 @@ class ResultsTableTest {
    * meaningless.
    */
   @Test
-  void aRivalBelowZeroIsNotDividedBy() {
-    figures.add(BenchmarkMetric.EXPIRY, "Baton", 3.5);
-    figures.add(BenchmarkMetric.EXPIRY, "etcd", -0.5);
-    figures.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
+  void omitsTheRatioIfTheBestOtherValueIsNegative() {
+    results.add(BenchmarkMetric.EXPIRY, "Baton", 3.5);
+    results.add(BenchmarkMetric.EXPIRY, "etcd", -0.5);
+    results.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
 
     assertThat(row("time beyond the TTL to expire 5,000 sessions"))
         .endsWith("| ≤ 1.0 × best peer: not met |");
   }
 
   @Test
-  void anotherVersionIsWhatBatonIsAMultipleOf() {
-    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
-    figures.add(BenchmarkMetric.READS, "Baton 5fbe061", 12_000);
+  void showsTheRatioToAnotherBatonVersion() {
+    results.add(BenchmarkMetric.READS, "Baton", 18_000);
+    results.add(BenchmarkMetric.READS, "Baton 5fbe061", 12_000);
 
-    String table = new ResultsTable(figures, List.of("Baton", "Baton 5fbe061")).toString();
+    String table = new ResultsTable(results, List.of("Baton", "Baton 5fbe061")).toString();
 
     assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | target | × Baton 5fbe061 |");
     assertThat(table).contains("| 18,000 | 12,000 | ≥ 1.5 × best peer | 1.50 |");
   }
 
   @Test
-  void whatWasNotMeasuredIsNotJudged() {
-    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
+  void doesNotEvaluateATargetWithoutMeasurementsToCompareWith() {
+    results.add(BenchmarkMetric.READS, "Baton", 18_000);
 
     assertThat(row("linearizable reads, 256 in flight, warm"))
         .endsWith("| 18,000 | – | – | ≥ 1.5 × best peer |");
   }
 
   private String row(String title) {
-    return new ResultsTable(figures, List.of("Baton", "etcd", "ZooKeeper"))
+    return new ResultsTable(results, List.of("Baton", "etcd", "ZooKeeper"))
         .toString()
         .lines()
         .filter(line -> line.startsWith("| " + title))

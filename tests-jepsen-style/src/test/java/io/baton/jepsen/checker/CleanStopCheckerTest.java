@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 final class CleanStopCheckerTest {
   @Test
   void onlyAnInterruptedStopThatIsRecordedAsCleanIsReported() {
-    CleanStopChecker stops = new CleanStopChecker();
-    stops.happened(ended(1, "clean"));
-    stops.happened(ended(2, "forced"));
-    stops.happened(ended(3, "clean"));
+    CleanStopChecker checker = new CleanStopChecker();
+    checker.onEvent(ended(1, "clean"));
+    checker.onEvent(ended(2, "forced"));
+    checker.onEvent(ended(3, "clean"));
     List<AgentEvent> events =
         List.of(
             passive(Map.of("epoch", "1")),
@@ -21,7 +21,7 @@ final class CleanStopCheckerTest {
             passive(Map.of("epoch", "3", "interrupted", "true")));
 
     assertThat(
-            stops.brokenIn(List.of(new ProcessLifetime("m1", events, Long.MAX_VALUE, List.of()))))
+            checker.findViolations(List.of(new ProcessLifetime("m1", events, Long.MAX_VALUE, List.of()))))
         .singleElement()
         .asString()
         .contains("m1", "epoch 3");

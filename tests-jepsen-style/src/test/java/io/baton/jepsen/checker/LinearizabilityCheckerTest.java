@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * register that is correct by construction.
  */
 class LinearizabilityCheckerTest {
-  private static final int WAYS = 1_000_000;
+  private static final int SEARCH_LIMIT = 1_000_000;
 
   private final List<Operation<GroupAction>> history = new ArrayList<>();
 
-  private void done(long called, long returned, GroupAction action) {
+  private void addCompleted(long called, long returned, GroupAction action) {
     history.add(Operation.of("c" + called, called, returned, action));
   }
 
@@ -33,170 +33,170 @@ class LinearizabilityCheckerTest {
     history.add(Operation.open("c" + called, called, action));
   }
 
-  private SearchResult<GroupAction> judge() {
-    return LinearizabilityChecker.check(new GroupModel(), history, WAYS);
+  private SearchResult<GroupAction> checkHistory() {
+    return LinearizabilityChecker.check(new GroupModel(), history, SEARCH_LIMIT);
   }
 
-  private Conclusion answer() {
-    return judge().answer();
-  }
-
-  @Test
-  void oneAfterAnotherIsLinearizable() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 3, new Read(1_000, 5));
-    done(4, 5, new Update(2_000, 5, 7));
-    done(6, 7, new Read(2_000, 7));
-    done(8, 9, new Delete(true));
-    done(10, 11, new Read(0, 0));
-
-    assertThat(answer()).isEqualTo(Conclusion.LINEARIZABLE);
+  private Conclusion conclusion() {
+    return checkHistory().conclusion();
   }
 
   @Test
-  void aReadOfWhatWasOverwrittenBeforeItBeganIsBroken() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 3, new Update(2_000, 0, 7));
-    done(4, 5, new Read(1_000, 5));
+  void aSequentialHistoryIsLinearizable() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 3, new Read(1_000, 5));
+    addCompleted(4, 5, new Update(2_000, 5, 7));
+    addCompleted(6, 7, new Read(2_000, 7));
+    addCompleted(8, 9, new Delete(true));
+    addCompleted(10, 11, new Read(0, 0));
 
-    SearchResult<GroupAction> verdict = judge();
-
-    assertThat(verdict.answer()).isEqualTo(Conclusion.BROKEN);
-    assertThat(verdict.stuck()).isEqualTo(history.get(2));
-    assertThat(verdict.farthest()).containsExactly(history.get(0), history.get(1));
+    assertThat(conclusion()).isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @Test
-  void aReadDuringAWriteMaySeeEither() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 9, new Update(2_000, 0, 7));
-    done(3, 4, new Read(1_000, 5));
-    done(5, 6, new Read(2_000, 7));
+  void rejectsAReadOfAValueThatWasOverwrittenBeforeTheReadBegan() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 3, new Update(2_000, 0, 7));
+    addCompleted(4, 5, new Read(1_000, 5));
 
-    assertThat(answer()).isEqualTo(Conclusion.LINEARIZABLE);
+    SearchResult<GroupAction> result = checkHistory();
+
+    assertThat(result.conclusion()).isEqualTo(Conclusion.BROKEN);
+    assertThat(result.stuck()).isEqualTo(history.get(2));
+    assertThat(result.longestOrder()).containsExactly(history.get(0), history.get(1));
   }
 
   @Test
-  void butNotTheNewAndThenTheOld() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 9, new Update(2_000, 0, 7));
-    done(3, 4, new Read(2_000, 7));
-    done(5, 6, new Read(1_000, 5));
+  void aReadDuringAWriteMaySeeTheOldOrTheNewValue() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 9, new Update(2_000, 0, 7));
+    addCompleted(3, 4, new Read(1_000, 5));
+    addCompleted(5, 6, new Read(2_000, 7));
 
-    assertThat(answer()).isEqualTo(Conclusion.BROKEN);
+    assertThat(conclusion()).isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @Test
-  void anAcknowledgedWriteThatIsGoneIsBroken() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 3, new Update(2_000, 0, 7));
-    done(4, 5, new Update(3_000, 5, 9));
+  void rejectsReadingTheOldValueAfterTheNewOne() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 9, new Update(2_000, 0, 7));
+    addCompleted(3, 4, new Read(2_000, 7));
+    addCompleted(5, 6, new Read(1_000, 5));
 
-    assertThat(answer())
+    assertThat(conclusion()).isEqualTo(Conclusion.BROKEN);
+  }
+
+  @Test
+  void rejectsTheLossOfAnAcknowledgedWrite() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 3, new Update(2_000, 0, 7));
+    addCompleted(4, 5, new Update(3_000, 5, 9));
+
+    assertThat(conclusion())
         .as("the second update is conditional on a stale revision")
         .isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
-  void twoConditionalUpdatesOfOneRevisionAreNeverBothTaken() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 8, new Update(2_000, 5, 7));
-    done(3, 9, new Update(3_000, 5, 8));
+  void rejectsTwoSuccessfulConditionalUpdatesOfOneRevision() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 8, new Update(2_000, 5, 7));
+    addCompleted(3, 9, new Update(3_000, 5, 8));
 
-    assertThat(answer()).isEqualTo(Conclusion.BROKEN);
+    assertThat(conclusion()).isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
-  void oneOfThemIsRefused() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 8, new Update(2_000, 5, 7));
-    done(3, 9, new Update(3_000, 5, 0));
+  void acceptsTwoConditionalUpdatesOfOneRevisionIfOneFails() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 8, new Update(2_000, 5, 7));
+    addCompleted(3, 9, new Update(3_000, 5, 0));
 
-    assertThat(answer()).isEqualTo(Conclusion.LINEARIZABLE);
+    assertThat(conclusion()).isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @Test
-  void aRefusalWithoutReasonIsBroken() {
-    done(0, 1, new Create(1_000, 5));
-    done(2, 3, new Update(2_000, 5, 0));
+  void rejectsAFailedUpdateWhoseConditionHeld() {
+    addCompleted(0, 1, new Create(1_000, 5));
+    addCompleted(2, 3, new Update(2_000, 5, 0));
 
-    assertThat(answer()).isEqualTo(Conclusion.BROKEN);
+    assertThat(conclusion()).isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
-  void whatHasAnUnknownOutcomeMayHaveHappenedOrNotOrMuchLater() {
-    done(0, 1, new Create(1_000, 5));
+  void anOperationWithAnUnknownOutcomeMayTakeEffectLateOrNever() {
+    addCompleted(0, 1, new Create(1_000, 5));
     open(2, new Update(2_000, 0, 0));
-    done(3, 4, new Read(1_000, 5));
-    done(50, 51, new Read(2_000, 9));
+    addCompleted(3, 4, new Read(1_000, 5));
+    addCompleted(50, 51, new Read(2_000, 9));
 
-    assertThat(answer()).as("later").isEqualTo(Conclusion.LINEARIZABLE);
+    assertThat(conclusion()).as("later").isEqualTo(Conclusion.LINEARIZABLE);
     history.remove(3);
-    assertThat(answer()).as("never").isEqualTo(Conclusion.LINEARIZABLE);
+    assertThat(conclusion()).as("never").isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @Test
-  void butOnce() {
-    done(0, 1, new Create(1_000, 5));
+  void anOperationWithAnUnknownOutcomeTakesEffectAtMostOnce() {
+    addCompleted(0, 1, new Create(1_000, 5));
     open(2, new Update(2_000, 0, 0));
-    done(3, 4, new Read(2_000, 9));
-    done(5, 6, new Update(3_000, 9, 11));
-    done(7, 8, new Read(2_000, 12));
+    addCompleted(3, 4, new Read(2_000, 9));
+    addCompleted(5, 6, new Update(3_000, 9, 11));
+    addCompleted(7, 8, new Read(2_000, 12));
 
-    assertThat(answer()).isEqualTo(Conclusion.BROKEN);
+    assertThat(conclusion()).isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
-  void anUnknownCreationExplainsARefusal() {
+  void aCreateWithAnUnknownOutcomeExplainsAFailedCreate() {
     open(0, new Create(1_000, 0));
-    done(2, 3, new Create(2_000, 0));
-    done(4, 5, new Read(1_000, 5));
+    addCompleted(2, 3, new Create(2_000, 0));
+    addCompleted(4, 5, new Read(1_000, 5));
 
-    assertThat(answer()).isEqualTo(Conclusion.LINEARIZABLE);
+    assertThat(conclusion()).isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @Test
-  void aRevisionNeverComesBackAfterADeletion() {
-    done(0, 1, new Create(1_000, 9));
-    done(2, 3, new Delete(true));
-    done(4, 5, new Create(2_000, 8));
+  void rejectsALowerRevisionAfterADeletion() {
+    addCompleted(0, 1, new Create(1_000, 9));
+    addCompleted(2, 3, new Delete(true));
+    addCompleted(4, 5, new Create(2_000, 8));
 
-    assertThat(answer()).isEqualTo(Conclusion.BROKEN);
+    assertThat(conclusion()).isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
-  void aSearchWithoutEndIsGivenUp() {
+  void givesUpAtTheSearchLimit() {
     for (int i = 0; i < 40; i++) {
       open(0, new Update(1_000 + i, 0, 0));
     }
-    done(1, 2, new Read(5, 5));
+    addCompleted(1, 2, new Read(5, 5));
 
-    assertThat(LinearizabilityChecker.check(new GroupModel(), history, 10_000).answer())
+    assertThat(LinearizabilityChecker.check(new GroupModel(), history, 10_000).conclusion())
         .isEqualTo(Conclusion.UNDECIDED);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aRegisterThatIsRightIsFoundRight(long seed) {
-    List<Operation<GroupAction>> made = new RandomHistory(seed).make(60, 4);
+  void acceptsHistoriesOfACorrectRegister(long seed) {
+    List<Operation<GroupAction>> operations = new RandomHistory(seed).generate(60, 4);
 
-    assertThat(LinearizabilityChecker.check(new GroupModel(), made, WAYS).answer())
+    assertThat(LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
         .isEqualTo(Conclusion.LINEARIZABLE);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aRegisterThatForgotAWriteIsFoundWrong(long seed) {
+  void rejectsHistoriesOfARegisterThatLostAWrite(long seed) {
     RandomHistory random = new RandomHistory(seed);
-    List<Operation<GroupAction>> made = new ArrayList<>(random.make(40, 4));
-    long after = made.stream().mapToLong(Operation::calledNanos).max().orElse(0) + 1_000_000;
-    made.add(Operation.of("c", after, after + 1, new Update(7, 0, random.nextRevision())));
-    made.add(Operation.of("c", after + 2, after + 3, new Delete(true)));
-    made.add(Operation.of("c", after + 4, after + 5, new Create(8, random.nextRevision())));
-    made.add(Operation.of("c", after + 6, after + 7, new Update(9, 0, random.nextRevision())));
-    made.add(Operation.of("d", after + 8, after + 9, new Read(8, random.nextRevision())));
+    List<Operation<GroupAction>> operations = new ArrayList<>(random.generate(40, 4));
+    long after = operations.stream().mapToLong(Operation::calledNanos).max().orElse(0) + 1_000_000;
+    operations.add(Operation.of("c", after, after + 1, new Update(7, 0, random.nextRevision())));
+    operations.add(Operation.of("c", after + 2, after + 3, new Delete(true)));
+    operations.add(Operation.of("c", after + 4, after + 5, new Create(8, random.nextRevision())));
+    operations.add(Operation.of("c", after + 6, after + 7, new Update(9, 0, random.nextRevision())));
+    operations.add(Operation.of("d", after + 8, after + 9, new Read(8, random.nextRevision())));
 
-    assertThat(LinearizabilityChecker.check(new GroupModel(), made, WAYS).answer())
+    assertThat(LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
         .isEqualTo(Conclusion.BROKEN);
   }
 
@@ -223,8 +223,8 @@ class LinearizabilityCheckerTest {
       return ++newest;
     }
 
-    List<Operation<GroupAction>> make(int count, int clients) {
-      List<Operation<GroupAction>> made = new ArrayList<>();
+    List<Operation<GroupAction>> generate(int count, int clients) {
+      List<Operation<GroupAction>> operations = new ArrayList<>();
       long[] free = new long[clients];
       long[] seen = new long[clients];
       long now = 0;
@@ -237,49 +237,49 @@ class LinearizabilityCheckerTest {
         }
         boolean open = random.nextInt(10) == 0;
         boolean happens = !open || random.nextBoolean();
-        GroupAction action = act(happens, seen[client]);
+        GroupAction action = applyRandomAction(happens, seen[client]);
         long returned = open ? Operation.NEVER : now + random.nextInt(30);
-        seen[client] = open ? seen[client] : Math.max(seen[client], told(action));
+        seen[client] = open ? seen[client] : Math.max(seen[client], returnedRevision(action));
         free[client] = open ? now + 1 : returned + 1;
-        made.add(new Operation<>("c" + client, called, returned, action));
+        operations.add(new Operation<>("c" + client, called, returned, action));
       }
-      return made;
+      return operations;
     }
 
     /**
      * Applies a random operation. A conditional update uses only a revision that the client has
      * seen.
      */
-    private GroupAction act(boolean happens, long seen) {
+    private GroupAction applyRandomAction(boolean happens, long seen) {
       int kind = random.nextInt(10);
       if (kind < 4) {
         return new Read(ttl, revision);
       }
       long written = ++lastTtl;
       if (kind < 6) {
-        boolean taken = ttl == 0;
-        if (taken && happens) {
+        boolean accepted = ttl == 0;
+        if (accepted && happens) {
           write(written);
         }
-        return new Create(written, taken ? revision : 0);
+        return new Create(written, accepted ? revision : 0);
       }
       if (kind < 9) {
-        long named = random.nextBoolean() ? seen : 0;
-        boolean taken = ttl != 0 && (named == 0 || named == revision);
-        if (taken && happens) {
+        long expectedRevision = random.nextBoolean() ? seen : 0;
+        boolean accepted = ttl != 0 && (expectedRevision == 0 || expectedRevision == revision);
+        if (accepted && happens) {
           write(written);
         }
-        return new Update(written, named, taken ? revision : 0);
+        return new Update(written, expectedRevision, accepted ? revision : 0);
       }
-      boolean there = ttl != 0;
+      boolean exists = ttl != 0;
       if (happens) {
         ttl = 0;
         revision = 0;
       }
-      return new Delete(there);
+      return new Delete(exists);
     }
 
-    private static long told(GroupAction action) {
+    private static long returnedRevision(GroupAction action) {
       if (action instanceof Read read) {
         return read.revision();
       }

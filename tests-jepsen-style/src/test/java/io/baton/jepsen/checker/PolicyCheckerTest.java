@@ -34,21 +34,21 @@ final class PolicyCheckerTest {
   private long revision;
 
   @Test
-  void aDrainedMemberGetsNothing() {
+  void reportsAGrantToADrainedMember() {
     happened("MEMBER_DRAINED", "g", "m1");
     granted("g", "m2", 0, "FREE_SLOT", "");
     granted("h", "m1", 0, "FREE_SLOT", "");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     granted("g", "m1", 1, "FREE_SLOT", "");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 4, the lease of g/1 for m1 was granted although the member is drained");
   }
 
   @Test
-  void aDrainEndsWhenItIsTakenBackOrTheGroupIsGone() {
+  void aDrainEndsWithAnUndrainOrTheRemovalOfTheGroup() {
     happened("MEMBER_DRAINED", "g", "m1");
     happened("MEMBER_UNDRAINED", "g", "m1");
     granted("g", "m1", 0, "FREE_SLOT", "");
@@ -56,33 +56,33 @@ final class PolicyCheckerTest {
     happened("GROUP_REMOVED", "shared", "");
     granted("shared", "m2", 0, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).isEmpty();
-    assertThat(policy.judged()).isEqualTo(2);
+    assertThat(policy.violations()).isEmpty();
+    assertThat(policy.checkedCount()).isEqualTo(2);
     assertThat(policy.causes()).containsExactly(Map.entry("FREE_SLOT", 2));
   }
 
   @Test
-  void nobodyOnADrainedHostGetsAnything() {
+  void reportsAGrantToAMemberOnADrainedHost() {
     host("HOST_DRAINED", "h1");
     granted("g", "m2", 0, "FREE_SLOT", "");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     granted("shared", "m1", 0, "FREE_SLOT", "");
     host("HOST_UNDRAINED", "h1");
     granted("shared", "m1", 1, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("shared/0 for m1", "drained");
+    assertThat(policy.violations()).singleElement().asString().contains("shared/0 for m1", "drained");
   }
 
   @Test
-  void whileAGroupIsPausedNobodyTakesOverByHimself() {
+  void reportsAutomaticGrantsWhileTheGroupIsPaused() {
     happened("LEASE_STARTED", "g", "m2");
     happened("GROUP_PAUSED", "g", "");
     granted("g", "m1", 0, "SESSION_EXPIRED", "m2");
     granted("g", "m2", 1, "FREE_SLOT", "");
     granted("g", "m3", 0, "LEFT", "m1");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 3, the lease of g/0 for m1 was granted (SESSION_EXPIRED) although the"
                 + " group is paused",
@@ -93,41 +93,41 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void aPauseKeepsNobodyOutWhereEveryMemberIsActive() {
+  void allowsGrantsInAPausedAllActiveGroup() {
     happened("GROUP_PAUSED", "all", "");
     granted("all", "m1", 0, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
   }
 
   @Test
-  void aHandoverWhoseNewHolderFailsGoesOnInAPause() {
+  void allowsASwitchoverToContinueDuringAPauseIfThePromotionFails() {
     happened("GROUP_PAUSED", "g", "");
     granted("g", "m2", 0, "SWITCHOVER", "m1");
     granted("g", "m3", 0, "PROMOTION_FAILED", "m2");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     happened("LEASE_STARTED", "g", "m3");
     granted("g", "m1", 0, "SESSION_EXPIRED", "m3");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("m1", "paused");
+    assertThat(policy.violations()).singleElement().asString().contains("m1", "paused");
   }
 
   @Test
-  void whileTheClusterIsPausedNothingIsMovedByItself() {
+  void reportsAutomaticRevocationsWhileTheClusterIsPaused() {
     happened("CLUSTER_PAUSED", "", "");
     revoked("shared", "m1", 3, "REBALANCED");
     revoked("g", "m1", 0, "FAILBACK");
     revoked("g", "m2", 1, "UNHEALTHY");
-    assertThat(policy.wrong()).hasSize(3).allMatch(wrong -> wrong.contains("was revoked"));
+    assertThat(policy.violations()).hasSize(3).allMatch(wrong -> wrong.contains("was revoked"));
 
     happened("CLUSTER_RESUMED", "", "");
     revoked("shared", "m1", 3, "REBALANCED");
-    assertThat(policy.wrong()).hasSize(3);
+    assertThat(policy.violations()).hasSize(3);
   }
 
   @Test
-  void aPauseLetsPassWhatOperatorsOrderAndWhoHeldItLast() {
+  void allowsOperatorCommandsAndGrantsToThePreviousHolderDuringAPause() {
     happened("GROUP_PAUSED", "g", "");
     granted("g", "m1", 0, "SESSION_EXPIRED", "m1");
     ended("g", "m1", 0);
@@ -137,28 +137,28 @@ final class PolicyCheckerTest {
     slot("FAILOVER_APPROVED", "g", "", 2, "FAILOVER");
     granted("g", "m2", 2, "LAPSED", "m1");
 
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
   }
 
   @Test
-  void onlyWhereSlotsAreSharedOutAProcessHasTwo() {
+  void allowsAProcessToHoldTwoSlotsOnlyInAShardedGroup() {
     granted("shared", "m1", 0, "FREE_SLOT", "");
     granted("shared", "m1", 1, "FREE_SLOT", "");
     granted("g", "m1", 0, "FREE_SLOT", "");
     ended("g", "m1", 0);
     granted("g", "m1", 1, "FREE_SLOT", "");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     granted("g", "m1", 2, "FREE_SLOT", "");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 6, the lease of g/2 for m1 was granted although the member holds another"
                 + " slot");
   }
 
   @Test
-  void whereFailoverIsManualOrObservedOnlyTheFormerHolderGetsItByItself() {
+  void manualAndObserveModesAllowAutomaticGrantsOnlyToThePreviousHolder() {
     for (String group : List.of("manual", "observed", "g")) {
       granted(group, "m1", 0, "FREE_SLOT", "");
       started(group, "m1");
@@ -167,7 +167,7 @@ final class PolicyCheckerTest {
       started(group, "m1");
       lost(group, "m1", "RESIGNED");
     }
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     for (String group : List.of("manual", "observed", "g")) {
       granted(group, "m2", 0, "RESIGNED", "m1");
@@ -175,7 +175,7 @@ final class PolicyCheckerTest {
     }
     granted("manual", "m2", 0, "FREE_SLOT", "");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 19, the lease of manual/0 for m2 was granted (RESIGNED) although failover"
                 + " is not automatic",
@@ -184,7 +184,7 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void whatAnOperatorOrdersIsDoneWhereFailoverIsManualToItsEnd() {
+  void allowsAnOperatorCommandToRunToCompletionInManualMode() {
     granted("manual", "m1", 0, "FREE_SLOT", "");
     started("manual", "m1");
     lost("manual", "m1", "SESSION_EXPIRED");
@@ -197,25 +197,25 @@ final class PolicyCheckerTest {
     ended("manual", "m3", 0);
     granted("manual", "m1", 0, "SWITCHOVER", "m3");
     started("manual", "m1");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
     assertThat(policy.decisions()).containsExactly(Map.entry("ordered", 1));
 
     lost("manual", "m1", "LAPSED");
     granted("manual", "m2", 0, "LAPSED", "m1");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .singleElement()
         .asString()
         .contains("m2", "failover is not automatic");
   }
 
   @Test
-  void nothingIsTakenByItselfWhereOperatorsDecide() {
+  void reportsAutomaticRevocationsInManualAndObserveModes() {
     revoked("manual", "m1", 0, "FAILBACK");
     revoked("observed", "m1", 0, "UNHEALTHY");
     revoked("manual", "m1", 0, "DRAINED");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 1, the lease of manual/0 for m1 was revoked (FAILBACK) although failover"
                 + " is not automatic",
@@ -224,23 +224,23 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void aFlapBudgetIsNeverExceededButForWhatIsTaken() {
+  void reportsEachFailoverBeyondTheFlapBudgetOnce() {
     granted("budget", "m1", 0, "FREE_SLOT", "");
     started("budget", "m1");
     failOver("budget", "m1", "m2");
     failOver("budget", "m2", "m1");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     revoked("budget", "m1", 0, "UNHEALTHY");
-    assertThat(policy.wrong()).singleElement().asString().contains("the flap budget is exhausted");
+    assertThat(policy.violations()).singleElement().asString().contains("the flap budget is exhausted");
     ended("budget", "m1", 0);
     granted("budget", "m2", 0, "UNHEALTHY", "m1");
     started("budget", "m2");
-    assertThat(policy.wrong()).hasSize(1);
+    assertThat(policy.violations()).hasSize(1);
 
     failOver("budget", "m2", "m1");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .last()
         .isEqualTo(
             "at revision 14, the lease of budget/0 for m1 was granted (SESSION_EXPIRED) although"
@@ -253,20 +253,20 @@ final class PolicyCheckerTest {
     started("budget", "m1");
     failOver("budget", "m1", "m2");
     failOver("budget", "m2", "m1");
-    waitIsOver("budget", "FLAP");
+    waitPassed("budget", "FLAP");
     failOver("budget", "m1", "m2");
     happened("GROUP_FLAPPING", "budget", "");
     happened("GROUP_ACKNOWLEDGED", "budget", "");
     failOver("budget", "m2", "m1");
     failOver("budget", "m1", "m2");
 
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
     assertThat(policy.decisions())
         .containsExactly(Map.entry("acknowledged", 1), Map.entry("stopped by a flap budget", 1));
   }
 
   @Test
-  void aFailoverWhoseNextHoldersFailCountsOnce() {
+  void aFailoverWithFailedPromotionsCountsOnce() {
     granted("budget", "m1", 0, "FREE_SLOT", "");
     started("budget", "m1");
     lost("budget", "m1", "SESSION_EXPIRED");
@@ -277,15 +277,15 @@ final class PolicyCheckerTest {
     }
     started("budget", "m2");
     failOver("budget", "m2", "m1");
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
     failOver("budget", "m1", "m2");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("exhausted");
+    assertThat(policy.violations()).singleElement().asString().contains("exhausted");
   }
 
   @Test
-  void aGroupThatFlapsWaitsForAnAcknowledgement() {
+  void reportsMovesInAFlappingGroupBeforeTheAcknowledgement() {
     granted("g", "m1", 0, "FREE_SLOT", "");
     started("g", "m1");
     lost("g", "m1", "SESSION_EXPIRED");
@@ -293,7 +293,7 @@ final class PolicyCheckerTest {
     granted("g", "m1", 0, "SESSION_EXPIRED", "m1");
     revoked("g", "m1", 0, "REBALANCED");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 5, the lease of g/0 for m1 was granted (SESSION_EXPIRED) although the"
                 + " group is flapping and needs an acknowledgement",
@@ -302,7 +302,7 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void nothingThatCouldStayIsMovedUntilTheCoolDownIsOver() {
+  void reportsAutomaticRevocationsDuringTheCoolDown() {
     granted("g", "m1", 0, "FREE_SLOT", "");
     started("g", "m1");
     granted("g", "m3", 1, "FREE_SLOT", "");
@@ -310,12 +310,12 @@ final class PolicyCheckerTest {
     revoked("g", "m2", 0, "FAILBACK");
     revoked("g", "m3", 1, "UNHEALTHY");
     revoked("g", "m2", 0, "DRAINED");
-    waitIsOver("g", "LOCK_DELAY");
+    waitPassed("g", "LOCK_DELAY");
     revoked("g", "m2", 0, "REBALANCED");
-    waitIsOver("g", "COOL_DOWN");
+    waitPassed("g", "COOL_DOWN");
     revoked("g", "m2", 0, "FAILBACK");
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 7, the lease of g/0 for m2 was revoked (FAILBACK) although the group is in"
                 + " a cool-down",
@@ -326,27 +326,27 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void whoIsFailingLosesTheRestInTheCoolDownOfItsOwn() {
+  void allowsAFailingMemberToLoseItsOtherSlotsDuringTheCoolDownItCaused() {
     granted("shared", "m1", 0, "FREE_SLOT", "");
     granted("shared", "m1", 1, "FREE_SLOT", "");
     failOver("shared", "m1", "m2");
     revoked("shared", "m1", 1, "UNHEALTHY");
 
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
   }
 
   @Test
-  void whoLagsGetsNothingButByAnOperatorsWord() {
-    bounded("m1", "MOST_CAUGHT_UP", 1_000, 1_100);
-    assertThat(policy.wrong()).isEmpty();
-    bounded("m1", "LEAST_BAD", 1_000, 1_200);
-    bounded("m1", "TARGET", 1_000, 1_200);
-    assertThat(policy.wrong()).isEmpty();
+  void reportsAGrantToALaggingMemberUnlessAnOperatorApprovedIt() {
+    grantWithPositions("m1", "MOST_CAUGHT_UP", 1_000, 1_100);
+    assertThat(policy.violations()).isEmpty();
+    grantWithPositions("m1", "LEAST_BAD", 1_000, 1_200);
+    grantWithPositions("m1", "TARGET", 1_000, 1_200);
+    assertThat(policy.violations()).isEmpty();
 
-    bounded("m1", "TARGET", 1_000, 1_101);
-    bounded("m1", "ONLY_CANDIDATE", 1_000, 1_102);
+    grantWithPositions("m1", "TARGET", 1_000, 1_101);
+    grantWithPositions("m1", "ONLY_CANDIDATE", 1_000, 1_102);
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 9, the lease of bounded/0 for m1 was granted although the member is 101"
                 + " behind another",
@@ -355,22 +355,22 @@ final class PolicyCheckerTest {
   }
 
   @Test
-  void whoLagsBehindTheLastHolderGetsNothing() {
-    bounded("m1", "MOST_CAUGHT_UP", 1_000, 900);
+  void reportsAGrantToAMemberThatLagsBehindThePreviousHolder() {
+    grantWithPositions("m1", "MOST_CAUGHT_UP", 1_000, 900);
     startedAfter("m1", 1_100);
-    assertThat(policy.wrong()).isEmpty();
+    assertThat(policy.violations()).isEmpty();
 
-    bounded("m1", "MOST_CAUGHT_UP", 1_000, 900);
+    grantWithPositions("m1", "MOST_CAUGHT_UP", 1_000, 900);
     startedAfter("m1", 1_101);
 
-    assertThat(policy.wrong())
+    assertThat(policy.violations())
         .containsExactly(
             "at revision 6, the lease of bounded/0 for m1 was granted although the member is 101"
                 + " behind the previous holder");
   }
 
   @Test
-  void whatIsNotToldIsForgotten() {
+  void resetsItsStateAfterAGapInTheEvents() {
     happened("MEMBER_DRAINED", "g", "m1");
     happened("CLUSTER_PAUSED", "", "");
     granted("g", "m2", 0, "FAILOVER", "");
@@ -378,8 +378,8 @@ final class PolicyCheckerTest {
     granted("g", "m1", 1, "FREE_SLOT", "");
     granted("g", "m2", 2, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).isEmpty();
-    assertThat(policy.last()).isEqualTo(revision);
+    assertThat(policy.violations()).isEmpty();
+    assertThat(policy.lastRevision()).isEqualTo(revision);
   }
 
   private void happened(String type, String group, String member) {
@@ -424,20 +424,20 @@ final class PolicyCheckerTest {
     started(group, to);
   }
 
-  private void waitIsOver(String group, String kind) {
-    told("WAIT_PASSED", group, "", 0, "", Map.of("wait", kind), List.of(), 0);
+  private void waitPassed(String group, String kind) {
+    emit("WAIT_PASSED", group, "", 0, "", Map.of("wait", kind), List.of(), 0);
   }
 
   /**
    * Ends the member's previous lease in the group {@code bounded}, and grants it a new one while
    * another candidate is at the given position.
    */
-  private void bounded(String member, String rule, long position, long another) {
+  private void grantWithPositions(String member, String rule, long position, long otherPosition) {
     slot("LEASE_ENDED", "bounded", member, 0, "STOPPED");
-    if (rule.equals("TARGET") && another == 1_200) {
+    if (rule.equals("TARGET") && otherPosition == 1_200) {
       slot("FAILOVER_APPROVED", "bounded", "", 0, "FAILOVER");
     }
-    told(
+    emit(
         ObservedEvent.GRANT,
         "bounded",
         member,
@@ -445,13 +445,13 @@ final class PolicyCheckerTest {
         "FREE_SLOT",
         Map.of(),
         List.of(
-            new ObservedEvent.Considered(member, rule, position),
-            new ObservedEvent.Considered("m9", "NOT_FIRST", another)),
+            new ObservedEvent.Candidate(member, rule, position),
+            new ObservedEvent.Candidate("m9", "NOT_FIRST", otherPosition)),
         0);
   }
 
   private void startedAfter(String member, long position) {
-    told("LEASE_STARTED", "bounded", member, 0, "", Map.of(), List.of(), position);
+    emit("LEASE_STARTED", "bounded", member, 0, "", Map.of(), List.of(), position);
   }
 
   private void change(
@@ -462,22 +462,22 @@ final class PolicyCheckerTest {
       String cause,
       String previous,
       String host) {
-    told(
+    emit(
         type, group, member, slot, cause, Map.of("previous", previous, "host", host), List.of(), 0);
   }
 
-  private void told(
+  private void emit(
       String type,
       String group,
       String member,
       int slot,
       String cause,
       Map<String, String> details,
-      List<ObservedEvent.Considered> candidates,
+      List<ObservedEvent.Candidate> candidates,
       long position) {
     revision++;
     long session = member.hashCode();
-    policy.happened(
+    policy.onEvent(
         new ObservedEvent(
             revision,
             type,

@@ -12,122 +12,122 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class RoleCheckerTest {
-  private static final long LIVES = Long.MAX_VALUE;
+  private static final long STILL_RUNNING = Long.MAX_VALUE;
 
   @Test
-  void anOrderlyHandoverBreaksNothing() {
+  void acceptsAGracefulHandover() {
     assertThat(
-            RoleChecker.brokenIn(
+            RoleChecker.findViolations(
                 List.of(
-                    life(
+                    lifetime(
                         "a",
-                        LIVES,
+                        STILL_RUNNING,
                         event(ACTIVATING, 10, 5),
                         event(ACTIVE, 11, 5),
                         event(PASSIVATING, 20, 5),
                         event(PASSIVE, 21, 5)),
-                    life("b", LIVES, event(ACTIVATING, 22, 6)))))
+                    lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6)))))
         .isEmpty();
   }
 
   @Test
-  void twoThatAreActiveAtOnceAreNoticed() {
+  void detectsTwoMembersThatAreActiveAtTheSameTime() {
     assertThat(
-            RoleChecker.brokenIn(
+            RoleChecker.findViolations(
                 List.of(
-                    life("a", LIVES, event(ACTIVATING, 10, 5)),
-                    life("b", LIVES, event(ACTIVATING, 22, 6)))))
+                    lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5)),
+                    lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6)))))
         .containsExactly("a under epoch 5 and b under epoch 6 were active at the same time");
   }
 
   @Test
-  void aRestartedMemberMayNotGoOnUnderItsOldEpoch() {
+  void detectsARestartedMemberThatReusesItsEpoch() {
     assertThat(
-            RoleChecker.brokenIn(
+            RoleChecker.findViolations(
                 List.of(
-                    life("a", 20, event(ACTIVATING, 10, 5)),
-                    life("a", LIVES, event(ACTIVATING, 22, 5)))))
+                    lifetime("a", 20, event(ACTIVATING, 10, 5)),
+                    lifetime("a", STILL_RUNNING, event(ACTIVATING, 22, 5)))))
         .containsExactly("a under epoch 5 became active after a under epoch 5");
   }
 
   @Test
-  void aProcessIsActiveUntilItsDeath() {
-    ProcessLifetime survivor = life("b", LIVES, event(ACTIVATING, 22, 6));
+  void aProcessCountsAsActiveUntilItExits() {
+    ProcessLifetime survivor = lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6));
 
-    assertThat(RoleChecker.brokenIn(List.of(life("a", 21, event(ACTIVATING, 10, 5)), survivor)))
+    assertThat(RoleChecker.findViolations(List.of(lifetime("a", 21, event(ACTIVATING, 10, 5)), survivor)))
         .isEmpty();
-    assertThat(RoleChecker.brokenIn(List.of(life("a", 23, event(ACTIVATING, 10, 5)), survivor)))
+    assertThat(RoleChecker.findViolations(List.of(lifetime("a", 23, event(ACTIVATING, 10, 5)), survivor)))
         .hasSize(1);
   }
 
   @Test
-  void aFrozenProcessIsActiveUntilTheFreeze() {
+  void aFrozenProcessCountsAsActiveOnlyUntilTheFreeze() {
     ProcessLifetime frozen =
         new ProcessLifetime(
             "a",
             List.of(event(ACTIVATING, 10, 5), event(PASSIVATING, 90, 5), event(PASSIVE, 91, 5)),
-            LIVES,
+            STILL_RUNNING,
             List.of(20L));
 
-    assertThat(RoleChecker.brokenIn(List.of(frozen, life("b", LIVES, event(ACTIVATING, 22, 6)))))
+    assertThat(RoleChecker.findViolations(List.of(frozen, lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6)))))
         .isEmpty();
   }
 
   @Test
-  void anEpochThatDoesNotGrowIsNoticed() {
+  void detectsAnEpochThatDoesNotIncrease() {
     assertThat(
-            RoleChecker.brokenIn(
+            RoleChecker.findViolations(
                 List.of(
-                    life("a", 12, event(ACTIVATING, 10, 5)),
-                    life("b", LIVES, event(ACTIVATING, 22, 5)))))
+                    lifetime("a", 12, event(ACTIVATING, 10, 5)),
+                    lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 5)))))
         .containsExactly("b under epoch 5 became active after a under epoch 5");
   }
 
   @Test
-  void callbacksOutOfOrderAreNoticed() {
+  void detectsCallbacksOutOfOrder() {
     assertThat(
-            RoleChecker.brokenIn(
-                List.of(life("a", LIVES, event(ACTIVATING, 10, 5), event(PASSIVE, 12, 5)))))
+            RoleChecker.findViolations(
+                List.of(lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5), event(PASSIVE, 12, 5)))))
         .containsExactly("a received PASSIVE out of order");
   }
 
   @Test
-  void slotsThatAreSharedOutAreJudgedOneByOne() {
+  void checksEachSlotOfAShardedGroupSeparately() {
     ProcessLifetime one =
-        life(
+        lifetime(
             "a",
-            LIVES,
+            STILL_RUNNING,
             event(ACTIVATING, 10, 5, 0),
             event(ACTIVATING, 11, 6, 1),
             event(ACTIVE, 12, 5, 0),
             event(ACTIVE, 13, 6, 1),
             event(PASSIVATING, 20, 6, 1),
             event(PASSIVE, 21, 6, 1));
-    ProcessLifetime other = life("b", LIVES, event(ACTIVATING, 22, 7, 1));
-    assertThat(RoleChecker.brokenInSlots(List.of(one, other))).isEmpty();
+    ProcessLifetime other = lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 7, 1));
+    assertThat(RoleChecker.findViolationsPerSlot(List.of(one, other))).isEmpty();
 
-    ProcessLifetime third = life("c", LIVES, event(ACTIVATING, 30, 8, 0));
-    assertThat(RoleChecker.brokenInSlots(List.of(one, other, third)))
+    ProcessLifetime third = lifetime("c", STILL_RUNNING, event(ACTIVATING, 30, 8, 0));
+    assertThat(RoleChecker.findViolationsPerSlot(List.of(one, other, third)))
         .containsExactly(
             "slot 0: a under epoch 5 and c under epoch 8 were active at the same time");
   }
 
   @Test
-  void callbacksOfASlotThatComeOutOfOrderAreNoticed() {
+  void detectsCallbacksOutOfOrderWithinASlot() {
     ProcessLifetime twice =
-        life("a", LIVES, event(ACTIVATING, 10, 5, 3), event(ACTIVATING, 12, 6, 3));
+        lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5, 3), event(ACTIVATING, 12, 6, 3));
 
-    assertThat(RoleChecker.brokenInSlots(List.of(twice)))
+    assertThat(RoleChecker.findViolationsPerSlot(List.of(twice)))
         .containsExactly("slot 3: a received ACTIVATING out of order");
   }
 
   /** In a group whose members hold one slot at a time, activating a second slot is out of order. */
   @Test
-  void aRoleIsOneSlotAtATime() {
+  void detectsASecondSlotInAGroupThatIsNotSharded() {
     ProcessLifetime two =
-        life("a", LIVES, event(ACTIVATING, 10, 5, 0), event(ACTIVATING, 12, 6, 1));
+        lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5, 0), event(ACTIVATING, 12, 6, 1));
 
-    assertThat(RoleChecker.brokenIn(List.of(two)))
+    assertThat(RoleChecker.findViolations(List.of(two)))
         .containsExactly("a received ACTIVATING out of order");
   }
 
@@ -136,7 +136,7 @@ final class RoleCheckerTest {
         kind, 0, nanos, Map.of("epoch", Long.toString(epoch), "slot", Integer.toString(slot)));
   }
 
-  private static ProcessLifetime life(String member, long endNanos, AgentEvent... events) {
+  private static ProcessLifetime lifetime(String member, long endNanos, AgentEvent... events) {
     return new ProcessLifetime(member, List.of(events), endNanos, List.of());
   }
 

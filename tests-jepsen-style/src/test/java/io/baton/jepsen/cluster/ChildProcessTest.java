@@ -10,71 +10,71 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class ChildProcessTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final char STOPPED = 'T';
-  private static final char SLEEPS = 'S';
+  private static final char SLEEPING = 'S';
 
   private final ChildProcess child =
       ChildProcess.start("sleeper", new ProcessBuilder("sleep", "300"));
 
   @AfterEach
-  void end() {
+  void killChild() {
     child.kill9();
   }
 
   @Test
-  void itStandsStillUntilTheLastHoldIsReleased() throws InterruptedException {
-    ProcessSuspension one = child.hold();
-    ProcessSuspension other = child.hold();
+  void staysStoppedUntilTheLastSuspensionIsReleased() throws InterruptedException {
+    ProcessSuspension one = child.freeze();
+    ProcessSuspension other = child.freeze();
     awaitState(STOPPED);
 
     one.release();
     one.release();
-    assertThat(child.isHeld()).isTrue();
+    assertThat(child.isFrozen()).isTrue();
     assertThat(state()).isEqualTo(STOPPED);
 
     other.release();
-    awaitState(SLEEPS);
+    awaitState(SLEEPING);
   }
 
   @Test
-  void aHoldThatWasTakenAwayDoesNothingAnyMore() throws InterruptedException {
-    ProcessSuspension first = child.hold();
+  void aSuspensionHasNoEffectAfterReleaseAll() throws InterruptedException {
+    ProcessSuspension first = child.freeze();
     child.releaseAll();
-    ProcessSuspension second = child.hold();
+    ProcessSuspension second = child.freeze();
     awaitState(STOPPED);
 
     first.release();
 
-    assertThat(first.during(() -> {})).isFalse();
-    assertThat(second.during(() -> {})).isTrue();
+    assertThat(first.runWhileFrozen(() -> {})).isFalse();
+    assertThat(second.runWhileFrozen(() -> {})).isTrue();
     assertThat(state()).isEqualTo(STOPPED);
   }
 
   @Test
-  void whoIsHeldIsNotWokenByStarvation() throws InterruptedException {
+  void starvationDoesNotResumeASuspendedProcess() throws InterruptedException {
     ProcessSuspension starving = child.starve();
-    ProcessSuspension hold = child.hold();
+    ProcessSuspension hold = child.freeze();
     awaitState(STOPPED);
 
     starving.release();
 
     assertThat(state()).isEqualTo(STOPPED);
     hold.release();
-    awaitState(SLEEPS);
+    awaitState(SLEEPING);
   }
 
   @Test
-  void itsEndIsKnown() {
-    assertThat(child.status()).isEmpty();
+  void reportsTheExitStatus() {
+    assertThat(child.exitCode()).isEmpty();
 
     child.kill9();
 
-    assertThat(child.status()).hasValue(128 + 9);
+    assertThat(child.exitCode()).hasValue(128 + 9);
   }
 
   private void awaitState(char wanted) throws InterruptedException {
-    Await.until("state " + wanted, PATIENCE, () -> state() == wanted);
+    Await.until("state " + wanted, TIMEOUT, () -> state() == wanted);
   }
 
   private char state() {

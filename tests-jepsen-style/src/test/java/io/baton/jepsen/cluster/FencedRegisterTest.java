@@ -14,19 +14,19 @@ import org.junit.jupiter.api.Test;
 
 final class FencedRegisterTest {
   @Test
-  void eachSlotRefusesWhatIsOlderThanTheNewestOfItsOwn() throws IOException {
-    assertThat(answers("0 5 a#1 0", "1 3 b#2 0", "0 4 b#2 0", "1 2 a#1 0", "0 5 a#1 0"))
+  void eachSlotRejectsEpochsBelowItsOwnHighest() throws IOException {
+    assertThat(responses("0 5 a#1 0", "1 3 b#2 0", "0 4 b#2 0", "1 2 a#1 0", "0 5 a#1 0"))
         .containsExactly("accepted", "accepted", "refused", "refused", "accepted", "0 broken");
   }
 
   @Test
-  void anEpochOfTwoProcessesIsNoticed() throws IOException {
-    assertThat(answers("7 5 a#1 0", "7 5 a#2 0"))
+  void detectsAnEpochSharedByTwoProcesses() throws IOException {
+    assertThat(responses("7 5 a#1 0", "7 5 a#2 0"))
         .containsExactly("accepted", "accepted", "1 broken");
   }
 
-  private static List<String> answers(String... lines) throws IOException {
-    List<String> answers = new ArrayList<>();
+  private static List<String> responses(String... lines) throws IOException {
+    List<String> responses = new ArrayList<>();
     try (FencedRegister register = FencedRegister.open()) {
       String[] address = register.address().split(":", 2);
       try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]));
@@ -37,11 +37,11 @@ final class FencedRegisterTest {
                   new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
         for (String line : lines) {
           out.println(line);
-          answers.add(in.readLine());
+          responses.add(in.readLine());
         }
       }
-      answers.add(register.broken().size() + " broken");
+      responses.add(register.violations().size() + " broken");
     }
-    return answers;
+    return responses;
   }
 }

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 class SlotRangesTest {
   @Test
-  void neighboursAreOneRange() {
+  void mergesAdjacentSlotsIntoOneRange() {
     assertThat(SlotRanges.text(List.of(7, 0, 1, 3, 2))).isEqualTo("0-3,7");
     assertThat(SlotRanges.text(List.of())).isEmpty();
     assertThat(SlotRanges.parse("0-3,7")).containsExactly(0, 1, 2, 3, 7);
   }
 
   @Property
-  void whatIsWrittenIsRead(@ForAll Set<@IntRange(max = 2_000) Integer> slots) {
+  void parsesWhatItFormats(@ForAll Set<@IntRange(max = 2_000) Integer> slots) {
     assertThat(SlotRanges.parse(SlotRanges.text(slots))).isEqualTo(slots);
   }
 }

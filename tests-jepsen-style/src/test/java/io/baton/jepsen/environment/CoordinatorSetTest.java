@@ -18,7 +18,7 @@ final class CoordinatorSetTest {
    * Regression test for torture seed 9101, in which one storm flipped bits on two of three disks.
    */
   @Test
-  void aMajorityIsLeftAlone() {
+  void neverRisksAMajorityOfCoordinators() {
     ClusterPlan plan =
         new ClusterPlan(3, directory, List.of(), List.of(), CoordinatorPlacement.LOOPBACK);
     try (LocalCluster cluster = LocalCluster.prepared(plan, directory.resolve("cluster"))) {
@@ -26,11 +26,11 @@ final class CoordinatorSetTest {
           new CoordinatorSet(cluster, new OutageLog(), new UnexpectedExits());
       assertThat(coordinators.canBeLost(0)).isTrue();
 
-      coordinators.condemned(0);
+      coordinators.markUnrecoverable(0);
       assertThat(coordinators.canBeLost(2)).isFalse();
-      coordinators.added(coordinators.planReplacement(0));
+      coordinators.add(coordinators.planReplacement(0));
       assertThat(coordinators.canBeLost(2)).isFalse();
-      coordinators.removed(0);
+      coordinators.remove(0);
       assertThat(coordinators.canBeLost(2)).isTrue();
     }
   }
@@ -40,16 +40,16 @@ final class CoordinatorSetTest {
    * coordinators replaced the damaged one.
    */
   @Test
-  void oneTakesThePlaceOfAnother() {
+  void aCoordinatorGetsOnlyOneReplacement() {
     ClusterPlan plan =
         new ClusterPlan(3, directory, List.of(), List.of(), CoordinatorPlacement.LOOPBACK);
     try (LocalCluster cluster = LocalCluster.prepared(plan, directory.resolve("cluster"))) {
       CoordinatorSet coordinators =
           new CoordinatorSet(cluster, new OutageLog(), new UnexpectedExits());
 
-      int fresh = coordinators.planReplacement(1);
+      int replacement = coordinators.planReplacement(1);
 
-      assertThat(cluster.id(fresh)).isEqualTo("n4");
+      assertThat(cluster.id(replacement)).isEqualTo("n4");
       assertThatThrownBy(() -> coordinators.planReplacement(1))
           .isInstanceOf(IllegalStateException.class)
           .hasMessage("n2 is already being replaced");

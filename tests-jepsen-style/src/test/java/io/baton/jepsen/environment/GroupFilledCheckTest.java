@@ -22,7 +22,7 @@ final class GroupFilledCheckTest {
   private final Member.Builder m3 = member("m3", "zb");
 
   @Test
-  void oneIsActive() {
+  void anActivePassiveGroupNeedsOneActiveMember() {
     group.setSpec(spec(Mode.MODE_ACTIVE_PASSIVE, 1));
     assertThat(missing()).contains("g has active members [] in slots [], but should have 1");
 
@@ -35,7 +35,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void nAreActiveAndNobodyTwice() {
+  void anNActiveGroupNeedsNDistinctActiveMembers() {
     group.setSpec(spec(Mode.MODE_N_ACTIVE, 2)).addLeases(lease(0, "m1"));
     assertThat(missing()).isPresent();
 
@@ -46,7 +46,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void everybodyIsActive() {
+  void anAllActiveGroupNeedsEveryMemberActive() {
     group
         .setSpec(spec(Mode.MODE_ALL_ACTIVE, 0))
         .addLeases(lease(0, "m1"))
@@ -58,7 +58,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void everySlotIsServedAndSharesAreFair() {
+  void aShardedGroupNeedsEverySlotServedAndFairShares() {
     group.setSpec(spec(Mode.MODE_SHARDED, 7));
     for (int slot = 0; slot < 6; slot++) {
       group.addLeases(lease(slot, "m" + (1 + slot % 3)));
@@ -73,7 +73,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void whereOperatorsDecideEverySlotIsServedButNothingSharedOutAnew() {
+  void manualFailoverNeedsEverySlotServedButNoRebalancing() {
     GroupSpec.Builder spec = spec(Mode.MODE_SHARDED, 3);
     group.setSpec(spec.setFailover(kind(FailoverKind.FAILOVER_KIND_MANUAL)));
     group.addLeases(lease(0, "m1")).addLeases(lease(1, "m1"));
@@ -86,7 +86,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void whereOperatorsDecideOneIsActiveAllTheSame() {
+  void observeModeStillNeedsAnActiveMember() {
     group.setSpec(
         spec(Mode.MODE_ACTIVE_PASSIVE, 1).setFailover(kind(FailoverKind.FAILOVER_KIND_OBSERVE)));
 
@@ -94,7 +94,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void sharesAreByWeightAndTheGroupsWordCounts() {
+  void sharesFollowTheWeightsInTheGroupSpec() {
     GroupSpec.Builder spec = spec(Mode.MODE_SHARDED, 6);
     group.setSpec(spec);
     for (int slot = 0; slot < 6; slot++) {
@@ -110,7 +110,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void whereLeasesGoBackThePreferredIsActive() {
+  void failbackNeedsThePreferredMemberActive() {
     GroupSpec.Builder spec =
         spec(Mode.MODE_ACTIVE_PASSIVE, 1)
             .setPreference(
@@ -131,7 +131,7 @@ final class GroupFilledCheckTest {
   }
 
   @Test
-  void amongEqualPrioritiesTheZoneCounts() {
+  void theZoneBreaksATieBetweenPriorities() {
     group
         .setSpec(
             spec(Mode.MODE_ACTIVE_PASSIVE, 1)
@@ -145,7 +145,7 @@ final class GroupFilledCheckTest {
   }
 
   private Optional<String> missing() {
-    return GroupFilledCheck.missing(
+    return GroupFilledCheck.mismatch(
         group.build(), List.of(member("m1", "za").build(), member("m2", "zb").build(), m3.build()));
   }
 

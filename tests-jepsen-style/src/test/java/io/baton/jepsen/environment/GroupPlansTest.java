@@ -13,95 +13,95 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class GroupPlansTest {
-  private static final List<Mode> EVERY =
+  private static final List<Mode> ALL_MODES =
       List.of(
           Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE, Mode.MODE_SHARDED, Mode.MODE_ALL_ACTIVE);
 
   @Test
-  void aSeedDrawsTheSameGroups() {
-    assertThat(draw(EVERY, 7)).isEqualTo(draw(EVERY, 7)).isNotEqualTo(draw(EVERY, 8));
+  void theSameSeedGeneratesTheSameGroups() {
+    assertThat(draw(ALL_MODES, 7)).isEqualTo(draw(ALL_MODES, 7)).isNotEqualTo(draw(ALL_MODES, 8));
   }
 
   @Test
   void everyModeHasAGroupAndOneHasTwo() {
-    List<GroupPlan> teams = draw(EVERY, 7);
+    List<GroupPlan> plans = draw(ALL_MODES, 7);
 
-    assertThat(teams)
+    assertThat(plans)
         .extracting(GroupPlan::mode)
-        .containsExactly(EVERY.get(0), EVERY.get(1), EVERY.get(2), EVERY.get(3), EVERY.get(0));
-    assertThat(teams).extracting(GroupPlan::name).containsExactly("g1", "g2", "g3", "g4", "g5");
-    assertThat(teams.stream().flatMap(team -> team.seats().stream()).map(GroupPlan.Seat::member))
+        .containsExactly(ALL_MODES.get(0), ALL_MODES.get(1), ALL_MODES.get(2), ALL_MODES.get(3), ALL_MODES.get(0));
+    assertThat(plans).extracting(GroupPlan::name).containsExactly("g1", "g2", "g3", "g4", "g5");
+    assertThat(plans.stream().flatMap(plan -> plan.members().stream()).map(GroupPlan.MemberPlan::member))
         .doesNotHaveDuplicates();
   }
 
   @Test
-  void whereLeasesPassOnEveryWayToDecideHasAGroup() {
+  void groupsThatFailOverCoverEveryFailoverKind() {
     for (int seed = 0; seed < 50; seed++) {
-      List<GroupPlan> passing =
-          draw(EVERY, seed).stream().filter(t -> t.mode() != Mode.MODE_ALL_ACTIVE).toList();
+      List<GroupPlan> withFailover =
+          draw(ALL_MODES, seed).stream().filter(t -> t.mode() != Mode.MODE_ALL_ACTIVE).toList();
 
-      assertThat(passing.stream().map(team -> team.spec().getFailover().getKind()))
+      assertThat(withFailover.stream().map(plan -> plan.spec().getFailover().getKind()))
           .containsExactlyInAnyOrder(
               FailoverKind.FAILOVER_KIND_AUTOMATIC,
               FailoverKind.FAILOVER_KIND_AUTOMATIC,
               FailoverKind.FAILOVER_KIND_MANUAL,
               FailoverKind.FAILOVER_KIND_OBSERVE);
-      assertThat(passing)
-          .filteredOn(team -> team.spec().getFailover().getFlapBudget() > 0)
+      assertThat(withFailover)
+          .filteredOn(plan -> plan.spec().getFailover().getFlapBudget() > 0)
           .singleElement()
-          .matches(team -> !team.isDecidedByOperator());
-      assertThat(passing).anyMatch(team -> team.hasPositions() && !team.isShared());
+          .matches(plan -> !plan.isDecidedByOperator());
+      assertThat(withFailover).anyMatch(plan -> plan.hasPositions() && !plan.isSharded());
     }
   }
 
   @Test
   void ofTwoGroupsOneNeverWaitsForAnOperator() {
-    for (Mode mode : EVERY) {
+    for (Mode mode : ALL_MODES) {
       Set<Boolean> waits = new HashSet<>();
       for (int seed = 0; seed < 50; seed++) {
-        List<GroupPlan> teams = draw(List.of(mode), seed);
-        assertThat(teams).anyMatch(team -> !team.mayWaitForOperator());
-        teams.forEach(team -> waits.add(team.mayWaitForOperator()));
+        List<GroupPlan> plans = draw(List.of(mode), seed);
+        assertThat(plans).anyMatch(plan -> !plan.mayWaitForOperator());
+        plans.forEach(plan -> waits.add(plan.mayWaitForOperator()));
       }
       assertThat(waits).hasSize(2);
     }
   }
 
   @Test
-  void anotherPreferenceKeepsTheBoundOfLag() {
-    for (GroupPlan team : draw(EVERY, 7)) {
-      Preference next = GroupPlans.preference(team, new SplittableRandom(1));
+  void aNewPreferenceKeepsTheMaxLag() {
+    for (GroupPlan plan : draw(ALL_MODES, 7)) {
+      Preference next = GroupPlans.preference(plan, new SplittableRandom(1));
 
-      assertThat(next.hasMaxLag()).isEqualTo(team.hasPositions());
-      assertThat(next.getMaxLag()).isEqualTo(team.spec().getPreference().getMaxLag());
+      assertThat(next.hasMaxLag()).isEqualTo(plan.hasPositions());
+      assertThat(next.getMaxLag()).isEqualTo(plan.spec().getPreference().getMaxLag());
     }
   }
 
   @Test
-  void oneModeHasTwoGroupsOfWhichOneIsBelowTheSafeTtl() {
-    for (Mode mode : EVERY) {
+  void aSingleModeGetsTwoGroupsAndOneIsBelowTheSafeTtl() {
+    for (Mode mode : ALL_MODES) {
       assertThat(draw(List.of(mode), 7))
-          .extracting(team -> team.spec().getTtlMillis())
+          .extracting(plan -> plan.spec().getTtlMillis())
           .containsExactlyInAnyOrder(3_000L, 5_000L);
     }
   }
 
   @Test
-  void oneOfNActiveIsToSpare() {
-    GroupPlan team =
-        GroupPlans.draw(List.of(Mode.MODE_N_ACTIVE), 2, new SplittableRandom(1)).get(0);
+  void anNActiveGroupHasASpareMember() {
+    GroupPlan plan =
+        GroupPlans.generate(List.of(Mode.MODE_N_ACTIVE), 2, new SplittableRandom(1)).get(0);
 
-    assertThat(team.seats()).hasSize(3);
-    assertThat(team.spec().getSlots()).isEqualTo(2);
+    assertThat(plan.members()).hasSize(3);
+    assertThat(plan.spec().getSlots()).isEqualTo(2);
   }
 
   /** A setting that has the same value for every seed would leave its other values untested. */
   @Test
-  void policiesDiffer() {
+  void policiesVaryAcrossSeeds() {
     Set<Object> drawn = new HashSet<>();
     for (int seed = 0; seed < 30; seed++) {
-      for (GroupPlan team : draw(EVERY, seed)) {
-        GroupSpec spec = team.spec();
+      for (GroupPlan plan : draw(ALL_MODES, seed)) {
+        GroupSpec spec = plan.spec();
         drawn.add(spec.getFailover().getFailback());
         drawn.add(spec.getFailover().getOnCoordinatorLoss());
         drawn.add(spec.getFailover().getKind());
@@ -115,6 +115,6 @@ final class GroupPlansTest {
   }
 
   private static List<GroupPlan> draw(List<Mode> modes, long seed) {
-    return GroupPlans.draw(modes, 3, new SplittableRandom(seed));
+    return GroupPlans.generate(modes, 3, new SplittableRandom(seed));
   }
 }

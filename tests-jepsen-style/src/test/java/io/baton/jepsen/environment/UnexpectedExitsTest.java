@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class UnexpectedExitsTest {
-  private final UnexpectedExits deaths = new UnexpectedExits();
+  private final UnexpectedExits exits = new UnexpectedExits();
 
   @TempDir Path directory;
   private Path log;
@@ -22,36 +22,36 @@ final class UnexpectedExitsTest {
   }
 
   @Test
-  void aCoordinatorThatEndsForNoReasonIsNoticedOnce() {
-    deaths.coordinatorEnded("n1", 1, log);
+  void reportsAnUnexpectedCoordinatorExitOnce() {
+    exits.onCoordinatorExit("n1", 1, log);
 
-    assertThat(deaths.drain())
+    assertThat(exits.drain())
         .containsExactly(
             "n1 exited unexpectedly with code 1; the last line of n1.log is: FATAL a Throwable in"
                 + " apply");
-    assertThat(deaths.drain()).isEmpty();
+    assertThat(exits.drain()).isEmpty();
   }
 
   @Test
-  void aBrokenDiskIsAReasonUntilItIsMended() {
-    deaths.excuse("n1");
-    deaths.coordinatorEnded("n2", 1, log);
-    deaths.coordinatorEnded("n1", 1, log);
-    assertThat(deaths.drain()).hasSize(1).allMatch(what -> what.startsWith("n2 "));
-    assertThat(deaths.explained()).isEqualTo(1);
+  void aDiskFaultExplainsAnExitUntilItIsRepaired() {
+    exits.allowExit("n1");
+    exits.onCoordinatorExit("n2", 1, log);
+    exits.onCoordinatorExit("n1", 1, log);
+    assertThat(exits.drain()).hasSize(1).allMatch(message -> message.startsWith("n2 "));
+    assertThat(exits.expectedCount()).isEqualTo(1);
 
-    deaths.mended();
-    deaths.coordinatorEnded("n1", 1, log);
-    assertThat(deaths.drain()).hasSize(1);
+    exits.clearAllowedExits();
+    exits.onCoordinatorExit("n1", 1, log);
+    assertThat(exits.drain()).hasSize(1);
   }
 
   @Test
-  void anAgentMayCloseAndHaltItself() {
-    deaths.memberEnded("m1", 0, log);
-    deaths.memberEnded("m1", 75, log);
-    assertThat(deaths.drain()).isEmpty();
+  void anAgentMayExitNormallyOrHaltItself() {
+    exits.onMemberExit("m1", 0, log);
+    exits.onMemberExit("m1", 75, log);
+    assertThat(exits.drain()).isEmpty();
 
-    deaths.memberEnded("m1", 1, directory.resolve("none"));
-    assertThat(deaths.drain()).hasSize(1);
+    exits.onMemberExit("m1", 1, directory.resolve("none"));
+    assertThat(exits.drain()).hasSize(1);
   }
 }

@@ -19,21 +19,21 @@ import java.util.stream.Stream;
  */
 final class Campaign {
   /** A target that takes longer than this for one message is reported as hanging. */
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final int FRAMES_SHOWN = 8;
   private static final int BYTES_SHOWN = 1_500;
 
   private final long seed;
-  private final Map<String, String> faults = new ConcurrentSkipListMap<>();
+  private final Map<String, String> failures = new ConcurrentSkipListMap<>();
 
   Campaign(long seed) {
     this.seed = seed;
   }
 
   /** Returns the failures, each with its exception and its input. */
-  List<String> faults() {
-    return List.copyOf(faults.values());
+  List<String> failures() {
+    return List.copyOf(failures.values());
   }
 
   /**
@@ -41,36 +41,36 @@ final class Campaign {
    * weights.
    */
   void run(List<FuzzTarget> targets, long messages, int threads) throws InterruptedException {
-    int shares = targets.stream().mapToInt(FuzzTarget::share).sum();
+    int totalWeight = targets.stream().mapToInt(FuzzTarget::weight).sum();
     for (String name : targets.stream().map(FuzzTarget::name).distinct().toList()) {
-      List<FuzzTarget> turns =
+      List<FuzzTarget> schedule =
           targets.stream()
               .filter(target -> target.name().equals(name))
-              .flatMap(target -> Stream.generate(() -> target).limit(target.share()))
+              .flatMap(target -> Stream.generate(() -> target).limit(target.weight()))
               .toList();
-      new TargetRun(name, turns, (messages * turns.size() + shares - 1) / shares).run(threads);
+      new TargetRun(name, schedule, (messages * schedule.size() + totalWeight - 1) / totalWeight).run(threads);
     }
   }
 
   /** Runs all targets that have the same name, each in proportion to its weight. */
   private final class TargetRun {
     private final String name;
-    private final List<FuzzTarget> turns;
+    private final List<FuzzTarget> schedule;
     private final long messages;
     private final long firstSeed;
     private final AtomicLong next = new AtomicLong();
-    private final AtomicLong taken = new AtomicLong();
-    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong accepted = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
 
-    TargetRun(String name, List<FuzzTarget> turns, long messages) {
+    TargetRun(String name, List<FuzzTarget> schedule, long messages) {
       this.name = name;
-      this.turns = turns;
+      this.schedule = schedule;
       this.messages = messages;
       this.firstSeed = new SplittableRandom(seed + name.hashCode()).nextLong();
     }
 
     void run(int threads) throws InterruptedException {
-      long begunNanos = System.nanoTime();
+      long startNanos = System.nanoTime();
       List<Worker> workers = Stream.generate(Worker::new).limit(threads).toList();
       workers.forEach(Thread::start);
       for (Worker worker : workers) {
@@ -80,10 +80,10 @@ final class Campaign {
           Locale.ROOT,
           "%-36s %,10d accepted %,10d rejected %,7d failed %6.1f s%n",
           name,
-          taken.get(),
-          refused.get(),
-          messages - taken.get() - refused.get(),
-          (System.nanoTime() - begunNanos) / 1e9);
+          accepted.get(),
+          rejected.get(),
+          messages - accepted.get() - rejected.get(),
+          (System.nanoTime() - startNanos) / 1e9);
     }
 
     private final class Worker extends Thread {
@@ -97,12 +97,12 @@ final class Campaign {
       @Override
       public void run() {
         while ((number = next.getAndIncrement()) < messages) {
-          FuzzTarget target = turns.get((int) (number % turns.size()));
+          FuzzTarget target = schedule.get((int) (number % schedule.size()));
           try {
             input = target.input().apply(new Mutator(firstSeed + number));
-            (target.reader().takes(input) ? taken : refused).incrementAndGet();
+            (target.reader().accepts(input) ? accepted : rejected).incrementAndGet();
           } catch (Exception | Error e) {
-            fault(e.toString(), e.getStackTrace());
+            recordFailure(e.toString(), e.getStackTrace());
           }
         }
       }
@@ -110,28 +110,28 @@ final class Campaign {
       void awaitEnd() throws InterruptedException {
         while (isAlive()) {
           long before = number;
-          join(PATIENCE.toMillis());
+          join(TIMEOUT.toMillis());
           if (isAlive() && number == before) {
-            fault("hangs", getStackTrace());
+            recordFailure("hangs", getStackTrace());
             next.set(messages);
             return;
           }
         }
       }
 
-      private void fault(String what, StackTraceElement[] stack) {
-        String where =
+      private void recordFailure(String description, StackTraceElement[] stack) {
+        String frames =
             Stream.of(stack)
                 .limit(FRAMES_SHOWN)
                 .map(frame -> "\n  at " + frame)
                 .collect(Collectors.joining());
-        String shown =
+        String encodedInput =
             Base64.getEncoder()
                 .encodeToString(Arrays.copyOf(input, Math.min(input.length, BYTES_SHOWN)));
-        faults.putIfAbsent(
-            name + where,
+        failures.putIfAbsent(
+            name + frames,
             "%s, seed %d, message %d: %s%s%n  input of %d bytes; its beginning in Base64: %s"
-                .formatted(name, seed, number, what, where, input.length, shown));
+                .formatted(name, seed, number, description, frames, input.length, encodedInput));
       }
     }
   }

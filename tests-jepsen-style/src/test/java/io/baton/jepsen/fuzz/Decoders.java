@@ -91,9 +91,9 @@ final class Decoders {
 
   static List<FuzzTarget> all() {
     return Stream.of(
-            stored(),
-            files(),
-            words(),
+            storedDataTargets(),
+            fileTargets(),
+            valueTargets(),
             SecurityTargets.all(),
             RpcTargets.all(),
             AgentTargets.all(),
@@ -104,7 +104,7 @@ final class Decoders {
         .toList();
   }
 
-  private static List<FuzzTarget> stored() {
+  private static List<FuzzTarget> storedDataTargets() {
     return Stream.of(
             FuzzTarget.ofBytes(
                 "LogCodec", m -> m.message(LogEntry.getDefaultInstance()), LogCodec::decode),
@@ -116,41 +116,41 @@ final class Decoders {
                 "HistoryCodec",
                 m -> m.message(EventImage.getDefaultInstance()),
                 HistoryCodec::decode))
-        .map(target -> target.refusingWith(CorruptDataException.class).withShare(50))
+        .map(target -> target.rejectingWith(CorruptDataException.class).withWeight(50))
         .toList();
   }
 
-  private static List<FuzzTarget> files() {
+  private static List<FuzzTarget> fileTargets() {
     return Stream.of(
-            FuzzTarget.ofBytes("ConfigLoader", m -> m.text(CONFIG), Decoders::configuration),
+            FuzzTarget.ofBytes("ConfigLoader", m -> m.text(CONFIG), Decoders::loadConfiguration),
             FuzzTarget.ofBytes(
                 "SpecFile",
                 m -> m.text(SPECS),
                 bytes -> SpecFile.read("groups.yaml", SavedText.decode(bytes), ENVIRONMENT)))
-        .map(target -> target.refusingWith(InvalidSettingsException.class).withShare(6))
+        .map(target -> target.rejectingWith(InvalidSettingsException.class).withWeight(6))
         .toList();
   }
 
-  private static void configuration(byte[] bytes) throws InvalidSettingsException {
+  private static void loadConfiguration(byte[] bytes) throws InvalidSettingsException {
     Path nowhere = Path.of("/nowhere");
-    var places = new DataPath.Places(nowhere, nowhere, nowhere, directory -> false);
+    var places = new DataPath.BaseDirectories(nowhere, nowhere, nowhere, directory -> false);
     ConfigLoader.load(
         new ConfigSources(
             "baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
   }
 
-  private static List<FuzzTarget> words() {
+  private static List<FuzzTarget> valueTargets() {
     return List.of(
-        word("Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
-        word("Quantities", Quantities::bytes, "64KB", "1.5 GiB"),
-        word("Quantities", Quantities::wholeNumber, "10_000", "1e+04", "-5.0", "1,000"),
-        word(
+        valueTarget("Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
+        valueTarget("Quantities", Quantities::bytes, "64KB", "1.5 GiB"),
+        valueTarget("Quantities", Quantities::wholeNumber, "10_000", "1e+04", "-5.0", "1,000"),
+        valueTarget(
             "Moment",
             text -> TimeArgument.parse(text, Instant.EPOCH),
             "30m",
             "8:15",
             "2026-11-21T08:06:57.980Z"),
-        word("EpochHeader", text -> EpochHeader.epochOf("jobs", text), "mail=3, jobs=17"),
+        valueTarget("EpochHeader", text -> EpochHeader.epochOf("jobs", text), "mail=3, jobs=17"),
         FuzzTarget.ofBytes(
             "SavedText", m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"), SavedText::decode),
         FuzzTarget.of(
@@ -159,13 +159,13 @@ final class Decoders {
             bytes -> {
               String text = new String(bytes, UTF_8);
               return CheckTarget.isUrl(text)
-                  || CheckTarget.isServer(text)
+                  || CheckTarget.isGrpcAddress(text)
                   || CheckTarget.isAddress(text);
             }));
   }
 
-  private static FuzzTarget word(
+  private static FuzzTarget valueTarget(
       String name, FuzzTarget.Decoder<String> decoder, String... samples) {
-    return FuzzTarget.ofText(name, decoder, samples).refusingWith(IllegalArgumentException.class);
+    return FuzzTarget.ofText(name, decoder, samples).rejectingWith(IllegalArgumentException.class);
   }
 }

@@ -19,7 +19,7 @@ record Footprint(int threads, int descriptors, long heapKilobytes) {
       new Footprint(64 + 2 * Runtime.getRuntime().availableProcessors(), 16, 32 << 10);
 
   /** The time allowed for usage to drop again. gRPC keeps idle threads for a minute. */
-  private static final Duration SETTLING = Duration.ofSeconds(90);
+  private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(90);
 
   static Footprint of(long pid) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
@@ -43,12 +43,12 @@ record Footprint(int threads, int descriptors, long heapKilobytes) {
   }
 
   /** Blocks until the usage of the process is close to this baseline again, and prints both. */
-  void awaitAgain(String name, long pid) throws InterruptedException {
+  void awaitReturnToBaseline(String name, long pid) throws InterruptedException {
     AtomicReference<Footprint> last = new AtomicReference<>(this);
     try {
       Await.until(
           name + " to release its resources",
-          SETTLING,
+          SETTLE_TIMEOUT,
           () -> isNear(last.updateAndGet(before -> of(pid))));
     } catch (IllegalStateException e) {
       throw new IllegalStateException(

@@ -15,37 +15,37 @@ final class FuzzIT {
   private final Campaign campaign = new Campaign(1);
 
   @Test
-  void decodersReturnOrRefuse() throws InterruptedException {
+  void decodersAcceptOrRejectEveryInput() throws InterruptedException {
     campaign.run(Decoders.all(), 10_000, 2);
 
-    assertThat(campaign.faults()).isEmpty();
+    assertThat(campaign.failures()).isEmpty();
   }
 
   @Test
-  void processesOutliveWhatComesIntoTheirPorts() throws Exception {
+  void processesSurviveFuzzingOfTheirPorts() throws Exception {
     PortFuzz.run(campaign, 400);
 
-    assertThat(campaign.faults()).isEmpty();
+    assertThat(campaign.failures()).isEmpty();
   }
 
   @Test
-  void securedProcessesOutliveStrangersAndThoseWithRoles() throws Exception {
+  void securedProcessesSurviveFuzzingByAuthorizedAndUnauthorizedClients() throws Exception {
     PortFuzz.runSecured(campaign, 20);
 
-    assertThat(campaign.faults()).isEmpty();
+    assertThat(campaign.failures()).isEmpty();
   }
 
   @Test
-  void anotherExceptionThanTheRefusalIsAFaultThatItsSeedShowsAgain() throws InterruptedException {
-    List<FuzzTarget> careless =
+  void anUndocumentedExceptionIsAFailureThatItsSeedReproduces() throws InterruptedException {
+    List<FuzzTarget> faulty =
         List.of(
             FuzzTarget.ofText("deliberately faulty", Long::decode, "17")
-                .refusingWith(IOException.class));
+                .rejectingWith(IOException.class));
     Campaign again = new Campaign(1);
 
-    campaign.run(careless, 20, 1);
-    again.run(careless, 20, 1);
+    campaign.run(faulty, 20, 1);
+    again.run(faulty, 20, 1);
 
-    assertThat(campaign.faults()).isNotEmpty().isEqualTo(again.faults());
+    assertThat(campaign.failures()).isNotEmpty().isEqualTo(again.failures());
   }
 }

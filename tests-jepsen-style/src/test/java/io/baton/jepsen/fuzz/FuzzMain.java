@@ -29,10 +29,10 @@ public final class FuzzMain {
         PortFuzz.runSecured(campaign, portMessages / SECURED_DIVISOR + 1);
       }
     } finally {
-      campaign.faults().forEach(System.out::println);
+      campaign.failures().forEach(System.out::println);
     }
-    boolean well = campaign.faults().isEmpty();
-    System.out.println(well ? "No crash, leak or hang." : "FAILED: see the failures above.");
-    System.exit(well ? 0 : 1);
+    boolean passed = campaign.failures().isEmpty();
+    System.out.println(passed ? "No crash, leak or hang." : "FAILED: see the failures above.");
+    System.exit(passed ? 0 : 1);
   }
 }

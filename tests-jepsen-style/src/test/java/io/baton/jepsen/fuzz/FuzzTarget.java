@@ -11,14 +11,14 @@ import java.util.function.Function;
  * target concurrently.
  *
  * @param name the name in the report; targets with the same name are counted together
- * @param share the target's weight, which determines its portion of all messages
+ * @param weight the target's weight, which determines its portion of all messages
  */
-public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input, Reader reader) {
-  private static final int USUAL_SHARE = 20;
+public record FuzzTarget(String name, int weight, Function<Mutator, byte[]> input, Reader reader) {
+  private static final int DEFAULT_WEIGHT = 20;
 
   /** Consumes an input and returns whether it was accepted. Any exception counts as a failure. */
   public interface Reader {
-    boolean takes(byte[] input) throws Exception;
+    boolean accepts(byte[] input) throws Exception;
   }
 
   /** Decodes an input, and throws an exception if the input is invalid. */
@@ -28,7 +28,7 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
 
   /** Creates a target whose reader returns whether it accepts the input. */
   public static FuzzTarget of(String name, Function<Mutator, byte[]> input, Reader reader) {
-    return new FuzzTarget(name, USUAL_SHARE, input, reader);
+    return new FuzzTarget(name, DEFAULT_WEIGHT, input, reader);
   }
 
   /** Creates a target for a decoder of bytes. */
@@ -55,23 +55,23 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
             name,
             m -> m.message(type),
             bytes -> decoder.decode((M) type.getParserForType().parseFrom(bytes)))
-        .refusingWith(InvalidProtocolBufferException.class);
+        .rejectingWith(InvalidProtocolBufferException.class);
   }
 
   /**
    * Returns a copy that treats the given exception as a rejection of the input instead of a
    * failure.
    */
-  public FuzzTarget refusingWith(Class<? extends Exception> refusal) {
+  public FuzzTarget rejectingWith(Class<? extends Exception> rejection) {
     return new FuzzTarget(
         name,
-        share,
+        weight,
         input,
         bytes -> {
           try {
-            return reader.takes(bytes);
+            return reader.accepts(bytes);
           } catch (Exception e) {
-            if (refusal.isInstance(e)) {
+            if (rejection.isInstance(e)) {
               return false;
             }
             throw e;
@@ -80,10 +80,10 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
   }
 
   /**
-   * Returns a copy with a weight other than the default of {@value #USUAL_SHARE}. Slow targets get
+   * Returns a copy with a weight other than the default of {@value #DEFAULT_WEIGHT}. Slow targets get
    * a lower weight.
    */
-  public FuzzTarget withShare(int other) {
-    return new FuzzTarget(name, other, input, reader);
+  public FuzzTarget withWeight(int newWeight) {
+    return new FuzzTarget(name, newWeight, input, reader);
   }
 }

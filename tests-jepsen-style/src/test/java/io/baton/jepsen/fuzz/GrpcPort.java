@@ -45,24 +45,24 @@ import org.apache.ratis.proto.grpc.GrpcProtos;
  * Thread-safe.
  */
 final class GrpcPort implements AutoCloseable {
-  private static final long MOMENT_MILLIS = 20;
+  private static final long OPEN_STREAM_WAIT_MILLIS = 20;
   private static final String LIST_GROUPS =
       AdminServiceGrpc.getListGroupsMethod().getFullMethodName();
 
   /** gRPC rejects longer headers before they reach Baton. */
-  private static final int MOST_HEADER_BYTES = 4_000;
+  private static final int MAX_HEADER_BYTES = 4_000;
 
   private final String name;
   private final int port;
-  private final Visitor visitor;
+  private final Visitor client;
   private final ManagedChannel channel;
 
-  GrpcPort(String name, int port, Visitor visitor) {
+  GrpcPort(String name, int port, Visitor client) {
     this.name = name;
     this.port = port;
-    this.visitor = visitor;
+    this.client = client;
     this.channel =
-        visitor
+        client
             .dialer()
             .open(
                 NettyChannelBuilder.forAddress(
@@ -76,7 +76,7 @@ final class GrpcPort implements AutoCloseable {
   List<FuzzTarget> methods(ServiceDescriptor... services) {
     return Stream.of(services)
         .flatMap(service -> service.getMethods().stream())
-        .map(method -> target(type(method), input -> takes(method, List.of(), input)))
+        .map(method -> target(type(method), input -> isAccepted(method, List.of(), input)))
         .toList();
   }
 
@@ -85,25 +85,25 @@ final class GrpcPort implements AutoCloseable {
    * one. Each call uses its own connection, because gRPC may close the whole connection if invalid
    * Protobuf arrives while the first response is being sent.
    */
-  FuzzTarget after(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
+  FuzzTarget afterOpening(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
     return target(
         type(method),
         input -> {
-          try (GrpcPort own = new GrpcPort(name, port, visitor)) {
-            return own.takes(method, opening.apply(input), input);
+          try (GrpcPort own = new GrpcPort(name, port, client)) {
+            return own.isAccepted(method, opening.apply(input), input);
           }
         });
   }
 
-  private boolean takes(MethodDescriptor<?, ?> method, List<Message> opening, byte[] input) {
+  private boolean isAccepted(MethodDescriptor<?, ?> method, List<Message> opening, byte[] input) {
     boolean watch = method.getType() == MethodType.SERVER_STREAMING;
     Status status =
         call(method.getFullMethodName(), new Metadata(), opening, input, watch).orElse(Status.OK);
-    boolean broke =
+    boolean failed =
         status.getCode() == Status.Code.UNKNOWN
             || status.getCode() == Status.Code.INTERNAL
             || status.getCause() instanceof IOException;
-    if (broke && !shutOut(status) && parsed(type(method), input).isPresent()) {
+    if (failed && !isDisconnected(status) && parsed(type(method), input).isPresent()) {
       throw new IllegalStateException(method.getFullMethodName() + " returned " + status);
     }
     return status.isOk();
@@ -113,8 +113,8 @@ final class GrpcPort implements AutoCloseable {
    * Returns whether a secured port has closed the connection, which it is allowed to do. A status
    * that the server sent has no cause.
    */
-  private boolean shutOut(Status status) {
-    return visitor.secure()
+  private boolean isDisconnected(Status status) {
+    return client.secure()
         && (status.getCause() != null
             || String.valueOf(status.getDescription()).contains("GOAWAY"));
   }
@@ -129,15 +129,15 @@ final class GrpcPort implements AutoCloseable {
         mutator -> mutator.text(Dialer.BEARER + token),
         input -> {
           String header =
-              new String(input, 0, Math.min(input.length, MOST_HEADER_BYTES), ISO_8859_1)
+              new String(input, 0, Math.min(input.length, MAX_HEADER_BYTES), ISO_8859_1)
                   .replaceAll("[^ -~]", "?");
           Metadata headers = new Metadata();
           headers.put(Dialer.AUTHORIZATION, header);
           Status status = call(LIST_GROUPS, headers, List.of(), new byte[0], false).orElseThrow();
-          boolean right = List.of(header.split(" ", -1)).contains(token);
+          boolean hasValidToken = List.of(header.split(" ", -1)).contains(token);
           if (status.isOk()
-              ? !right
-              : status.getCode() == Status.Code.UNKNOWN && !shutOut(status)) {
+              ? !hasValidToken
+              : status.getCode() == Status.Code.UNKNOWN && !isDisconnected(status)) {
             throw new IllegalStateException("a call with a mutated token returned " + status);
           }
           return status.isOk();
@@ -145,7 +145,7 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /** Returns whether a valid call that requires a role succeeds. */
-  boolean listsGroups() {
+  boolean canListGroups() {
     return call(LIST_GROUPS, new Metadata(), List.of(), new byte[0], false).orElseThrow().isOk();
   }
 
@@ -158,10 +158,10 @@ final class GrpcPort implements AutoCloseable {
    * Returns a target for every Ratis method. Ratis may reject a message with any status. No message
    * has the real Raft group ID, because Raft trusts any sender that has it.
    *
-   * @param alone whether each call uses its own connection, which is needed for a client that the
+   * @param separateConnections whether each call uses its own connection, which is needed for a client that the
    *     port disconnects
    */
-  List<FuzzTarget> methodsOfRatis(boolean alone) throws IOException, DescriptorValidationException {
+  List<FuzzTarget> ratisMethods(boolean separateConnections) throws IOException, DescriptorValidationException {
     // Ratis shades Protobuf, so its descriptors are copied as bytes.
     FileDescriptor types =
         FileDescriptor.buildFrom(
@@ -176,20 +176,20 @@ final class GrpcPort implements AutoCloseable {
                   DynamicMessage.getDefaultInstance(
                       types.findMessageTypeByName(method.getInputType().getName()));
               return target(
-                  type, input -> alone ? ratisTakesAlone(path, input) : ratisTakes(path, input));
+                  type, input -> separateConnections ? ratisAcceptsOnNewConnection(path, input) : ratisAccepts(path, input));
             })
         .toList();
   }
 
-  private boolean ratisTakesAlone(String path, byte[] input) throws IOException {
-    try (GrpcPort own = new GrpcPort(name, port, visitor)) {
-      return own.ratisTakes(path, input);
+  private boolean ratisAcceptsOnNewConnection(String path, byte[] input) throws IOException {
+    try (GrpcPort own = new GrpcPort(name, port, client)) {
+      return own.ratisAccepts(path, input);
     }
   }
 
-  private boolean ratisTakes(String path, byte[] input) throws IOException {
+  private boolean ratisAccepts(String path, byte[] input) throws IOException {
     Status status = call(path, new Metadata(), List.of(), input, false).orElseThrow();
-    if (status.getCause() instanceof IOException lost && !shutOut(status)) {
+    if (status.getCause() instanceof IOException lost && !isDisconnected(status)) {
       throw lost;
     }
     return status.isOk();
@@ -201,8 +201,8 @@ final class GrpcPort implements AutoCloseable {
    */
   List<FuzzTarget> withRawBytes(List<FuzzTarget> methods, String method) {
     List<FuzzTarget> all = new ArrayList<>();
-    methods.forEach(target -> all.add(target.withShare(10)));
-    all.add(RawPort.grpc(name + ", raw", visitor, port, method).withShare(methods.size()));
+    methods.forEach(target -> all.add(target.withWeight(10)));
+    all.add(RawPort.grpc(name + ", raw", client, port, method).withWeight(methods.size()));
     return all;
   }
 
@@ -215,7 +215,7 @@ final class GrpcPort implements AutoCloseable {
           byte[] input = mutator.mutated(Samples.of(type, mutator));
           return parsed(type, input)
               .flatMap(
-                  message -> Optional.of(confined(message)).filter(other -> !other.equals(message)))
+                  message -> Optional.of(withLocalAddresses(message)).filter(other -> !other.equals(message)))
               .map(Message::toByteArray)
               .orElse(input);
         },
@@ -226,20 +226,20 @@ final class GrpcPort implements AutoCloseable {
    * Replaces every address in the message with the address of this port, because a coordinator
    * connects to any coordinator that a request adds.
    */
-  private Message confined(Message message) {
+  private Message withLocalAddresses(Message message) {
     Message.Builder builder = message.toBuilder();
     message
         .getAllFields()
-        .forEach((field, value) -> builder.setField(field, confined(field, value)));
+        .forEach((field, value) -> builder.setField(field, withLocalAddresses(field, value)));
     return builder.build();
   }
 
-  private Object confined(FieldDescriptor field, Object value) {
+  private Object withLocalAddresses(FieldDescriptor field, Object value) {
     if (value instanceof List<?> list) {
-      return list.stream().map(item -> confined(field, item)).toList();
+      return list.stream().map(item -> withLocalAddresses(field, item)).toList();
     }
     if (value instanceof Message message) {
-      return confined(message);
+      return withLocalAddresses(message);
     }
     boolean address =
         value instanceof String && field.getName().toLowerCase(Locale.ROOT).endsWith("address");
@@ -263,7 +263,7 @@ final class GrpcPort implements AutoCloseable {
       String path, Metadata headers, List<Message> opening, byte[] input, boolean mayStayOpen) {
     ClientCall<byte[], byte[]> call =
         channel.newCall(
-            MethodDescriptor.newBuilder(new AsItIs(), new AsItIs())
+            MethodDescriptor.newBuilder(new ByteArrayMarshaller(), new ByteArrayMarshaller())
                 .setFullMethodName(path)
                 .setType(MethodType.UNKNOWN)
                 .build(),
@@ -272,7 +272,7 @@ final class GrpcPort implements AutoCloseable {
     call.start(
         new ClientCall.Listener<>() {
           @Override
-          public void onMessage(byte[] answer) {
+          public void onMessage(byte[] response) {
             if (mayStayOpen) {
               end.complete(Optional.of(Status.OK));
             }
@@ -290,11 +290,11 @@ final class GrpcPort implements AutoCloseable {
     call.halfClose();
     Optional<Status> status =
         (mayStayOpen
-                ? end.completeOnTimeout(Optional.empty(), MOMENT_MILLIS, TimeUnit.MILLISECONDS)
+                ? end.completeOnTimeout(Optional.empty(), OPEN_STREAM_WAIT_MILLIS, TimeUnit.MILLISECONDS)
                 : end)
             .join();
     call.cancel("no more responses are needed", null);
-    if (visitor.secure() && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+    if (client.secure() && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.enterIdle(); // otherwise the next messages would fail without being sent
     }
     return status;
@@ -305,7 +305,7 @@ final class GrpcPort implements AutoCloseable {
     channel.shutdownNow();
   }
 
-  private static final class AsItIs implements MethodDescriptor.Marshaller<byte[]> {
+  private static final class ByteArrayMarshaller implements MethodDescriptor.Marshaller<byte[]> {
     @Override
     public InputStream stream(byte[] bytes) {
       return new ByteArrayInputStream(bytes);

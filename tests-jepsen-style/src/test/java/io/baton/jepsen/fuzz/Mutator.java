@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
  * check. The same seed produces the same input. Not thread-safe.
  */
 public final class Mutator {
-  private static final int MOST_REPEATS = 2_000;
+  private static final int MAX_REPEATS = 2_000;
   private static final List<Long> NUMBERS =
       List.of(
           0L,
@@ -37,7 +37,7 @@ public final class Mutator {
           Long.MIN_VALUE);
 
   /** Tokens that have a special meaning in one of the parsed formats. */
-  private static final List<String> WORDS =
+  private static final List<String> TOKENS =
       List.of(
           ("\0| |\t|\n"
                   + "|\r\n"
@@ -61,7 +61,7 @@ public final class Mutator {
   public byte[] bytes(byte[] sample) {
     ByteString bytes = ByteString.copyFrom(sample);
     do {
-      bytes = changed(bytes);
+      bytes = mutateOnce(bytes);
     } while (oneIn(3));
     return bytes.toByteArray();
   }
@@ -71,7 +71,7 @@ public final class Mutator {
    * bytes.
    */
   public byte[] message(Message type) {
-    return mutated(oneOf(Samples.stock(type)));
+    return mutated(oneOf(Samples.cached(type)));
   }
 
   byte[] mutated(Message sample) {
@@ -80,36 +80,36 @@ public final class Mutator {
       return bytes(message.toByteArray());
     }
     do {
-      message = withOddField(message);
+      message = withMutatedField(message);
     } while (oneIn(3));
     return message.toByteArray();
   }
 
-  private ByteString changed(ByteString bytes) {
-    int from = below(bytes.size() + 1);
-    int to = Math.min(bytes.size(), from + 1 + below(oneIn(2) ? 2 : 24));
+  private ByteString mutateOnce(ByteString bytes) {
+    int from = nextInt(bytes.size() + 1);
+    int to = Math.min(bytes.size(), from + 1 + nextInt(oneIn(2) ? 2 : 24));
     ByteString head = bytes.substring(0, from);
     ByteString part = bytes.substring(from, to);
-    ByteString instead =
-        switch (below(8)) {
+    ByteString replacement =
+        switch (nextInt(8)) {
           case 0 -> ByteString.EMPTY;
-          case 1, 2 -> turned(part, oneIn(2) ? 1 << below(8) : 1 + below(255));
-          case 3 -> ByteString.copyFromUtf8(oneOf(WORDS));
-          case 4 -> ByteString.copyFromUtf8(oneOf(WORDS)).concat(part);
+          case 1, 2 -> flipBits(part, oneIn(2) ? 1 << nextInt(8) : 1 + nextInt(255));
+          case 3 -> ByteString.copyFromUtf8(oneOf(TOKENS));
+          case 4 -> ByteString.copyFromUtf8(oneOf(TOKENS)).concat(part);
           case 5 -> ByteString.copyFromUtf8(oneOf(NUMBERS).toString());
           case 6 -> ByteString.copyFrom(part.toString(ISO_8859_1).repeat(repeats()), ISO_8859_1);
-          default -> bytes.substring(below(to + 1), to);
+          default -> bytes.substring(nextInt(to + 1), to);
         };
-    return oneIn(12) ? head : head.concat(instead).concat(bytes.substring(to));
+    return oneIn(12) ? head : head.concat(replacement).concat(bytes.substring(to));
   }
 
-  private static ByteString turned(ByteString part, int bits) {
+  private static ByteString flipBits(ByteString part, int bits) {
     byte[] bytes = part.isEmpty() ? new byte[1] : part.toByteArray();
     bytes[0] ^= (byte) bits;
     return ByteString.copyFrom(bytes);
   }
 
-  private Message withOddField(Message message) {
+  private Message withMutatedField(Message message) {
     Message.Builder builder = message.toBuilder();
     List<FieldDescriptor> fields = message.getDescriptorForType().getFields();
     if (fields.isEmpty() || oneIn(20)) {
@@ -117,14 +117,14 @@ public final class Mutator {
       return message.getDescriptorForType().getOptions().getMapEntry()
           ? message
           : builder
-              .setUnknownFields(UnknownFieldSet.newBuilder().addField(1 + below(40), value).build())
+              .setUnknownFields(UnknownFieldSet.newBuilder().addField(1 + nextInt(40), value).build())
               .build();
     }
     FieldDescriptor field = oneOf(fields);
     if (oneIn(8)) {
       return builder.clearField(field).build();
     }
-    Object value = odd(Samples.value(builder, field, this));
+    Object value = mutateValue(Samples.value(builder, field, this));
     if (!field.isRepeated()) {
       return builder.setField(field, value).build();
     }
@@ -135,13 +135,13 @@ public final class Mutator {
     return longer.getSerializedSize() < 1 << 20 ? longer : message;
   }
 
-  private Object odd(Object value) {
+  private Object mutateValue(Object value) {
     if (value instanceof Message message) {
-      return withOddField(message);
+      return withMutatedField(message);
     } else if (value instanceof String text) {
       return new String(text(text), UTF_8);
     } else if (value instanceof ByteString bytes) {
-      return changed(bytes);
+      return mutateOnce(bytes);
     } else if (value instanceof EnumValueDescriptor constant) {
       return constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
     } else if (value instanceof Integer) {
@@ -151,18 +151,18 @@ public final class Mutator {
   }
 
   private int repeats() {
-    return 2 + below(oneIn(300) ? MOST_REPEATS : 3);
+    return 2 + nextInt(oneIn(300) ? MAX_REPEATS : 3);
   }
 
-  int below(int bound) {
+  int nextInt(int bound) {
     return random.nextInt(bound);
   }
 
   boolean oneIn(int times) {
-    return below(times) == 0;
+    return nextInt(times) == 0;
   }
 
   <T> T oneOf(List<T> all) {
-    return all.get(below(all.size()));
+    return all.get(nextInt(all.size()));
   }
 }

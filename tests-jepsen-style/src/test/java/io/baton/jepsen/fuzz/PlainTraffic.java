@@ -23,7 +23,7 @@ record PlainTraffic(Campaign campaign, long messages) implements Traffic {
 
   @Override
   public void raft(String name, int port, String method) throws Exception {
-    grpc(name, port, method, grpc -> grpc.methodsOfRatis(false));
+    grpc(name, port, method, grpc -> grpc.ratisMethods(false));
   }
 
   @Override

@@ -76,16 +76,16 @@ final class PortFuzz {
 
   private static void run(Campaign campaign, Starter starter) throws Exception {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
-      int known = campaign.faults().size();
-      boolean well = false;
+      int earlierFailures = campaign.failures().size();
+      boolean passed = false;
       try {
         PortFuzz fuzz = new PortFuzz(cluster, starter.start(cluster));
-        fuzz.create("orders");
+        fuzz.addGroup("orders");
         fuzz.fuzzAgent();
-        fuzz.coordinator();
-        well = campaign.faults().size() == known;
+        fuzz.fuzzCoordinator();
+        passed = campaign.failures().size() == earlierFailures;
       } finally {
-        if (!well) {
+        if (!passed) {
           cluster.keepFiles();
           System.out.println("The logs are in " + cluster.directory());
         }
@@ -107,13 +107,13 @@ final class PortFuzz {
           "baton.v1.PeerService/Agree",
           peers -> peers.methods(PeerServiceGrpc.getServiceDescriptor()));
       awaitPage(http, "/active");
-      before.awaitAgain("the agent", agent.process().pid());
+      before.awaitReturnToBaseline("the agent", agent.process().pid());
     } finally {
       agent.kill9();
     }
   }
 
-  private void coordinator() throws Exception {
+  private void fuzzCoordinator() throws Exception {
     Footprint before = Footprint.of(cluster.pid(0));
     int http = port(cluster.httpAddress(0));
     traffic.raft(
@@ -124,14 +124,14 @@ final class PortFuzz {
         "API port",
         port(cluster.apiAddress(0)),
         "baton.v1.AdminService/Hello",
-        PortFuzz::methodsOfApi);
+        PortFuzz::apiMethods);
     traffic.http("HTTP port", http, "/health", "/ready", "/metrics", "/ui/");
-    create("afterwards");
+    addGroup("afterwards");
     awaitPage(http, "/ready");
-    before.awaitAgain("the coordinator", cluster.pid(0));
+    before.awaitReturnToBaseline("the coordinator", cluster.pid(0));
   }
 
-  private static List<FuzzTarget> methodsOfApi(GrpcPort api) {
+  private static List<FuzzTarget> apiMethods(GrpcPort api) {
     List<FuzzTarget> methods =
         new ArrayList<>(
             api.methods(
@@ -145,7 +145,7 @@ final class PortFuzz {
                 PeerGrpc.getServiceDescriptor(),
                 HealthGrpc.getServiceDescriptor(),
                 ServerReflectionGrpc.getServiceDescriptor()));
-    methods.add(api.after(SessionServiceGrpc.getSessionMethod(), PortFuzz::openAndJoin));
+    methods.add(api.afterOpening(SessionServiceGrpc.getSessionMethod(), PortFuzz::openAndJoin));
     return methods;
   }
 
@@ -165,15 +165,15 @@ final class PortFuzz {
         AgentMessage.newBuilder().setJoin(join).build());
   }
 
-  private void create(String group) {
+  private void addGroup(String group) {
     cluster
-        .admin(0, Campaign.PATIENCE)
+        .admin(0, Campaign.TIMEOUT)
         .createGroup(
             CreateGroupRequest.newBuilder().setId(newRequestId(cluster)).setName(group).build());
   }
 
   static RequestId newRequestId(LocalCluster cluster) {
-    var admin = cluster.admin(0, Campaign.PATIENCE);
+    var admin = cluster.admin(0, Campaign.TIMEOUT);
     return RequestId.newBuilder()
         .setClient(UUID.randomUUID().toString())
         .setSequence(1)

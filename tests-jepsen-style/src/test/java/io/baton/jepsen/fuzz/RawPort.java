@@ -34,7 +34,7 @@ final class RawPort {
    * Returns a target that sends mutated HTTP requests for the given pages. A request counts as
    * accepted if its status is 200.
    */
-  static FuzzTarget http(String name, Visitor visitor, int port, String... pages) {
+  static FuzzTarget http(String name, Visitor client, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
             .flatMap(
@@ -51,7 +51,7 @@ final class RawPort {
                             + "0\r\n\r\n"))
             .toArray(String[]::new);
     return FuzzTarget.of(
-        name, m -> m.text(requests), bytes -> isOk(exchange(visitor, port, bytes)));
+        name, m -> m.text(requests), bytes -> isOk(exchange(client, port, bytes)));
   }
 
   /** Returns whether a valid request for the page gets status 200. */
@@ -68,7 +68,7 @@ final class RawPort {
    * Returns a target that mutates the HTTP/2 frames of an empty call of the given method. An input
    * counts as accepted if the server responds without a reset.
    */
-  static FuzzTarget grpc(String name, Visitor visitor, int port, String method) {
+  static FuzzTarget grpc(String name, Visitor client, int port, String method) {
     ByteBuffer call =
         ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
     frame(call, SETTINGS, 0, "\0\4\0\1\0\0");
@@ -86,20 +86,20 @@ final class RawPort {
     frame(call, DATA, END_STREAM, "\0".repeat(5));
     byte[] sample = Arrays.copyOf(call.array(), call.position());
     return FuzzTarget.of(
-        name, m -> m.bytes(sample), bytes -> !isReset(exchange(visitor, port, bytes)));
+        name, m -> m.bytes(sample), bytes -> !isReset(exchange(client, port, bytes)));
   }
 
   /**
    * Returns a target that sends mutated TLS ClientHello messages. A message counts as accepted if
    * the server continues the handshake.
    */
-  static FuzzTarget hellos(String name, int port) {
+  static FuzzTarget clientHellos(String name, int port) {
     return FuzzTarget.of(
         name,
         ClientHellos::mutated,
         bytes -> {
-          byte[] answer = exchange(Visitor.PLAIN, port, bytes);
-          return answer.length > 0 && answer[0] == ClientHellos.HANDSHAKE;
+          byte[] response = exchange(Visitor.PLAIN, port, bytes);
+          return response.length > 0 && response[0] == ClientHellos.HANDSHAKE;
         });
   }
 
@@ -114,24 +114,24 @@ final class RawPort {
         .put(payload.getBytes(ISO_8859_1));
   }
 
-  private static boolean isOk(byte[] answer) {
-    return new String(answer, ISO_8859_1).startsWith("HTTP/1.1 200");
+  private static boolean isOk(byte[] response) {
+    return new String(response, ISO_8859_1).startsWith("HTTP/1.1 200");
   }
 
-  private static boolean isReset(byte[] answer) {
-    int at = 0;
-    while (at + FRAME_HEADER_BYTES <= answer.length) {
-      if (answer[at + 3] == GOAWAY || answer[at + 3] == RST_STREAM) {
+  private static boolean isReset(byte[] response) {
+    int offset = 0;
+    while (offset + FRAME_HEADER_BYTES <= response.length) {
+      if (response[offset + 3] == GOAWAY || response[offset + 3] == RST_STREAM) {
         return true;
       }
-      at += FRAME_HEADER_BYTES + (ByteBuffer.wrap(answer).getInt(at) >>> 8);
+      offset += FRAME_HEADER_BYTES + (ByteBuffer.wrap(response).getInt(offset) >>> 8);
     }
-    return at == 0;
+    return offset == 0;
   }
 
-  private static byte[] exchange(Visitor visitor, int port, byte[] bytes) throws IOException {
-    try (Socket socket = visitor.sockets().createSocket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(3 * (int) Campaign.PATIENCE.toMillis());
+  private static byte[] exchange(Visitor client, int port, byte[] bytes) throws IOException {
+    try (Socket socket = client.sockets().createSocket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(3 * (int) Campaign.TIMEOUT.toMillis());
       try {
         if (socket instanceof SSLSocket tls) {
           SSLParameters parameters = tls.getSSLParameters();

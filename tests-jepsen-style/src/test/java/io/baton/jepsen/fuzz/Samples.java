@@ -22,8 +22,8 @@ final class Samples {
    */
   private static final List<String> NAMES = List.of("orders", "reports", "n1");
 
-  private static final int IN_STOCK = 300;
-  private static final Map<Descriptor, List<Message>> STOCK = new ConcurrentHashMap<>();
+  private static final int SAMPLES_PER_TYPE = 300;
+  private static final Map<Descriptor, List<Message>> CACHE = new ConcurrentHashMap<>();
 
   private Samples() {}
 
@@ -31,10 +31,10 @@ final class Samples {
    * Returns cached samples of the type, because building a message takes longer than decoding it.
    * Thread-safe.
    */
-  static List<Message> stock(Message type) {
-    return STOCK.computeIfAbsent(
+  static List<Message> cached(Message type) {
+    return CACHE.computeIfAbsent(
         type.getDescriptorForType(),
-        key -> IntStream.range(0, IN_STOCK).mapToObj(seed -> of(type, new Mutator(seed))).toList());
+        key -> IntStream.range(0, SAMPLES_PER_TYPE).mapToObj(seed -> of(type, new Mutator(seed))).toList());
   }
 
   static Message of(Message type, Mutator random) {
@@ -73,7 +73,7 @@ final class Samples {
 
   private static String text(String field, Mutator random) {
     return switch (field) {
-      case "client" -> new UUID(0, random.below(Integer.MAX_VALUE)).toString();
+      case "client" -> new UUID(0, random.nextInt(Integer.MAX_VALUE)).toString();
       case "cluster_id", "type_name", "service" -> "";
       case "url" -> "http://127.0.0.1:1/health";
       default -> field.endsWith("address") ? "127.0.0.1:1" : random.oneOf(NAMES);
@@ -84,8 +84,8 @@ final class Samples {
     return switch (field) {
       case "renewal", "slot", "if_revision", "answered_below" -> 0;
       case "protocol_min" -> 1;
-      case "session" -> random.below(2);
-      default -> field.endsWith("millis") ? 1_000L * (1 + random.below(5)) : 1 + random.below(2);
+      case "session" -> random.nextInt(2);
+      default -> field.endsWith("millis") ? 1_000L * (1 + random.nextInt(5)) : 1 + random.nextInt(2);
     };
   }
 }

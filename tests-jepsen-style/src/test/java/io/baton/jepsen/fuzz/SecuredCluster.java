@@ -62,26 +62,26 @@ final class SecuredCluster {
    * Writes the credentials of all clients. The foreign certificate has a coordinator's name, but is
    * issued by another CA.
    */
-  private static void writeCredentials(Path in) throws IOException, GeneralSecurityException {
+  private static void writeCredentials(Path directory) throws IOException, GeneralSecurityException {
     Instant until = Instant.now().plus(Duration.ofDays(30));
     List<String> hosts = List.of("127.0.0.1");
-    Authority own = Authority.create(in.resolve("ca"), until);
-    own.issue("coordinator-n1", hosts, until, in.resolve("coordinator"));
-    own.issue("n1", hosts, until, in.resolve("member"));
-    own.issue("stranger", hosts, until, in.resolve("role-less"));
-    Authority.create(in.resolve("other-ca"), until)
-        .issue("coordinator-n1", hosts, until, in.resolve("foreign"));
-    String trusted = Files.readString(in.resolve("ca/ca.crt"));
-    for (String visitor : List.of("anonymous", "foreign", "token")) {
-      Files.writeString(Files.createDirectories(in.resolve(visitor)).resolve("ca.crt"), trusted);
+    Authority own = Authority.create(directory.resolve("ca"), until);
+    own.issue("coordinator-n1", hosts, until, directory.resolve("coordinator"));
+    own.issue("n1", hosts, until, directory.resolve("member"));
+    own.issue("stranger", hosts, until, directory.resolve("role-less"));
+    Authority.create(directory.resolve("other-ca"), until)
+        .issue("coordinator-n1", hosts, until, directory.resolve("foreign"));
+    String trusted = Files.readString(directory.resolve("ca/ca.crt"));
+    for (String client : List.of("anonymous", "foreign", "token")) {
+      Files.writeString(Files.createDirectories(directory.resolve(client)).resolve("ca.crt"), trusted);
     }
-    Files.writeString(in.resolve("token/token"), TOKEN);
+    Files.writeString(directory.resolve("token/token"), TOKEN);
   }
 
   private static void change(LocalCluster cluster, ChangeAccessRequest.Builder change) {
     var unused =
         AccessServiceGrpc.newBlockingStub(cluster.channel(0))
-            .withDeadlineAfter(Campaign.PATIENCE)
+            .withDeadlineAfter(Campaign.TIMEOUT)
             .changeAccess(change.setId(PortFuzz.newRequestId(cluster)).build());
   }
 }

@@ -12,12 +12,12 @@ import javax.net.ssl.SSLException;
  */
 final class SecuredTraffic implements Traffic {
   /** The cost of a message that needs its own handshake, measured in ordinary calls. */
-  private static final int CALLS_A_HANDSHAKE = 20;
+  private static final int CALLS_PER_HANDSHAKE = 20;
 
   private final Campaign campaign;
   private final long messages;
   private final Path directory;
-  private final List<Visitor> strangers = new ArrayList<>();
+  private final List<Visitor> unauthorized = new ArrayList<>();
   private final Visitor member;
   private final Visitor operator;
   private final Visitor coordinator;
@@ -31,14 +31,14 @@ final class SecuredTraffic implements Traffic {
     this.messages = messages;
     this.directory = directory;
     for (String name : List.of("anonymous", "foreign", "role-less")) {
-      strangers.add(visitor(name));
+      unauthorized.add(client(name));
     }
-    member = visitor("member");
-    operator = visitor("token");
-    coordinator = visitor("coordinator");
+    member = client("member");
+    operator = client("token");
+    coordinator = client("coordinator");
   }
 
-  private Visitor visitor(String name) throws SSLException {
+  private Visitor client(String name) throws SSLException {
     return Visitor.of(directory.resolve(name));
   }
 
@@ -49,47 +49,47 @@ final class SecuredTraffic implements Traffic {
 
   @Override
   public void http(String name, int port, String... pages) throws InterruptedException {
-    send(RawPort.http(row(name, Visitor.PLAIN), Visitor.PLAIN, port, pages), messages);
-    hellos(name, port);
-    for (Visitor visitor : strangersAnd(member)) {
-      send(RawPort.http(row(name, visitor), visitor, port, pages), handshakes());
+    send(RawPort.http(label(name, Visitor.PLAIN), Visitor.PLAIN, port, pages), messages);
+    sendClientHellos(name, port);
+    for (Visitor client : unauthorizedAnd(member)) {
+      send(RawPort.http(label(name, client), client, port, pages), handshakeCount());
     }
   }
 
   @Override
   public void grpc(String name, int port, String method, Methods methods) throws Exception {
-    send(RawPort.grpc(row(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
-    hellos(name, port);
-    for (Visitor visitor : strangersAnd(member)) {
-      calls(name, port, method, methods, visitor);
+    send(RawPort.grpc(label(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
+    sendClientHellos(name, port);
+    for (Visitor client : unauthorizedAnd(member)) {
+      sendCalls(name, port, method, methods, client);
     }
   }
 
   @Override
   public void raft(String name, int port, String method) throws Exception {
-    send(RawPort.grpc(row(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
-    hellos(name, port);
-    for (Visitor visitor : strangersAnd(member)) {
-      try (GrpcPort grpc = new GrpcPort(row(name, visitor), port, visitor)) {
-        campaign.run(grpc.methodsOfRatis(true), handshakes(), CALLERS);
+    send(RawPort.grpc(label(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
+    sendClientHellos(name, port);
+    for (Visitor client : unauthorizedAnd(member)) {
+      try (GrpcPort grpc = new GrpcPort(label(name, client), port, client)) {
+        campaign.run(grpc.ratisMethods(true), handshakeCount(), CALLERS);
       }
     }
-    calls(name, port, method, grpc -> grpc.methodsOfRatis(false), coordinator);
+    sendCalls(name, port, method, grpc -> grpc.ratisMethods(false), coordinator);
   }
 
   @Override
   public void api(String name, int port, String method, Methods methods) throws Exception {
     grpc(name, port, method, methods);
-    calls(name, port, method, methods, operator);
-    try (GrpcPort grpc = new GrpcPort(name + ", mutated tokens", port, strangers.get(0))) {
+    sendCalls(name, port, method, methods, operator);
+    try (GrpcPort grpc = new GrpcPort(name + ", mutated tokens", port, unauthorized.get(0))) {
       send(grpc.tokens(SecuredCluster.TOKEN), messages);
     }
-    for (Visitor visitor : strangersAnd(operator)) {
-      try (GrpcPort grpc = new GrpcPort(name, port, visitor)) {
-        boolean served = grpc.listsGroups();
-        if (served != visitor.equals(operator)) {
+    for (Visitor client : unauthorizedAnd(operator)) {
+      try (GrpcPort grpc = new GrpcPort(name, port, client)) {
+        boolean served = grpc.canListGroups();
+        if (served != client.equals(operator)) {
           throw new IllegalStateException(
-              row(name, visitor)
+              label(name, client)
                   + (served
                       ? ": access is granted after fuzzing, but should be denied"
                       : ": access is denied after fuzzing, but should be granted"));
@@ -98,35 +98,35 @@ final class SecuredTraffic implements Traffic {
     }
   }
 
-  private void calls(String name, int port, String method, Methods methods, Visitor visitor)
+  private void sendCalls(String name, int port, String method, Methods methods, Visitor client)
       throws Exception {
-    String row = row(name, visitor);
-    try (GrpcPort grpc = new GrpcPort(row, port, visitor)) {
+    String label = label(name, client);
+    try (GrpcPort grpc = new GrpcPort(label, port, client)) {
       campaign.run(
-          methods.of(grpc).stream().map(target -> target.withShare(1)).toList(), messages, CALLERS);
+          methods.of(grpc).stream().map(target -> target.withWeight(1)).toList(), messages, CALLERS);
     }
-    send(RawPort.grpc(row + ", raw", visitor, port, method), handshakes());
+    send(RawPort.grpc(label + ", raw", client, port, method), handshakeCount());
   }
 
-  private void hellos(String name, int port) throws InterruptedException {
-    send(RawPort.hellos(name + ", ClientHello", port), messages);
+  private void sendClientHellos(String name, int port) throws InterruptedException {
+    send(RawPort.clientHellos(name + ", ClientHello", port), messages);
   }
 
   private void send(FuzzTarget target, long count) throws InterruptedException {
     campaign.run(List.of(target), count, CALLERS);
   }
 
-  private long handshakes() {
-    return messages / CALLS_A_HANDSHAKE + 2;
+  private long handshakeCount() {
+    return messages / CALLS_PER_HANDSHAKE + 2;
   }
 
-  private List<Visitor> strangersAnd(Visitor known) {
-    List<Visitor> all = new ArrayList<>(strangers);
-    all.add(known);
+  private List<Visitor> unauthorizedAnd(Visitor authorized) {
+    List<Visitor> all = new ArrayList<>(unauthorized);
+    all.add(authorized);
     return all;
   }
 
-  private static String row(String port, Visitor visitor) {
-    return port + ", " + visitor.name();
+  private static String label(String port, Visitor client) {
+    return port + ", " + client.name();
   }
 }

@@ -29,23 +29,23 @@ final class SecurityTargets {
   private SecurityTargets() {}
 
   static List<FuzzTarget> all() {
-    X509Certificate known = ofThisJava();
+    X509Certificate known = jdkCaCertificate();
     String certificate = Pem.block("CERTIFICATE", encoded(known));
     byte[] pkcs1 =
         HexFormat.of().parseHex("305a020100" + "0240" + "17".repeat(64) + "020103".repeat(7));
     return List.of(
         FuzzTarget.ofBytes("BackupFile", SecurityTargets::backup, BackupFile::read)
-            .refusingWith(IOException.class)
-            .withShare(4),
+            .rejectingWith(IOException.class)
+            .withWeight(4),
         FuzzTarget.ofText("Pem", text -> Keys.name(Pem.certificates(text).get(0)), certificate)
-            .refusingWith(GeneralSecurityException.class)
-            .withShare(2),
+            .rejectingWith(GeneralSecurityException.class)
+            .withWeight(2),
         FuzzTarget.ofBytes(
                 "Pem",
                 m -> m.bytes(pkcs1),
                 der -> Pem.key(Pem.block("RSA PRIVATE KEY", der), known))
-            .refusingWith(GeneralSecurityException.class)
-            .withShare(1));
+            .rejectingWith(GeneralSecurityException.class)
+            .withWeight(1));
   }
 
   /**
@@ -77,7 +77,7 @@ final class SecurityTargets {
   }
 
   /** Returns the certificate of a public CA with an RSA key from the JDK's trust store. */
-  private static X509Certificate ofThisJava() {
+  private static X509Certificate jdkCaCertificate() {
     try {
       TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
       factory.init((KeyStore) null);

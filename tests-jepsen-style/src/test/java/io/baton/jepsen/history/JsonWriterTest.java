@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 final class JsonWriterTest {
   @Test
-  void writesMapsInTheirOrderAndListsWithin() {
+  void writesMapsInIterationOrderWithNestedLists() {
     Map<String, Object> map = new LinkedHashMap<>();
     map.put("b", List.of(1, 9_007_199_254_740_991L, "x"));
     map.put("a", List.of());
@@ -36,20 +36,20 @@ final class JsonWriterTest {
    * YAML.
    */
   @Property(tries = 300)
-  void anyTextIsReadBackAsItWas(@ForAll @CharRange(to = '\ud7ff') String text) {
+  void anyTextSurvivesARoundTrip(@ForAll @CharRange(to = '\ud7ff') String text) {
     Object read = new Load(LoadSettings.builder().build()).loadFromString(JsonWriter.of(text));
     assertThat(read).isEqualTo(text);
   }
 
   @Property(tries = 300)
-  void noTextGetsOutOfAScriptElement(
+  void noTextCanBreakOutOfAScriptElement(
       @ForAll @Chars({'<', '>', '&', '/', '!', '\u2028', 'é', '\n'}) String text) {
     assertThat(JsonWriter.of(text)).doesNotContain("<", ">", "&").isPrintable();
     assertThat(JsonWriter.of(text)).isASCII();
   }
 
   @Test
-  void refusesWhatItCannotWrite() {
+  void rejectsUnsupportedTypes() {
     assertThatThrownBy(() -> JsonWriter.of(List.of(1.5)))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ApplyGroupsPageTest {
   private static final Path PAGE = Path.of("../docs/reference/groups.yaml");
-  private static final String SAID_TO_BE_DEFAULTS =
+  private static final String DOCUMENTED_DEFAULTS =
       "(?m)^ *(max-moves|interval|timeout|rise|fall):.*$";
 
   @Test
-  void aCoordinatorTakesItAndFillsInWhatItCallsDefaults(@TempDir Path directory)
+  void aCoordinatorAcceptsTheFileAndUsesTheDocumentedDefaults(@TempDir Path directory)
       throws IOException {
     String[] groups = Files.readString(PAGE).split("(?m)^---$");
     assertThat(groups).hasSize(3);
@@ -26,9 +26,9 @@ final class ApplyGroupsPageTest {
     Files.writeString(
         withoutDefaults,
         "group: orders\n---"
-            + groups[1].replaceAll(SAID_TO_BE_DEFAULTS, "")
+            + groups[1].replaceAll(DOCUMENTED_DEFAULTS, "")
             + "---"
-            + groups[2].replaceAll(SAID_TO_BE_DEFAULTS, ""));
+            + groups[2].replaceAll(DOCUMENTED_DEFAULTS, ""));
 
     try (TimelessCoordinator coordinator = new TimelessCoordinator()) {
       assertSucceeds(CommandLine.run(coordinator, "cluster", "raise-level"));
@@ -39,6 +39,6 @@ final class ApplyGroupsPageTest {
   }
 
   private static void assertSucceeds(CommandLine command) {
-    assertThat(command.status()).as(command.said()).isZero();
+    assertThat(command.status()).as(command.output()).isZero();
   }
 }

@@ -12,25 +12,25 @@ import java.util.stream.Stream;
 /**
  * The result of one run of the {@code baton} CLI.
  *
- * @param said the combined standard output and standard error
+ * @param output the combined standard output and standard error
  */
-public record CommandLine(int status, String said) {
-  private static final String PATIENCE = "5m";
+public record CommandLine(int status, String output) {
+  private static final String TIMEOUT = "5m";
 
   /**
    * Runs the CLI in this process against the given coordinator, with a much longer timeout than the
    * default.
    */
-  public static CommandLine run(TimelessCoordinator coordinator, String... words) {
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+  public static CommandLine run(TimelessCoordinator coordinator, String... arguments) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     Map<String, String> environment =
         Map.of("BATON_ENDPOINTS", coordinator.endpoint(), "USER", "test", "HOSTNAME", "here");
     int status =
         new Main(new ProcessStreams(out, out, InputStream.nullInputStream(), false, environment))
             .run(
-                Stream.concat(Stream.of(words), Stream.of("--timeout", PATIENCE))
+                Stream.concat(Stream.of(arguments), Stream.of("--timeout", TIMEOUT))
                     .toArray(String[]::new));
-    return new CommandLine(status, said.toString(StandardCharsets.UTF_8));
+    return new CommandLine(status, output.toString(StandardCharsets.UTF_8));
   }
 }

@@ -101,7 +101,7 @@ final class OrdinaryFormsTest {
     texts.put("a leading empty document", text -> "# none\n---\n" + text);
     texts.put("uppercase keys", text -> keys(text, key -> key.toUpperCase(Locale.ROOT)));
     texts.put("keys with underscores", text -> keys(text, key -> key.replace('-', '_')));
-    texts.put("camelCase keys", text -> keys(text, OrdinaryFormsTest::humps));
+    texts.put("camelCase keys", text -> keys(text, OrdinaryFormsTest::camelCase));
     texts.put("keys in quotes", text -> keys(text, key -> '"' + key + '"'));
     texts.put("a space before the colon", text -> keys(text, key -> key + " "));
     texts.put("values in double quotes", text -> values(text, value -> '"' + value + '"'));
@@ -116,7 +116,7 @@ final class OrdinaryFormsTest {
     texts.put("wider indentation", text -> text.replace("\n  ", "\n      "));
     texts.put("uppercase units", text -> units(text, unit -> unit.toUpperCase(Locale.ROOT)));
     texts.put("a space before the unit", text -> units(text, unit -> " " + unit));
-    texts.put("spelled-out units", text -> units(text, OrdinaryFormsTest::inWords));
+    texts.put("spelled-out units", text -> units(text, OrdinaryFormsTest::spelledOut));
     texts.put(
         "durations with two units", text -> text.replace("90s", "1m30s").replace("10m", "9m60s"));
     texts.put("sizes in GiB", text -> text.replace("2GB", "2GiB"));
@@ -138,30 +138,30 @@ final class OrdinaryFormsTest {
   // ------------------------------------------------------------------ tests
 
   @TestFactory
-  Stream<DynamicTest> aGroupsFileMeansTheSameInAnyForm() throws InvalidSettingsException {
-    GroupSpec clean = group(GROUP.getBytes(UTF_8));
+  Stream<DynamicTest> aGroupSpecFileMeansTheSameInEveryForm() throws InvalidSettingsException {
+    GroupSpec canonical = group(GROUP.getBytes(UTF_8));
     return forms().entrySet().stream()
         .map(
             form ->
                 DynamicTest.dynamicTest(
                     form.getKey(),
-                    () -> assertThat(group(form.getValue().apply(GROUP))).isEqualTo(clean)));
+                    () -> assertThat(group(form.getValue().apply(GROUP))).isEqualTo(canonical)));
   }
 
   @TestFactory
-  Stream<DynamicTest> aServersFileMeansTheSameInAnyForm() throws InvalidSettingsException {
-    ServerConfig clean = server(SERVER.getBytes(UTF_8));
+  Stream<DynamicTest> aServerConfigFileMeansTheSameInEveryForm() throws InvalidSettingsException {
+    ServerConfig canonical = server(SERVER.getBytes(UTF_8));
     return forms().entrySet().stream()
         .filter(form -> !form.getKey().equals("empty settings"))
         .map(
             form ->
                 DynamicTest.dynamicTest(
                     form.getKey(),
-                    () -> assertThat(server(form.getValue().apply(SERVER))).isEqualTo(clean)));
+                    () -> assertThat(server(form.getValue().apply(SERVER))).isEqualTo(canonical)));
   }
 
   @Test
-  void eachFormIsAnother() {
+  void everyFormChangesAtLeastOneFile() {
     assertThat(forms()).hasSizeGreaterThan(30);
     forms()
         .forEach(
@@ -181,7 +181,7 @@ final class OrdinaryFormsTest {
 
   private static ServerConfig server(byte[] file) throws InvalidSettingsException {
     Path here = Path.of("/etc/baton");
-    DataPath.Places places = new DataPath.Places(here, here, here, path -> false);
+    DataPath.BaseDirectories places = new DataPath.BaseDirectories(here, here, here, path -> false);
     return ConfigLoader.load(
             new ConfigSources(
                 "baton.yaml", SavedText.decode(file), Map.of(), Map.of(), "host", places))
@@ -200,7 +200,7 @@ final class OrdinaryFormsTest {
                         + ":"));
   }
 
-  private static String humps(String key) {
+  private static String camelCase(String key) {
     return Pattern.compile("-([a-z])")
         .matcher(key)
         .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
@@ -218,7 +218,7 @@ final class OrdinaryFormsTest {
         .replaceAll(value -> value.group(1) + style.apply(value.group(2)));
   }
 
-  private static String inWords(String unit) {
+  private static String spelledOut(String unit) {
     return switch (unit) {
       case "s" -> " seconds";
       case "m" -> " minutes";

@@ -21,22 +21,22 @@ final class RefusedSpecsTest {
   private static final String FILE = "groups.yaml";
 
   @Test
-  void theClustersRefusalStandsAtItsPlaceInTheFile(@TempDir Path directory) throws IOException {
+  void reportsEachRejectionWithItsPositionInTheFile(@TempDir Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    List<String> said = new ArrayList<>();
+    List<String> actual = new ArrayList<>();
     List<String> expected = new ArrayList<>();
     try (TimelessCoordinator coordinator = new TimelessCoordinator()) {
-      for (String each : cases()) {
-        int last = each.lastIndexOf("\n=> ");
-        int first = each.indexOf('\n');
-        Files.writeString(file, each.substring(first + 1, last));
+      for (String testCase : cases()) {
+        int last = testCase.lastIndexOf("\n=> ");
+        int first = testCase.indexOf('\n');
+        Files.writeString(file, testCase.substring(first + 1, last));
         CommandLine run = CommandLine.run(coordinator, "apply", "--dry-run", "-f", file.toString());
-        said.add(
-            each.substring(0, first) + ": " + run.said().strip().replace(file + ":", FILE + ":"));
-        expected.add(each.substring(0, first) + ": baton: " + each.substring(last + 4).strip());
+        actual.add(
+            testCase.substring(0, first) + ": " + run.output().strip().replace(file + ":", FILE + ":"));
+        expected.add(testCase.substring(0, first) + ": baton: " + testCase.substring(last + 4).strip());
       }
     }
-    assertThat(said).isEqualTo(expected).hasSizeGreaterThan(20);
+    assertThat(actual).isEqualTo(expected).hasSizeGreaterThan(20);
   }
 
   private static List<String> cases() throws IOException {

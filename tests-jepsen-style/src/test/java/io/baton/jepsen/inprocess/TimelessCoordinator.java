@@ -50,9 +50,9 @@ public final class TimelessCoordinator implements AutoCloseable {
    * Advances the clock to the coordinator's next tick and runs it. Renewals are not acknowledged
    * until then.
    */
-  public void passTick() {
+  public void advanceToNextTick() {
     var unused =
-        coordinator.onNode(
+        coordinator.callOnCore(
             node -> {
               nowNanos = node.nextTickNanos();
               node.tick();

@@ -21,21 +21,21 @@ final class BitRotTest {
   }
 
   @Test
-  void oneBitOfTheFileTurns() throws IOException {
+  void flipsOneBitOfTheFile() throws IOException {
     write("raft/current/log_0-9", 20);
 
-    BitRot rot = BitRot.in(directory, new Random(1)).orElseThrow();
-    rot.set();
+    BitRot rot = BitRot.pick(directory, new Random(1)).orElseThrow();
+    rot.flip();
 
     byte[] bytes = Files.readAllBytes(rot.file());
     assertThat(bytes[rot.position()]).isEqualTo((byte) (1 << rot.bit()));
     bytes[rot.position()] = 0;
     assertThat(bytes).containsOnly(0);
-    assertThat(rot.mustBeSeen()).isTrue();
+    assertThat(rot.mustBeDetected()).isTrue();
   }
 
   @Test
-  void logsAndSnapshotsRotAndNothingElse() throws IOException {
+  void corruptsOnlyLogSegmentsAndSnapshots() throws IOException {
     write("raft/current/log_0-9", 20);
     write("store/snapshots/1_9/000007.sst", 20);
     write("store/snapshots/1_10/000008.sst", 20);
@@ -50,8 +50,8 @@ final class BitRotTest {
     Set<String> drawn = new HashSet<>();
     Random random = new Random(1);
     for (int i = 0; i < 100; i++) {
-      BitRot rot = BitRot.in(directory, random).orElseThrow();
-      drawn.add(directory.relativize(rot.file()) + " " + rot.mustBeSeen());
+      BitRot rot = BitRot.pick(directory, random).orElseThrow();
+      drawn.add(directory.relativize(rot.file()) + " " + rot.mustBeDetected());
     }
     assertThat(drawn)
         .containsExactlyInAnyOrder(
@@ -63,7 +63,7 @@ final class BitRotTest {
   }
 
   @Test
-  void withoutFilesThereIsNothing() {
-    assertThat(BitRot.in(directory, new Random(1))).isEmpty();
+  void findsNothingToCorruptInAnEmptyDirectory() {
+    assertThat(BitRot.pick(directory, new Random(1))).isEmpty();
   }
 }

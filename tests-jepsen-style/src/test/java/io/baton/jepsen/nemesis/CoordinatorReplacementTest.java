@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 final class CoordinatorReplacementTest {
-  private static final int FRESH = 3;
+  private static final int REPLACEMENT = 3;
 
   /**
    * Regression test for torture seed 465216033, storm 83. The leader stopped after it had changed
@@ -15,17 +15,17 @@ final class CoordinatorReplacementTest {
    * the new leader for four minutes.
    */
   @Test
-  void whoLeadsBelongsThoughNobodyCanReadTheList() {
+  void theLeaderCountsAsAMemberEvenIfTheListCannotBeRead() {
     assertThat(
-            CoordinatorReplacement.belongs(
-                FRESH, OptionalInt.of(FRESH), CoordinatorReplacementTest::nobodyAnswers))
+            CoordinatorReplacement.hasJoined(
+                REPLACEMENT, OptionalInt.of(REPLACEMENT), CoordinatorReplacementTest::failToReadList))
         .isTrue();
   }
 
   @Test
-  void anyOtherBelongsWhereItIsListed() {
-    assertThat(CoordinatorReplacement.belongs(FRESH, OptionalInt.of(0), () -> true)).isTrue();
-    assertThat(CoordinatorReplacement.belongs(FRESH, OptionalInt.empty(), () -> false)).isFalse();
+  void anyOtherCoordinatorCountsAsAMemberOnlyIfItIsListed() {
+    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.of(0), () -> true)).isTrue();
+    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.empty(), () -> false)).isFalse();
   }
 
   /**
@@ -34,15 +34,15 @@ final class CoordinatorReplacementTest {
    * added for four minutes.
    */
   @Test
-  void whatAStepWaitsForIsDoneBetweenItsAttempts() throws InterruptedException {
+  void runsTheRepairActionBetweenAttempts() throws InterruptedException {
     AtomicBoolean revived = new AtomicBoolean();
 
-    CoordinatorReplacement.insist("add n4", revived::get, () -> revived.set(true));
+    CoordinatorReplacement.retry("add n4", revived::get, () -> revived.set(true));
 
     assertThat(revived).isTrue();
   }
 
-  private static boolean nobodyAnswers() {
+  private static boolean failToReadList() {
     throw new AssertionError("no coordinator responds");
   }
 }

@@ -28,20 +28,20 @@ final class OpenSegmentTest {
   }
 
   @Test
-  void findsWhereTheNewestSegmentsRecordsEnd() throws IOException {
+  void findsTheEndOfTheRecordsInTheNewestSegment() throws IOException {
     segment();
 
-    OpenSegment found = OpenSegment.in(directory).orElseThrow();
+    OpenSegment found = OpenSegment.find(directory).orElseThrow();
 
     assertThat(found.name()).isEqualTo("log_inprogress_12");
     assertThat(found.end()).isEqualTo(RECORDS_END);
   }
 
   @Test
-  void aTornRecordStandsBehindTheLastAndNamesMoreThanIsThere() throws IOException {
+  void appendsATornRecordThatIsShorterThanItsDeclaredLength() throws IOException {
     Path file = segment();
 
-    OpenSegment.in(directory).orElseThrow().tear(30, 5);
+    OpenSegment.find(directory).orElseThrow().appendTornRecord(30, 5);
 
     byte[] bytes = Files.readAllBytes(file);
     assertThat(bytes[RECORDS_END]).isEqualTo((byte) 30);
@@ -51,9 +51,9 @@ final class OpenSegmentTest {
   }
 
   @Test
-  void aSegmentWithoutRecordsIsNone() throws IOException {
+  void ignoresASegmentWithoutRecords() throws IOException {
     Files.write(directory.resolve("log_inprogress_0"), new byte[64]);
 
-    assertThat(OpenSegment.in(directory)).isEmpty();
+    assertThat(OpenSegment.find(directory)).isEmpty();
   }
 }

@@ -41,7 +41,7 @@ final class ProxyLinkTest {
   }
 
   @Test
-  void bytesGetAcrossBothWays() throws IOException {
+  void forwardsBytesInBothDirections() throws IOException {
     try (Socket client = connect()) {
       client.getOutputStream().write(7);
       assertThat(client.getInputStream().read()).isEqualTo(7);
@@ -49,53 +49,53 @@ final class ProxyLinkTest {
   }
 
   @Test
-  void aCutLinkSwallowsEverythingUntilItIsHealed() throws IOException {
+  void aCutLinkHoldsBackAllBytesUntilItIsHealed() throws IOException {
     try (Socket client = connect()) {
       client.getOutputStream().write(1);
       assertThat(client.getInputStream().read()).isEqualTo(1);
-      link.suffer(new LinkFaults(true, true, 0, 0));
+      link.setFaults(new LinkFaults(true, true, 0, 0));
       client.getOutputStream().write(2);
-      assertSilent(client);
-      link.suffer(LinkFaults.NONE);
+      assertNoResponse(client);
+      link.setFaults(LinkFaults.NONE);
       assertThat(client.getInputStream().read()).isEqualTo(2);
     }
   }
 
   @Test
-  void aCutLinkTakesConnectionsAndDoesNotAnswerThem() throws IOException {
-    link.suffer(new LinkFaults(true, true, 0, 0));
+  void aCutLinkAcceptsConnectionsButDoesNotRespond() throws IOException {
+    link.setFaults(new LinkFaults(true, true, 0, 0));
     try (Socket client = connect()) {
       client.getOutputStream().write(3);
-      assertSilent(client);
-      link.suffer(LinkFaults.NONE);
+      assertNoResponse(client);
+      link.setFaults(LinkFaults.NONE);
       assertThat(client.getInputStream().read()).isEqualTo(3);
     }
   }
 
   @Test
-  void oneDirectionIsCutWithoutTheOther() throws IOException {
+  void cutsEachDirectionIndependently() throws IOException {
     try (Socket client = connect()) {
       client.getOutputStream().write(1);
       assertThat(client.getInputStream().read()).isEqualTo(1);
 
-      link.suffer(new LinkFaults(false, true, 0, 0));
+      link.setFaults(new LinkFaults(false, true, 0, 0));
       client.getOutputStream().write(2);
       await().atMost(ofMillis(LONG_MILLIS)).until(() -> echoed.get() == 2);
-      assertSilent(client);
+      assertNoResponse(client);
 
-      link.suffer(LinkFaults.NONE);
+      link.setFaults(LinkFaults.NONE);
       assertThat(client.getInputStream().read()).isEqualTo(2);
-      link.suffer(new LinkFaults(true, false, 0, 0));
+      link.setFaults(new LinkFaults(true, false, 0, 0));
       client.getOutputStream().write(3);
-      assertSilent(client);
+      assertNoResponse(client);
       assertThat(echoed).hasValue(2);
     }
   }
 
   @Test
-  void aLossyLinkIsLateAndLosesNothing() throws IOException {
+  void aLossyLinkDelaysBytesButDeliversThemAll() throws IOException {
     try (Socket client = connect()) {
-      link.suffer(new LinkFaults(false, false, 0, 100));
+      link.setFaults(new LinkFaults(false, false, 0, 100));
       long start = System.nanoTime();
       client.getOutputStream().write(new byte[] {1, 2, 3});
       assertThat(client.getInputStream().readNBytes(3)).containsExactly(1, 2, 3);
@@ -104,7 +104,7 @@ final class ProxyLinkTest {
   }
 
   @Test
-  void aResetEndsConnections() throws IOException {
+  void aResetClosesConnections() throws IOException {
     try (Socket client = connect()) {
       client.getOutputStream().write(4);
       assertThat(client.getInputStream().read()).isEqualTo(4);
@@ -116,9 +116,9 @@ final class ProxyLinkTest {
   }
 
   @Test
-  void aDelayedLinkHoldsEachWayBack() throws IOException {
+  void aDelayAppliesToBothDirections() throws IOException {
     try (Socket client = connect()) {
-      link.suffer(new LinkFaults(false, false, 50, 0));
+      link.setFaults(new LinkFaults(false, false, 50, 0));
       long start = System.nanoTime();
       client.getOutputStream().write(6);
       assertThat(client.getInputStream().read()).isEqualTo(6);
@@ -132,7 +132,7 @@ final class ProxyLinkTest {
     return client;
   }
 
-  private static void assertSilent(Socket client) throws IOException {
+  private static void assertNoResponse(Socket client) throws IOException {
     client.setSoTimeout(SHORT_MILLIS);
     assertThatThrownBy(() -> client.getInputStream().read())
         .isInstanceOf(SocketTimeoutException.class);

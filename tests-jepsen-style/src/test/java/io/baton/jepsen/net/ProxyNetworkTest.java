@@ -38,7 +38,7 @@ final class ProxyNetworkTest {
     server.setDaemon(true);
     server.start();
     client = new Socket(addressOfN2ForN1(), n2.apiPort());
-    assertAnswers();
+    assertResponds();
   }
 
   @AfterEach
@@ -49,29 +49,29 @@ final class ProxyNetworkTest {
   }
 
   @Test
-  void eachRepairTakesBackItsOwnFault() throws IOException {
+  void eachRepairUndoesOnlyItsOwnFault() throws IOException {
     FaultRepair one = proxies.cut("n1", "n2");
     FaultRepair other = proxies.cut("n1", "n2");
 
     one.repair();
     one.repair();
-    assertSilent();
+    assertNoResponse();
 
     other.repair();
-    assertAnswers();
+    assertResponds();
   }
 
   @Test
-  void aRepairOfSomethingElseLeavesACut() throws IOException {
+  void repairingAnotherFaultLeavesACutInPlace() throws IOException {
     proxies.slow("n2");
-    FaultRepair loss = proxies.lose("n2", 10);
+    FaultRepair loss = proxies.dropPackets("n2", 10);
     proxies.cut("n2", "n1");
 
     loss.repair();
-    assertSilent();
+    assertNoResponse();
 
     proxies.heal();
-    assertAnswers();
+    assertResponds();
   }
 
   @Test
@@ -81,18 +81,18 @@ final class ProxyNetworkTest {
     FaultRepair present = proxies.cut("n1", "n2");
 
     old.repair();
-    assertSilent();
+    assertNoResponse();
 
     present.repair();
-    assertAnswers();
+    assertResponds();
   }
 
   @Test
-  void aFaultOfAHostThatIsGoneIsNone() {
+  void ignoresFaultsOnARemovedHost() {
     proxies.remove("n2");
 
     proxies.cut("n1", "n2").repair();
-    proxies.lose("n2", 10).repair();
+    proxies.dropPackets("n2", 10).repair();
   }
 
   private String addressOfN2ForN1() throws IOException {
@@ -117,18 +117,18 @@ final class ProxyNetworkTest {
    * Asserts that a new byte is echoed. Skips the bytes that an earlier fault held back, which
    * arrive first.
    */
-  private void assertAnswers() throws IOException {
+  private void assertResponds() throws IOException {
     client.setSoTimeout(LONG_MILLIS);
     sent++;
     client.getOutputStream().write(sent);
-    int got = client.getInputStream().read();
-    while (got != sent) {
-      assertThat(got).isPositive();
-      got = client.getInputStream().read();
+    int received = client.getInputStream().read();
+    while (received != sent) {
+      assertThat(received).isPositive();
+      received = client.getInputStream().read();
     }
   }
 
-  private void assertSilent() throws IOException {
+  private void assertNoResponse() throws IOException {
     sent++;
     client.getOutputStream().write(sent);
     client.setSoTimeout(SHORT_MILLIS);

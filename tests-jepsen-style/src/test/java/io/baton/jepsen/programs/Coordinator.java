@@ -20,7 +20,7 @@ final class Coordinator implements AutoCloseable {
   Coordinator(Map<String, String> environment) throws InterruptedException {
     CoordinatorPlacement placement =
         ids ->
-            List.of(CoordinatorPlacement.LOOPBACK.sites(ids).get(0).withEnvironment(environment));
+            List.of(CoordinatorPlacement.LOOPBACK.locations(ids).get(0).withEnvironment(environment));
     // With -Xshare the launcher does not build a class-data archive in the background.
     cluster =
         LocalCluster.prepared(
@@ -42,7 +42,7 @@ final class Coordinator implements AutoCloseable {
 
   /** Stops the process with SIGSTOP until the result is released. */
   ProcessSuspension freeze() {
-    return cluster.hold(0);
+    return cluster.freeze(0);
   }
 
   /** Returns a line "GROUP CAUSE" for each call of the hook. */

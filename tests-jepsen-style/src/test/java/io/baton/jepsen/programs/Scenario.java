@@ -39,7 +39,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   private static final int LOG_LINES = 40;
   private static final AtomicInteger GROUPS = new AtomicInteger();
 
-  private final Path directory = TemporaryDirectories.temporary("baton-programs.");
+  private final Path directory = TemporaryDirectories.create("baton-programs.");
   private final GroupSpec.Builder spec = GroupSpec.newBuilder().setTtlMillis(TTL.toMillis());
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private @Nullable Coordinator coordinator;

@@ -34,12 +34,12 @@ final class ProveTest {
       [[ ! -e $BESIDE/verdict ]] || source "$BESIDE/verdict"
       """;
 
-  @TempDir Path beside;
+  @TempDir Path workDirectory;
   private Path repository;
 
   @BeforeEach
   void makeRepository() throws Exception {
-    repository = Files.createDirectory(beside.resolve("repository"));
+    repository = Files.createDirectory(workDirectory.resolve("repository"));
     write("scripts/lib.sh", LIBRARY);
     write("scripts/prove", Files.readString(Path.of("../scripts/prove")));
     for (String check :
@@ -69,16 +69,16 @@ final class ProveTest {
     // Stubs make these tools appear to be installed.
     for (String tool :
         List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd", "apt-get")) {
-      executable(beside.resolve("tools").resolve(tool), "#!/bin/sh\n");
+      executable(workDirectory.resolve("tools").resolve(tool), "#!/bin/sh\n");
     }
     run("git", "init", "-q");
     commit();
   }
 
   @Test
-  void whatHasPassedRunsAgainOnlyWhenMoreThanDocumentsAndTestsHaveChanged() throws Exception {
+  void rerunsAPassedCheckOnlyIfMoreThanDocsAndTestsChanged() throws Exception {
     assertThat(prove().status()).isZero();
-    assertThat(ran())
+    assertThat(drainExecutedChecks())
         .contains("torture --mode", "simulate --every-mode", "trials crash")
         .contains("compat agent", "compat upgrade", "long-tests ")
         .contains("mutants quick", "mutants real");
@@ -88,24 +88,24 @@ final class ProveTest {
     write("coordinator/src/test/CodeTest.java", "class CodeTest {}");
     commit();
     assertThat(prove().status()).isZero();
-    assertThat(ran()).isEmpty();
+    assertThat(drainExecutedChecks()).isEmpty();
 
     write("tests-jepsen-style/mutants/real.mutant", "# Other.\n# rule: 1\n# catcher: torture\n");
     commit();
     assertThat(prove().status()).isZero();
-    assertThat(ran()).containsExactly("mutants real");
+    assertThat(drainExecutedChecks()).containsExactly("mutants real");
 
     write("Code.java", "class Code {}");
     commit();
     assertThat(prove("--list").status()).isEqualTo(1);
     assertThat(prove("torture").status()).isZero();
-    assertThat(ran()).containsExactly("torture --mode");
+    assertThat(drainExecutedChecks()).containsExactly("torture --mode");
   }
 
   @Test
-  void whatOnlyOneCheckReadsCountsForThatOneAndReachesTheCopy() throws Exception {
+  void aFileThatOneCheckReadsRerunsOnlyThatCheckAndIsCopiedForIt() throws Exception {
     assertThat(prove().status()).isZero();
-    ran();
+    drainExecutedChecks();
 
     write("docs/operations/deployment.md", "Other commands.");
     write("tests-jepsen-style/browser/page.test.js", "// Another step.");
@@ -115,42 +115,42 @@ final class ProveTest {
     commit();
 
     assertThat(prove().status()).isZero();
-    assertThat(ran()).containsExactly("browser-test ", "installation --commit");
+    assertThat(drainExecutedChecks()).containsExactly("browser-test ", "installation --commit");
   }
 
   @Test
-  void whatHasFailedStaysSoUntilItIsNamed() throws Exception {
+  void rerunsAFailedCheckOnlyIfItIsNamed() throws Exception {
     write("../verdict", "exit 1");
     assertThat(prove("trials-crash").status()).isEqualTo(1);
-    Files.delete(beside.resolve("verdict"));
-    ran();
+    Files.delete(workDirectory.resolve("verdict"));
+    drainExecutedChecks();
 
     assertThat(prove().status()).isEqualTo(1);
-    assertThat(ran()).contains("trials both").doesNotContain("trials crash");
+    assertThat(drainExecutedChecks()).contains("trials both").doesNotContain("trials crash");
     assertThat(prove("trials-crash").status()).isZero();
     assertThat(prove().status()).isZero();
-    assertThat(ran()).containsExactly("trials crash");
+    assertThat(drainExecutedChecks()).containsExactly("trials crash");
   }
 
   @Test
-  void whatHasNoVerdictRunsAgain() throws Exception {
+  void rerunsAnInconclusiveCheck() throws Exception {
     write("../verdict", "exit 75");
     assertThat(prove("trials-crash").status()).isEqualTo(1);
-    Files.delete(beside.resolve("verdict"));
+    Files.delete(workDirectory.resolve("verdict"));
 
     assertThat(prove().status()).isZero();
-    assertThat(ran()).contains("trials crash");
+    assertThat(drainExecutedChecks()).contains("trials crash");
   }
 
   @Test
-  void checksFindTheHistoryWhereverTheCopyIs() throws Exception {
+  void checksCanReadTheGitHistoryFromACopyOutsideTheRepository() throws Exception {
     write("../verdict", "git cat-file -e HEAD");
 
-    assertThat(prove("--folder", beside.resolve("results").toString(), "compat").status()).isZero();
+    assertThat(prove("--folder", workDirectory.resolve("results").toString(), "compat").status()).isZero();
   }
 
   @Test
-  void rootMaySkipNothing() throws Exception {
+  void aSkippedFaultFailsTheCheckWhenRunAsRoot() throws Exception {
     write("../verdict", "echo 'skipped: a fault'");
     boolean root = run("id", "-u").said().strip().equals("0");
 
@@ -158,7 +158,7 @@ final class ProveTest {
   }
 
   @Test
-  void aResultHasItsCommitItsSeedAndItsTime() throws Exception {
+  void recordsTheCommitSeedAndDurationOfEachResult() throws Exception {
     prove("simulation");
 
     String commit = run("git", "rev-parse", "--short", "HEAD").said().strip();
@@ -169,17 +169,17 @@ final class ProveTest {
 
   // ------------------------------------------------------------------ helpers
 
-  private record Ended(int status, String said) {}
+  private record CommandResult(int status, String said) {}
 
-  private Ended prove(String... arguments) throws Exception {
+  private CommandResult prove(String... arguments) throws Exception {
     List<String> words = new ArrayList<>(List.of("scripts/prove"));
     words.addAll(List.of(arguments));
     return run(words.toArray(String[]::new));
   }
 
   /** Returns the checks that have run since the previous call. */
-  private List<String> ran() throws IOException {
-    Path file = beside.resolve("ran");
+  private List<String> drainExecutedChecks() throws IOException {
+    Path file = workDirectory.resolve("ran");
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
     Files.deleteIfExists(file);
     return lines;
@@ -200,17 +200,17 @@ final class ProveTest {
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
-  private Ended run(String... words) throws Exception {
-    Path output = beside.resolve("output");
+  private CommandResult run(String... words) throws Exception {
+    Path output = workDirectory.resolve("output");
     ProcessBuilder command =
         new ProcessBuilder(words)
             .directory(repository.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     Map<String, String> environment = command.environment();
-    environment.put("BESIDE", beside.toString());
-    environment.put("PATH", beside.resolve("tools") + ":" + environment.get("PATH"));
+    environment.put("BESIDE", workDirectory.toString());
+    environment.put("PATH", workDirectory.resolve("tools") + ":" + environment.get("PATH"));
     int status = command.start().waitFor();
-    return new Ended(status, Files.readString(output, UTF_8));
+    return new CommandResult(status, Files.readString(output, UTF_8));
   }
 }

@@ -13,15 +13,15 @@ final class ScriptLibraryTest {
 
   /** Scripts call {@code stop_all} last, so its exit code becomes theirs. */
   @Test
-  void whoHasStartedNothingStopsNothingAndEndsWell() throws Exception {
+  void stopAllSucceedsIfNothingWasStarted() throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(
             "bash", "-euo", "pipefail", "-c", "source ../scripts/lib.sh; stop_all; echo well");
     command.environment().put("dir", directory.toString());
     Process bash = command.redirectErrorStream(true).start();
-    String said = new String(bash.getInputStream().readAllBytes(), UTF_8);
+    String output = new String(bash.getInputStream().readAllBytes(), UTF_8);
 
-    assertThat(bash.waitFor()).as(said).isZero();
-    assertThat(said).isEqualTo("well\n");
+    assertThat(bash.waitFor()).as(output).isZero();
+    assertThat(output).isEqualTo("well\n");
   }
 }

@@ -33,22 +33,22 @@ import org.jspecify.annotations.Nullable;
  * current any more, because the agent's later messages may have changed it.
  */
 final class AgentReplay implements StreamObserver<CoordinatorMessage> {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
    * The number of polls per coordinator tick. Renewals wait for a tick, and this ratio keeps the
    * coordinator's clock from running ahead of real time.
    */
-  private static final int LOOKS_A_TICK = 10;
+  private static final int POLLS_PER_TICK = 10;
 
-  private final List<CoordinatorMessage> told = new CopyOnWriteArrayList<>();
+  private final List<CoordinatorMessage> received = new CopyOnWriteArrayList<>();
   private final TimelessCoordinator coordinator;
   private final Renumbering numbers;
   private final StreamObserver<AgentMessage> out;
   private @Nullable Assignment awaited;
-  private int read;
-  private int looks;
-  private int ordersRead;
+  private int responseIndex;
+  private int polls;
+  private int assignmentIndex;
 
   AgentReplay(TimelessCoordinator coordinator, Renumbering numbers) {
     this.coordinator = coordinator;
@@ -58,31 +58,31 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
 
   // ------------------------------------------------------------------ sending recorded messages
 
-  void say(AgentMessage then) throws InterruptedException {
-    if (then.hasReport() || then.hasLeave() || then.hasClose()) {
-      awaitOrders();
+  void send(AgentMessage recorded) throws InterruptedException {
+    if (recorded.hasReport() || recorded.hasLeave() || recorded.hasClose()) {
+      awaitAssignment();
     }
-    AgentMessage.Builder now = then.toBuilder();
-    if (then.hasLeave()) {
-      now.getLeaveBuilder().setJoinRevision(numbers.of(then.getLeave().getJoinRevision()));
-    } else if (then.hasReport()) {
-      now.setReport(report(then.getReport()));
+    AgentMessage.Builder current = recorded.toBuilder();
+    if (recorded.hasLeave()) {
+      current.getLeaveBuilder().setJoinRevision(numbers.toCurrent(recorded.getLeave().getJoinRevision()));
+    } else if (recorded.hasReport()) {
+      current.setReport(report(recorded.getReport()));
     }
-    out.onNext(now.build());
+    out.onNext(current.build());
   }
 
-  private Report report(Report then) {
-    Report.Builder now = then.toBuilder().setJoinRevision(numbers.of(then.getJoinRevision()));
-    now.getStartedBuilderList().forEach(this::renumber);
-    now.getStoppedBuilderList().forEach(this::renumber);
-    for (Lapse.Builder lapse : now.getLapsedBuilderList()) {
-      lapse.setEpoch(numbers.of(lapse.getEpoch()));
+  private Report report(Report recorded) {
+    Report.Builder current = recorded.toBuilder().setJoinRevision(numbers.toCurrent(recorded.getJoinRevision()));
+    current.getStartedBuilderList().forEach(this::renumber);
+    current.getStoppedBuilderList().forEach(this::renumber);
+    for (Lapse.Builder lapse : current.getLapsedBuilderList()) {
+      lapse.setEpoch(numbers.toCurrent(lapse.getEpoch()));
     }
-    return now.build();
+    return current.build();
   }
 
   private void renumber(SlotEpoch.Builder grant) {
-    grant.setEpoch(numbers.of(grant.getEpoch()));
+    grant.setEpoch(numbers.toCurrent(grant.getEpoch()));
   }
 
   // ------------------------------------------------------------------ expecting recorded responses
@@ -92,34 +92,34 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
    * assignments matters, and it precedes any response from the same round. Group views and leader
    * hints may arrive at any time, and are ignored.
    */
-  void expect(CoordinatorMessage then) throws InterruptedException {
-    MessageCase kind = then.getMessageCase();
+  void expect(CoordinatorMessage recorded) throws InterruptedException {
+    MessageCase kind = recorded.getMessageCase();
     if (kind == MessageCase.ASSIGNMENT) {
-      awaited = then.getAssignment();
+      awaited = recorded.getAssignment();
     } else if (kind != MessageCase.GROUP_VIEW && kind != MessageCase.LEADER_HINT) {
-      awaitOrders();
-      CoordinatorMessage now = nextAnswer(kind);
-      if (!fits(then, now)) {
-        throw new AssertionError("received\n" + now + "but the recorded agent received\n" + then);
+      awaitAssignment();
+      CoordinatorMessage current = awaitResponse(kind);
+      if (!matches(recorded, current)) {
+        throw new AssertionError("received\n" + current + "but the recorded agent received\n" + recorded);
       }
     }
   }
 
-  private CoordinatorMessage nextAnswer(MessageCase kind) throws InterruptedException {
+  private CoordinatorMessage awaitResponse(MessageCase kind) throws InterruptedException {
     return Await.value(
         kind.toString(),
-        PATIENCE,
+        TIMEOUT,
         () -> {
-          if (kind == MessageCase.ACK && ++looks % LOOKS_A_TICK == 0) {
-            coordinator.passTick();
+          if (kind == MessageCase.ACK && ++polls % POLLS_PER_TICK == 0) {
+            coordinator.advanceToNextTick();
           }
-          return answer();
+          return pollResponse();
         });
   }
 
-  private Optional<CoordinatorMessage> answer() {
-    while (read < told.size()) {
-      CoordinatorMessage next = told.get(read++);
+  private Optional<CoordinatorMessage> pollResponse() {
+    while (responseIndex < received.size()) {
+      CoordinatorMessage next = received.get(responseIndex++);
       switch (next.getMessageCase()) {
         case WELCOME, COMPLETE_SET, JOIN_ANSWER, ACK, SESSION_GONE -> {
           return Optional.of(next);
@@ -133,18 +133,18 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   /**
    * Blocks until the coordinator has sent the last assignment that the recorded agent had received.
    */
-  void awaitOrders() throws InterruptedException {
-    Assignment then = awaited;
-    if (then != null) {
-      Await.until("an assignment that matches " + then, PATIENCE, () -> wasTold(then));
+  void awaitAssignment() throws InterruptedException {
+    Assignment recorded = awaited;
+    if (recorded != null) {
+      Await.until("an assignment that matches " + recorded, TIMEOUT, () -> hasReceived(recorded));
       awaited = null;
     }
   }
 
-  private boolean wasTold(Assignment then) {
-    for (int i = ordersRead; i < told.size(); i++) {
-      if (told.get(i).hasAssignment() && fits(then, told.get(i).getAssignment())) {
-        ordersRead = i;
+  private boolean hasReceived(Assignment recorded) {
+    for (int i = assignmentIndex; i < received.size(); i++) {
+      if (received.get(i).hasAssignment() && matches(recorded, received.get(i).getAssignment())) {
+        assignmentIndex = i;
         return true;
       }
     }
@@ -154,85 +154,85 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   // ------------------------------------------------------------------ comparing the fields that
   // old agents read
 
-  private boolean fits(CoordinatorMessage then, CoordinatorMessage now) {
-    if (then.getMessageCase() != now.getMessageCase()) {
+  private boolean matches(CoordinatorMessage recorded, CoordinatorMessage current) {
+    if (recorded.getMessageCase() != current.getMessageCase()) {
       return false;
     }
-    return switch (then.getMessageCase()) {
-      case WELCOME -> fits(then.getWelcome(), now.getWelcome());
-      case COMPLETE_SET -> fits(then.getCompleteSet(), now.getCompleteSet());
-      case JOIN_ANSWER -> fits(then.getJoinAnswer(), now.getJoinAnswer());
-      case ACK -> fits(then.getAck(), now.getAck());
-      case SESSION_GONE -> then.getSessionGone().getCause() == now.getSessionGone().getCause();
+    return switch (recorded.getMessageCase()) {
+      case WELCOME -> matches(recorded.getWelcome(), current.getWelcome());
+      case COMPLETE_SET -> matches(recorded.getCompleteSet(), current.getCompleteSet());
+      case JOIN_ANSWER -> matches(recorded.getJoinAnswer(), current.getJoinAnswer());
+      case ACK -> matches(recorded.getAck(), current.getAck());
+      case SESSION_GONE -> recorded.getSessionGone().getCause() == current.getSessionGone().getCause();
       default ->
-          throw new IllegalArgumentException("unexpected message type: " + then.getMessageCase());
+          throw new IllegalArgumentException("unexpected message type: " + recorded.getMessageCase());
     };
   }
 
-  private boolean fits(Welcome then, Welcome now) {
-    return then.getProtocol() == now.getProtocol()
-        && then.getDriftPermille() == now.getDriftPermille()
-        && then.getDefaultTtlMillis() == now.getDefaultTtlMillis()
-        && numbers.fits(then.getSession(), now.getSession());
+  private boolean matches(Welcome recorded, Welcome current) {
+    return recorded.getProtocol() == current.getProtocol()
+        && recorded.getDriftPermille() == current.getDriftPermille()
+        && recorded.getDefaultTtlMillis() == current.getDefaultTtlMillis()
+        && numbers.matches(recorded.getSession(), current.getSession());
   }
 
-  private boolean fits(CompleteSet then, CompleteSet now) {
-    return then.getAssignmentsCount() == 0
-        && now.getAssignmentsCount() == 0
-        && numbers.fits(then.getSession(), now.getSession());
+  private boolean matches(CompleteSet recorded, CompleteSet current) {
+    return recorded.getAssignmentsCount() == 0
+        && current.getAssignmentsCount() == 0
+        && numbers.matches(recorded.getSession(), current.getSession());
   }
 
-  private boolean fits(JoinAnswer then, JoinAnswer now) {
-    return then.getJoinId() == now.getJoinId()
-        && then.getGroup().equals(now.getGroup())
-        && then.hasJoined() == now.hasJoined()
-        && fits(then.getJoined(), now.getJoined())
-        && then.getRefused().getCode() == now.getRefused().getCode()
-        && then.getRefused().getField().equals(now.getRefused().getField());
+  private boolean matches(JoinAnswer recorded, JoinAnswer current) {
+    return recorded.getJoinId() == current.getJoinId()
+        && recorded.getGroup().equals(current.getGroup())
+        && recorded.hasJoined() == current.hasJoined()
+        && matches(recorded.getJoined(), current.getJoined())
+        && recorded.getRefused().getCode() == current.getRefused().getCode()
+        && recorded.getRefused().getField().equals(current.getRefused().getField());
   }
 
-  private boolean fits(Ack then, Ack now) {
+  private boolean matches(Ack recorded, Ack current) {
     boolean same =
-        then.getNumber() == now.getNumber() && then.getCoveredCount() == now.getCoveredCount();
-    for (int i = 0; same && i < then.getCoveredCount(); i++) {
-      same = fits(then.getCovered(i), now.getCovered(i));
+        recorded.getNumber() == current.getNumber() && recorded.getCoveredCount() == current.getCoveredCount();
+    for (int i = 0; same && i < recorded.getCoveredCount(); i++) {
+      same = matches(recorded.getCovered(i), current.getCovered(i));
     }
     return same;
   }
 
-  private boolean fits(Coverage then, Coverage now) {
-    return then.getGroup().equals(now.getGroup())
-        && then.getTtlMillis() == now.getTtlMillis()
-        && numbers.fits(then.getJoinRevision(), now.getJoinRevision());
+  private boolean matches(Coverage recorded, Coverage current) {
+    return recorded.getGroup().equals(current.getGroup())
+        && recorded.getTtlMillis() == current.getTtlMillis()
+        && numbers.matches(recorded.getJoinRevision(), current.getJoinRevision());
   }
 
-  private boolean fits(Assignment then, Assignment now) {
+  private boolean matches(Assignment recorded, Assignment current) {
     boolean same =
-        then.getGroup().equals(now.getGroup())
-            && then.getTtlMillis() == now.getTtlMillis()
-            && then.getPromoteMillis() == now.getPromoteMillis()
-            && then.getDemoteMillis() == now.getDemoteMillis()
-            && then.getMembershipEnded() == now.getMembershipEnded()
-            && then.getEndedCause() == now.getEndedCause()
-            && then.getLeasesCount() == now.getLeasesCount();
-    for (int i = 0; same && i < then.getLeasesCount(); i++) {
-      same = fits(then.getLeases(i), now.getLeases(i));
+        recorded.getGroup().equals(current.getGroup())
+            && recorded.getTtlMillis() == current.getTtlMillis()
+            && recorded.getPromoteMillis() == current.getPromoteMillis()
+            && recorded.getDemoteMillis() == current.getDemoteMillis()
+            && recorded.getMembershipEnded() == current.getMembershipEnded()
+            && recorded.getEndedCause() == current.getEndedCause()
+            && recorded.getLeasesCount() == current.getLeasesCount();
+    for (int i = 0; same && i < recorded.getLeasesCount(); i++) {
+      same = matches(recorded.getLeases(i), current.getLeases(i));
     }
-    return same && numbers.fits(then.getJoinRevision(), now.getJoinRevision());
+    return same && numbers.matches(recorded.getJoinRevision(), current.getJoinRevision());
   }
 
-  private boolean fits(Order then, Order now) {
-    return then.getSlot() == now.getSlot()
-        && then.getRevokeCause() == now.getRevokeCause()
-        && (then.getRevokedAtRevision() == 0) == (now.getRevokedAtRevision() == 0)
-        && numbers.fits(then.getEpoch(), now.getEpoch());
+  private boolean matches(Order recorded, Order current) {
+    return recorded.getSlot() == current.getSlot()
+        && recorded.getRevokeCause() == current.getRevokeCause()
+        && (recorded.getRevokedAtRevision() == 0) == (current.getRevokedAtRevision() == 0)
+        && numbers.matches(recorded.getEpoch(), current.getEpoch());
   }
 
   // ------------------------------------------------------------------ stream callbacks
 
   @Override
   public void onNext(CoordinatorMessage message) {
-    told.add(message);
+    received.add(message);
   }
 
   @Override

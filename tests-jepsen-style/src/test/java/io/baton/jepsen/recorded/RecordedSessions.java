@@ -25,9 +25,9 @@ final class RecordedSessions {
   /**
    * A CLI command that an operator ran.
    *
-   * @param takesAgents whether the command returns only after agents have responded
+   * @param waitsForAgents whether the command returns only after agents have responded
    */
-  record OperatorLine(List<String> words, boolean takesAgents) implements Line {}
+  record OperatorLine(List<String> words, boolean waitsForAgents) implements Line {}
 
   static List<Line> read(Path file) throws IOException {
     return Files.readAllLines(file).stream()

@@ -30,14 +30,14 @@ final class RecordedSessionsIT {
   private final Renumbering numbers = new Renumbering();
 
   @Test
-  void twoAgentsFromBeforeThereWerePoliciesAreServedAsTheyWere()
+  void twoAgentsThatPredateFailoverPoliciesGetTheRecordedResponses()
       throws IOException, InterruptedException {
     replay("sessions-1.txt", FeatureLevel.FIRST);
   }
 
   @ParameterizedTest(name = "at feature level {0}")
   @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.LATEST})
-  void agentsOfTheSecondReleaseAreServedAsTheyWere(int level)
+  void agentsOfTheSecondReleaseGetTheRecordedResponses(int level)
       throws IOException, InterruptedException {
     replay("sessions-2.txt", level);
   }
@@ -46,20 +46,20 @@ final class RecordedSessionsIT {
     try (TimelessCoordinator coordinator = new TimelessCoordinator(level)) {
       List<CompletableFuture<CommandLine>> commands = new ArrayList<>();
       for (RecordedSessions.Line line : RecordedSessions.read(RECORDED.resolve(file))) {
-        if (line instanceof RecordedSessions.FromAgent said) {
-          stream(coordinator, said.stream()).say(said.message());
-        } else if (line instanceof RecordedSessions.FromCoordinator told) {
-          stream(coordinator, told.stream()).expect(told.message());
+        if (line instanceof RecordedSessions.FromAgent sent) {
+          stream(coordinator, sent.stream()).send(sent.message());
+        } else if (line instanceof RecordedSessions.FromCoordinator received) {
+          stream(coordinator, received.stream()).expect(received.message());
         } else if (line instanceof RecordedSessions.OperatorLine operator) {
           CompletableFuture<CommandLine> command = baton(coordinator, operator.words());
-          if (!operator.takesAgents()) {
+          if (!operator.waitsForAgents()) {
             assertSucceeds(command);
           }
           commands.add(command);
         }
       }
       for (AgentReplay each : streams.values()) {
-        each.awaitOrders();
+        each.awaitAssignment();
       }
       commands.forEach(RecordedSessionsIT::assertSucceeds);
     }
@@ -82,7 +82,7 @@ final class RecordedSessionsIT {
   private static void assertSucceeds(CompletableFuture<CommandLine> command) {
     assertThat(command.join())
         .extracting(CommandLine::status)
-        .as(command.join().said())
+        .as(command.join().output())
         .isEqualTo(0);
   }
 }

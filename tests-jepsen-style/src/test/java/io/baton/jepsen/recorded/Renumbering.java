@@ -8,26 +8,26 @@ import java.util.Map;
  * are revisions, which differ from run to run.
  */
 final class Renumbering {
-  private final Map<Long, Long> now = new HashMap<>();
+  private final Map<Long, Long> currentByRecorded = new HashMap<>();
 
   /**
    * Returns whether a current number corresponds to a recorded one. The first call for a recorded
    * number defines its mapping. Zero corresponds only to zero.
    */
-  boolean fits(long then, long present) {
-    if (then == 0 || present == 0) {
-      return then == present;
+  boolean matches(long recorded, long current) {
+    if (recorded == 0 || current == 0) {
+      return recorded == current;
     }
-    return now.computeIfAbsent(then, t -> present) == present;
+    return currentByRecorded.computeIfAbsent(recorded, t -> current) == current;
   }
 
   /** Returns the current number that corresponds to a recorded one. */
-  long of(long then) {
-    Long present = then == 0 ? Long.valueOf(0) : now.get(then);
-    if (present == null) {
+  long toCurrent(long recorded) {
+    Long current = recorded == 0 ? Long.valueOf(0) : currentByRecorded.get(recorded);
+    if (current == null) {
       throw new IllegalStateException(
-          "no current number corresponds to the recorded number " + then);
+          "no current number corresponds to the recorded number " + recorded);
     }
-    return present;
+    return current;
   }
 }

@@ -6,19 +6,19 @@ import org.junit.jupiter.api.Test;
 
 final class CheckSummaryTest {
   @Test
-  void oneThatLookedOftenEnoughAndFoundNothingHasPassed() {
-    assertThat(CheckSummary.judged("watch", "events", 3, 3, 0).verdict()).isEqualTo(Verdict.PASSED);
+  void passesWithEnoughObservationsAndNoViolations() {
+    assertThat(CheckSummary.of("watch", "events", 3, 3, 0).verdict()).isEqualTo(Verdict.PASSED);
   }
 
   @Test
-  void oneThatFoundSomethingHasFailed() {
-    assertThat(CheckSummary.judged("watch", "events", 300, 3, 1).verdict())
+  void failsWithAViolation() {
+    assertThat(CheckSummary.of("watch", "events", 300, 3, 1).verdict())
         .isEqualTo(Verdict.FAILED);
   }
 
   @Test
-  void oneThatLookedTooSeldomHasFailed() {
-    assertThat(CheckSummary.judged("watch", "events", 2, 3, 0).verdict()).isEqualTo(Verdict.FAILED);
-    assertThat(CheckSummary.judged("watch", "events", 0, 0, 0).verdict()).isEqualTo(Verdict.FAILED);
+  void failsWithTooFewObservations() {
+    assertThat(CheckSummary.of("watch", "events", 2, 3, 0).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(CheckSummary.of("watch", "events", 0, 0, 0).verdict()).isEqualTo(Verdict.FAILED);
   }
 }

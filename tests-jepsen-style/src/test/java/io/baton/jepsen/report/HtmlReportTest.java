@@ -15,7 +15,7 @@ final class HtmlReportTest {
       Pattern.compile("<script type=\"application/json\" id=\"data\">(.*?)</script>");
 
   @Test
-  void thePageCarriesTheRun() {
+  void embedsTheDataOfTheRun() {
     Map<?, ?> data =
         dataOf(
             new Timeline(
@@ -85,7 +85,7 @@ final class HtmlReportTest {
   }
 
   @Test
-  void thePageNeedsNothingBesideItself() {
+  void thePageIsSelfContained() {
     assertThat(HtmlReport.render(SampleRun.of(2, 1)))
         .contains("default-src 'none'")
         .doesNotContain("://")
@@ -96,7 +96,7 @@ final class HtmlReportTest {
   }
 
   @Test
-  void everyKindOfBarHasAColorByDayAndByNight() {
+  void everyBarKindHasAColorInTheLightAndDarkThemes() {
     String page = HtmlReport.render(SampleRun.of(1, 1));
     for (BarKind kind : BarKind.values()) {
       assertThat(page.split("--" + kind + ": #", -1)).as(kind.name()).hasSize(3);

@@ -34,13 +34,13 @@ final class SampleRun {
 
   static Timeline of(int minutes, long seed) {
     SampleRun run = new SampleRun(minutes, seed);
-    run.faults();
-    run.coordinators();
+    run.addFaults();
+    run.addCoordinators();
     for (int group = 1; group <= 4; group++) {
-      run.agents(group);
+      run.addAgents(group);
     }
-    run.availability();
-    run.violations(minutes);
+    run.addAvailability();
+    run.addViolations(minutes);
     long acks = minutes * 60L * 1711;
     return new Timeline(
         minutes + " minutes of faults, seed " + seed,
@@ -82,29 +82,29 @@ final class SampleRun {
         run.marks);
   }
 
-  private void faults() {
+  private void addFaults() {
     long at = 8 * SECOND;
     while (at < end - 15 * SECOND) {
       String fault = FAULTS.get(random.nextInt(FAULTS.size()));
-      long until = at + between(500, 9000);
+      long until = at + randomNanos(500, 9000);
       bands.add(new FaultBand(fault, "n" + (1 + random.nextInt(3)), at, until));
       if (random.nextInt(4) == 0) {
         bands.add(
             new FaultBand(
                 "pause", "a-" + (1 + random.nextInt(4)) + ".1", at + SECOND, until + SECOND));
       }
-      at = until + between(2000, 9000);
+      at = until + randomNanos(2000, 9000);
     }
   }
 
-  private void coordinators() {
+  private void addCoordinators() {
     List<List<Bar>> bars = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     long at = SECOND;
     int term = 1;
     bars.forEach(b -> b.add(new Bar(0, end, BarKind.RUNNING, "", "pid 4711")));
     while (at < end) {
       int leader = random.nextInt(3);
-      long until = Math.min(end, at + between(4000, 30_000));
+      long until = Math.min(end, at + randomNanos(4000, 30_000));
       bars.get(leader).add(new Bar(at, until, BarKind.LEADER, "term " + term++, "elected by 2"));
       if (random.nextInt(3) == 0 && until + 3 * SECOND < end) {
         BarKind kind = random.nextBoolean() ? BarKind.DOWN : BarKind.FROZEN;
@@ -113,21 +113,21 @@ final class SampleRun {
                 new Bar(
                     until, until + 3 * SECOND, kind, kind == BarKind.DOWN ? "kill -9" : "", ""));
       }
-      at = until + between(600, 1900);
+      at = until + randomNanos(600, 1900);
     }
     for (int i = 0; i < 3; i++) {
       lanes.add(new Lane("n" + (i + 1), "coordinators", bars.get(i)));
     }
   }
 
-  private void agents(int group) {
+  private void addAgents(int group) {
     List<List<Bar>> bars = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     bars.forEach(b -> b.add(new Bar(SECOND, end, BarKind.WAITING, "", "")));
     long at = 2 * SECOND;
     int epoch = 1000 + group;
     while (at < end) {
       int holder = random.nextInt(3);
-      long until = Math.min(end, at + between(1000, 12_000));
+      long until = Math.min(end, at + randomNanos(1000, 12_000));
       List<Bar> lane = bars.get(holder);
       lane.add(new Bar(at, at + 40_000_000, BarKind.CHANGING, "", "onActive"));
       epoch += 1 + random.nextInt(9);
@@ -141,29 +141,29 @@ final class SampleRun {
       if (random.nextInt(12) == 0) {
         lane.add(new Bar(until, Math.min(end, until + 2 * SECOND), BarKind.DOWN, "killed", ""));
       }
-      at = until + between(50, 3000);
+      at = until + randomNanos(50, 3000);
     }
     for (int i = 0; i < 3; i++) {
       lanes.add(new Lane("a-" + group + "." + (i + 1), "agents of g-" + group, bars.get(i)));
     }
   }
 
-  private void availability() {
-    for (String what : List.of("writes", "reads")) {
+  private void addAvailability() {
+    for (String operation : List.of("writes", "reads")) {
       List<Bar> bars = new ArrayList<>();
       long at = 0;
       while (at < end) {
-        long until = Math.min(end, at + between(5000, 30_000));
-        long back = Math.min(end, until + between(100, 2500));
+        long until = Math.min(end, at + randomNanos(5000, 30_000));
+        long back = Math.min(end, until + randomNanos(100, 2500));
         bars.add(new Bar(at, until, BarKind.AVAILABLE, "", "1,711 per second"));
         bars.add(new Bar(until, back, BarKind.UNAVAILABLE, (back - until) / 1_000_000 + " ms", ""));
         at = back;
       }
-      lanes.add(new Lane(what, "availability", bars));
+      lanes.add(new Lane(operation, "availability", bars));
     }
   }
 
-  private void violations(int minutes) {
+  private void addViolations(int minutes) {
     if (minutes > 1) {
       marks.add(
           new ViolationMark(
@@ -177,7 +177,7 @@ final class SampleRun {
     }
   }
 
-  private long between(int fromMillis, int untilMillis) {
+  private long randomNanos(int fromMillis, int untilMillis) {
     return random.nextInt(fromMillis, untilMillis) * 1_000_000L;
   }
 

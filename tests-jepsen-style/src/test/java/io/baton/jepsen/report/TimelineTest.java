@@ -21,24 +21,24 @@ final class TimelineTest {
   }
 
   @Test
-  void aMarkFailsTheRunWhateverTheChecksSay() {
+  void aViolationMarkFailsTheRunEvenIfAllChecksPassed() {
     assertThat(verdict(List.of(PASSED), List.of(new ViolationMark("a", "", 1, 1))))
         .isEqualTo(Verdict.FAILED);
   }
 
   @Test
-  void oneCheckThatLookedIsEnoughToPass() {
+  void passesIfOneCheckPassedAndTheOthersWereSkipped() {
     assertThat(verdict(List.of(PASSED, SKIPPED), List.of())).isEqualTo(Verdict.PASSED);
   }
 
   @Test
-  void aRunThatJudgedNothingHasNotPassed() {
+  void aRunWithoutAnExecutedCheckIsSkipped() {
     assertThat(verdict(List.of(), List.of())).isEqualTo(Verdict.SKIPPED);
     assertThat(verdict(List.of(SKIPPED), List.of())).isEqualTo(Verdict.SKIPPED);
   }
 
   @Test
-  void nothingEndsBeforeItBegins() {
+  void rejectsAnIntervalThatEndsBeforeItBegins() {
     assertThatThrownBy(() -> new Bar(2, 1, BarKind.DOWN, "", ""))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new FaultBand("f", "", 2, 1))

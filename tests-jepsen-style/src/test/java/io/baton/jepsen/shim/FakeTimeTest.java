@@ -8,13 +8,13 @@ final class FakeTimeTest {
   private final FakeTime time = new FakeTime();
 
   @Test
-  void beforeAnyChangeItIsTheTruth() {
+  void equalsRealTimeBeforeAnyChange() {
     assertThat(time.last().fakeAt(1_234)).isEqualTo(1_234);
     assertThat(time.realAt(1_234)).isEqualTo(1_234);
   }
 
   @Test
-  void aChangeOfRateHasNoStep() {
+  void staysContinuousWhenTheRateChanges() {
     time.change(1_000, 1.5, 0);
     assertThat(time.last().fakeAt(1_000)).isEqualTo(1_000);
     assertThat(time.last().fakeAt(1_100)).isEqualTo(1_150);
@@ -24,7 +24,7 @@ final class FakeTimeTest {
   }
 
   @Test
-  void whatWasSeenIsDatedByThePieceOfItsTime() {
+  void convertsToRealTimeWithTheRateThatWasInEffect() {
     time.change(1_000, 1.5, 0);
     time.change(1_100, 0.5, 0);
     assertThat(time.realAt(900)).isEqualTo(900);
@@ -33,7 +33,7 @@ final class FakeTimeTest {
   }
 
   @Test
-  void whatAStepLeftOutIsDatedToTheStep() {
+  void mapsASkippedTimeToTheMomentOfTheStep() {
     time.change(1_000, 1, 500);
     assertThat(time.last().fakeAt(1_000)).isEqualTo(1_500);
     assertThat(time.realAt(1_200)).isEqualTo(1_000);
@@ -41,7 +41,7 @@ final class FakeTimeTest {
   }
 
   @Test
-  void whatWasSeenTwiceIsDatedToTheLaterTime() {
+  void mapsARepeatedTimeToItsLaterOccurrence() {
     time.change(1_000, 1, -300);
     assertThat(time.last().fakeAt(1_000)).isEqualTo(700);
     assertThat(time.realAt(800)).isEqualTo(1_100);

@@ -39,7 +39,7 @@ final class ShimTest {
    */
   private static final long UPTIME_TOLERANCE = 30 * MILLI;
 
-  @TempDir private static Path built;
+  @TempDir private static Path buildDirectory;
   private static Shim shim = new Shim(Path.of("none"));
 
   @TempDir private Path directory;
@@ -50,7 +50,7 @@ final class ShimTest {
   @BeforeAll
   static void build() {
     try {
-      shim = Shim.build(built);
+      shim = Shim.build(buildDirectory);
     } catch (ShimUnavailableException e) {
       abort("the shim is unavailable: " + e.getMessage());
     }
@@ -71,7 +71,7 @@ final class ShimTest {
   // ------------------------------------------------------------------ clocks
 
   @Test
-  void withoutFaultsTimeIsTrue() {
+  void reportsRealTimeWithoutFaults() {
     ShimmedProcess.Clocks first = process.clocks();
     assertThat(first.after()).isBetween(System.nanoTime() - 20 * SECOND, System.nanoTime());
     assertThat(control.processNanos()).isBetween(first.after(), System.nanoTime());
@@ -104,21 +104,21 @@ final class ShimTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"park", "object", "sleep", "select", "timer"})
-  void waitsEndByTheFakedClock(String way) {
+  void timedWaitsFollowTheFakedClock(String waitMethod) {
     control.rate(3);
     // This takes one second at the faked rate, and would take three at the real rate.
-    assertThat(process.await(way, 3_000)).isBetween(990 * MILLI, 2_950 * MILLI);
+    assertThat(process.await(waitMethod, 3_000)).isBetween(990 * MILLI, 2_950 * MILLI);
     control.rate(0.5);
-    assertThat(process.await(way, 300)).isGreaterThan(590 * MILLI);
+    assertThat(process.await(waitMethod, 300)).isGreaterThan(590 * MILLI);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"park", "select"})
-  void aWaitUnderWayFollowsTheClock(String way) {
+  void aWaitInProgressFollowsARateChange(String waitMethod) {
     control.rate(0.3);
     process.clocks();
     long waits = control.counters().waits();
-    CompletableFuture<String> waited = process.askLater("wait", way, "6000");
+    CompletableFuture<String> waited = process.requestAsync("wait", waitMethod, "6000");
     await().until(() -> control.counters().waits() > waits + 3);
     control.rate(3);
     // At the old rate it would take 20 s.
@@ -127,17 +127,17 @@ final class ShimTest {
 
   @Test
   void timeNeverGoesBackWhenTheRateChanges() {
-    process.ask("watch");
+    process.request("watch");
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 20_000; i++) {
       control.rate(random.nextDouble(0.3, 3));
     }
-    assertThat(process.ask("backwards")).isEqualTo("0");
+    assertThat(process.request("backwards")).isEqualTo("0");
   }
 
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 1.5})
-  void aSkewedRateIsNoSuspension(double rate) {
+  void aSkewedRateDoesNotLookLikeASuspension(double rate) {
     process.clocks();
     control.rate(rate);
     ShimmedProcess.Clocks first = process.clocks();
@@ -153,32 +153,32 @@ final class ShimTest {
   @Test
   void aSuspensionIsSeenInUptimeOnly() {
     ShimmedProcess.Clocks first = process.clocks();
-    control.suspended(Duration.ofMinutes(1));
+    control.addSuspendedTime(Duration.ofMinutes(1));
     ShimmedProcess.Clocks last = process.clocks();
     assertThat(last.boot() - first.boot()).isBetween(60 * SECOND, 90 * SECOND);
     assertThat(last.after() - first.after()).isLessThan(30 * SECOND);
   }
 
   @Test
-  void aLeapIsSeenInBoth() {
+  void aLeapAdvancesBootTimeAndMonotonicTime() {
     ShimmedProcess.Clocks first = process.clocks();
-    control.leap(Duration.ofMinutes(1));
+    control.stepForward(Duration.ofMinutes(1));
     ShimmedProcess.Clocks last = process.clocks();
     assertThat(last.boot() - first.boot()).isBetween(60 * SECOND - UPTIME_TOLERANCE, 90 * SECOND);
     assertThat(last.after() - first.after()).isBetween(60 * SECOND, 90 * SECOND);
   }
 
   @Test
-  void whatWasSleptIsMissingInMonotonicTime() {
+  void timeSpentAsleepIsSubtractedFromMonotonicTime() {
     ShimmedProcess.Clocks first = process.clocks();
-    control.slept(Duration.ofMinutes(1));
+    control.convertStopToSuspend(Duration.ofMinutes(1));
     ShimmedProcess.Clocks last = process.clocks();
     assertThat(last.after() - first.after()).isBetween(-60 * SECOND, -30 * SECOND);
     assertThat(last.boot() - first.boot()).isBetween(-UPTIME_TOLERANCE, 30 * SECOND);
   }
 
   @Test
-  void theWallClockStepsAlone() {
+  void aWallClockStepLeavesMonotonicTimeUnchanged() {
     ShimmedProcess.Clocks first = process.clocks();
     control.wallOffset(Duration.ofHours(-3));
     ShimmedProcess.Clocks last = process.clocks();
@@ -188,7 +188,7 @@ final class ShimTest {
   }
 
   @Test
-  void whatTheProcessNotedCanBeDated() {
+  void convertsATimestampOfTheProcessToRealTime() {
     control.rate(1.5);
     process.await("sleep", 300);
     control.rate(0.5);
@@ -198,8 +198,8 @@ final class ShimTest {
   }
 
   @Test
-  void clocksGoOnInTheNextLifeOfTheProcess() throws Exception {
-    control.leap(Duration.ofMinutes(5));
+  void clocksContinueAfterAProcessRestart() throws Exception {
+    control.stepForward(Duration.ofMinutes(5));
     long first = process.clocks().after();
     process.close();
     try (ShimmedProcess next = new ShimmedProcess(control.environment())) {
@@ -209,10 +209,10 @@ final class ShimTest {
   }
 
   @Test
-  void refusesRatesThatItCannotKeep() {
+  void rejectsUnsupportedRatesAndNegativeDurations() {
     assertThatThrownBy(() -> control.rate(0.2)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> control.rate(Double.NaN)).isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> control.suspended(Duration.ofSeconds(-1)))
+    assertThatThrownBy(() -> control.addSuspendedTime(Duration.ofSeconds(-1)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -229,14 +229,14 @@ final class ShimTest {
   @Test
   void aFailedFsyncIsAnIoException() {
     control.failFsyncs(1);
-    assertThat(process.ask("force", outside())).isEqualTo("done");
-    assertThat(process.ask("force", file("a"))).startsWith("IOException: Input/output error");
-    assertThat(process.ask("force", file("a"))).isEqualTo("done");
+    assertThat(process.request("force", outside())).isEqualTo("done");
+    assertThat(process.request("force", file("a"))).startsWith("IOException: Input/output error");
+    assertThat(process.request("force", file("a"))).isEqualTo("done");
     control.failFsyncs(ShimControl.ALWAYS);
-    assertThat(process.ask("force", file("a"))).startsWith("IOException");
-    assertThat(process.ask("force", file("b"))).startsWith("IOException");
+    assertThat(process.request("force", file("a"))).startsWith("IOException");
+    assertThat(process.request("force", file("b"))).startsWith("IOException");
     control.reset();
-    assertThat(process.ask("force", file("a"))).isEqualTo("done");
+    assertThat(process.request("force", file("a"))).isEqualTo("done");
     assertThat(control.counters().fsyncs()).isEqualTo(5);
     assertThat(control.counters().fsyncsFailed()).isEqualTo(3);
   }
@@ -244,37 +244,37 @@ final class ShimTest {
   @Test
   void aFullDiskIsAnIoException() {
     control.failWrites(DiskError.ENOSPC, ShimControl.ALWAYS);
-    assertThat(process.ask("write", file("a"), "10"))
+    assertThat(process.request("write", file("a"), "10"))
         .startsWith("IOException: No space left on device");
-    assertThat(process.ask("write", outside(), "10")).isEqualTo("10");
+    assertThat(process.request("write", outside(), "10")).isEqualTo("10");
     control.failWrites(DiskError.EIO, 1);
-    assertThat(process.ask("write", file("a"), "10")).startsWith("IOException: Input/output error");
-    assertThat(process.ask("write", file("a"), "10")).isEqualTo("10");
+    assertThat(process.request("write", file("a"), "10")).startsWith("IOException: Input/output error");
+    assertThat(process.request("write", file("a"), "10")).isEqualTo("10");
     assertThat(control.counters().writesFailed()).isEqualTo(2);
   }
 
   @Test
   void writesAreCutShort() {
     control.shortWrites(7);
-    assertThat(process.ask("write", file("a"), "10")).isEqualTo("7");
-    assertThat(process.ask("write", outside(), "10")).isEqualTo("10");
+    assertThat(process.request("write", file("a"), "10")).isEqualTo("7");
+    assertThat(process.request("write", outside(), "10")).isEqualTo("10");
     assertThat(control.counters().writesCut()).isEqualTo(1);
   }
 
   @Test
-  void fsyncsWaitAsLongAsTheyAreTold() {
+  void delaysFsyncsByTheConfiguredTime() {
     control.fsyncDelay(Duration.ofMillis(400));
     long begin = System.nanoTime();
-    assertThat(process.ask("force", file("a"))).isEqualTo("done");
+    assertThat(process.request("force", file("a"))).isEqualTo("done");
     assertThat(System.nanoTime() - begin).isGreaterThan(400 * MILLI);
-    assertThat(process.ask("force", outside())).isEqualTo("done");
+    assertThat(process.request("force", outside())).isEqualTo("done");
     assertThat(control.counters().fsyncsDelayed()).isEqualTo(1);
   }
 
   @Test
   void anFsyncThatHangsCanBeReleased() {
     control.fsyncDelay(Duration.ofHours(1));
-    CompletableFuture<String> forced = process.askLater("force", file("a"));
+    CompletableFuture<String> forced = process.requestAsync("force", file("a"));
     await().until(() -> control.counters().fsyncsDelayed() == 1);
     assertThat(forced).isNotDone();
     control.reset();
@@ -282,14 +282,14 @@ final class ShimTest {
   }
 
   @Test
-  void freeSpaceIsWhatItIsToldToBe() {
-    String truth = process.ask("free", file(""));
+  void reportsTheConfiguredFreeSpace() {
+    String realFreeSpace = process.request("free", file(""));
     control.freeSpace(1 << 20);
-    assertThat(process.ask("free", file(""))).isEqualTo(Integer.toString(1 << 20));
-    assertThat(Long.parseLong(process.ask("free", directory.toString()))).isNotEqualTo(1 << 20);
+    assertThat(process.request("free", file(""))).isEqualTo(Integer.toString(1 << 20));
+    assertThat(Long.parseLong(process.request("free", directory.toString()))).isNotEqualTo(1 << 20);
     assertThat(control.counters().spaceAnswers()).isEqualTo(1);
-    control.trueFreeSpace();
-    assertThat(process.ask("free", file(""))).hasSize(truth.length());
+    control.resetFreeSpace();
+    assertThat(process.request("free", file(""))).hasSize(realFreeSpace.length());
   }
 
   // ------------------------------------------------------------------ loading
@@ -299,18 +299,18 @@ final class ShimTest {
     try (ShimmedProcess plain =
         new ShimmedProcess(Map.of("LD_PRELOAD", shim.library().toString()))) {
       assertThat(plain.clocks().after()).isLessThan(System.nanoTime());
-      assertThat(plain.ask("force", file("a"))).isEqualTo("done");
+      assertThat(plain.request("force", file("a"))).isEqualTo("done");
       assertThat(plain.await("park", 50)).isGreaterThan(49 * MILLI);
     }
   }
 
   @Test
-  void aProcessDoesNotStartWithAWrongControlFile() throws Exception {
+  void aProcessDoesNotStartWithAnInvalidControlFile() throws Exception {
     Path wrong = Files.writeString(directory.resolve("wrong"), "x".repeat(4096));
     Map<String, String> environment =
         Map.of("LD_PRELOAD", shim.library().toString(), "BATON_SHIM", wrong.toString());
     try (ShimmedProcess refused = new ShimmedProcess(environment)) {
-      assertThat(refused.awaitEnd()).isEqualTo(127);
+      assertThat(refused.awaitExit()).isEqualTo(127);
     }
   }
 }

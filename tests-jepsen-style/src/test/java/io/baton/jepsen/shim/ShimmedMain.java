@@ -33,12 +33,12 @@ final class ShimmedMain {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
-      System.out.println(main.answer(line.split(" ", -1)));
+      System.out.println(main.execute(line.split(" ", -1)));
       System.out.flush();
     }
   }
 
-  private String answer(String[] words) throws Exception {
+  private String execute(String[] words) throws Exception {
     return switch (words[0]) {
       case "clocks" -> clocks();
       case "wait" -> await(words[1], Long.parseLong(words[2]));
@@ -70,9 +70,9 @@ final class ShimmedMain {
    * Waits with the named Java mechanism, and returns the elapsed nanoseconds by this process's own
    * clock.
    */
-  private static String await(String way, long millis) throws Exception {
+  private static String await(String waitMethod, long millis) throws Exception {
     long begin = System.nanoTime();
-    switch (way) {
+    switch (waitMethod) {
       case "park" -> park(begin + millis * 1_000_000L);
       case "object" -> waitOn(new Object(), begin + millis * 1_000_000L);
       case "sleep" -> Thread.sleep(millis);
@@ -86,7 +86,7 @@ final class ShimmedMain {
         timer.schedule(() -> {}, millis, TimeUnit.MILLISECONDS).get();
         timer.shutdown();
       }
-      default -> throw new IllegalArgumentException(way);
+      default -> throw new IllegalArgumentException(waitMethod);
     }
     return Long.toString(System.nanoTime() - begin);
   }
@@ -97,10 +97,10 @@ final class ShimmedMain {
     }
   }
 
-  private static void waitOn(Object nobodyNotifies, long deadline) throws InterruptedException {
-    synchronized (nobodyNotifies) {
+  private static void waitOn(Object monitor, long deadline) throws InterruptedException {
+    synchronized (monitor) {
       for (long now = System.nanoTime(); now < deadline; now = System.nanoTime()) {
-        nobodyNotifies.wait((deadline - now) / 1_000_000L + 1);
+        monitor.wait((deadline - now) / 1_000_000L + 1);
       }
     }
   }

@@ -19,7 +19,7 @@ final class ShimmedProcess implements AutoCloseable {
   record Clocks(long before, long boot, long after, long wall) {}
 
   private final Process process;
-  private final BufferedReader answers;
+  private final BufferedReader responses;
   private final BufferedWriter commands;
 
   ShimmedProcess(Map<String, String> environment) throws IOException {
@@ -35,40 +35,40 @@ final class ShimmedProcess implements AutoCloseable {
     builder.environment().putAll(environment);
     builder.redirectError(ProcessBuilder.Redirect.INHERIT);
     process = builder.start();
-    answers = process.inputReader();
+    responses = process.inputReader();
     commands = process.outputWriter();
   }
 
   /** Sends a command and waits up to 30 seconds for the response. */
-  String ask(String... words) {
-    return askLater(words).orTimeout(30, TimeUnit.SECONDS).join();
+  String request(String... words) {
+    return requestAsync(words).orTimeout(30, TimeUnit.SECONDS).join();
   }
 
   /**
    * Sends a command without blocking. The caller must not send another command until the response
    * has arrived.
    */
-  CompletableFuture<String> askLater(String... words) {
-    return CompletableFuture.supplyAsync(() -> askNow(words));
+  CompletableFuture<String> requestAsync(String... words) {
+    return CompletableFuture.supplyAsync(() -> exchange(words));
   }
 
-  private String askNow(String... words) {
+  private String exchange(String... words) {
     try {
       commands.write(String.join(" ", words));
       commands.newLine();
       commands.flush();
-      String answer = answers.readLine();
-      if (answer == null) {
+      String response = responses.readLine();
+      if (response == null) {
         throw new IllegalStateException("the process exited without responding");
       }
-      return answer;
+      return response;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   Clocks clocks() {
-    long[] nanos = Arrays.stream(ask("clocks").split(" ", -1)).mapToLong(Long::parseLong).toArray();
+    long[] nanos = Arrays.stream(request("clocks").split(" ", -1)).mapToLong(Long::parseLong).toArray();
     return new Clocks(nanos[0], nanos[1], nanos[2], nanos[3]);
   }
 
@@ -76,9 +76,9 @@ final class ShimmedProcess implements AutoCloseable {
    * Makes the process wait for the given milliseconds on its own clock, and returns the real
    * elapsed nanoseconds.
    */
-  long await(String way, int millis) {
+  long await(String waitMethod, int millis) {
     long begin = System.nanoTime();
-    ask("wait", way, Integer.toString(millis));
+    request("wait", waitMethod, Integer.toString(millis));
     return System.nanoTime() - begin;
   }
 
@@ -87,7 +87,7 @@ final class ShimmedProcess implements AutoCloseable {
   }
 
   /** Waits for the process to exit by itself, and returns its exit code. */
-  int awaitEnd() throws InterruptedException {
+  int awaitExit() throws InterruptedException {
     if (!process.waitFor(30, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the process did not exit within 30 seconds");
     }

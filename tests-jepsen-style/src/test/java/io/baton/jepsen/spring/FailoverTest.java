@@ -19,7 +19,7 @@ final class FailoverTest {
   }
 
   @Test
-  void commitOrderDecidesWhatIsSupersededWhateverTheTimestampsSay() {
+  void commitOrderDecidesWhatIsSupersededRegardlessOfTimestamps() {
     Failover failover =
         of(Step.SIGSTOP_DURING_JOB, 0, write("b", "jms", 5, 6), write("a", "job", 0, 1));
 

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 final class NemesisSelectionTest {
   @Test
-  void whatHasNothingToDoInGroupsOfAModeIsSkippedAndNamed() {
+  void skipsAndReportsANemesisThatDoesNotApplyToTheSelectedModes() {
     try (HostFaults hosts = new HostFaults(false)) {
       Set<String> names = Set.of("switchover", "revoke");
 
-      NemesisSelection shared = NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED));
-      assertThat(shared.nemeses()).extracting(Nemesis::name).containsExactly("revoke");
-      assertThat(shared.skipped()).singleElement().asString().startsWith("switchover: ");
+      NemesisSelection sharded = NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED));
+      assertThat(sharded.nemeses()).extracting(Nemesis::name).containsExactly("revoke");
+      assertThat(sharded.skipped()).singleElement().asString().startsWith("switchover: ");
 
       NemesisSelection both =
           NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED, Mode.MODE_N_ACTIVE));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class SlotBarsTest {
   @Test
   void aBarLastsFromOneChangeToTheNext() {
-    ProcessLifetime life =
+    ProcessLifetime lifetime =
         new ProcessLifetime(
             "m1",
             List.of(
@@ -29,8 +29,8 @@ final class SlotBarsTest {
             millis(50),
             List.of());
 
-    assertThat(SlotBars.of(life, life.endNanos()))
-        .extracting(SlotBars.Served::words, SlotBars.Served::fromNanos, SlotBars.Served::untilNanos)
+    assertThat(SlotBars.of(lifetime, lifetime.endNanos()))
+        .extracting(SlotBars.Interval::describe, SlotBars.Interval::fromNanos, SlotBars.Interval::untilNanos)
         .containsExactly(
             tuple("0-1", millis(10), millis(20)),
             tuple("0-1,3", millis(20), millis(30)),

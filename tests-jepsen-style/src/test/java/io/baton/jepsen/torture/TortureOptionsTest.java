@@ -20,7 +20,7 @@ final class TortureOptionsTest {
   }
 
   @Test
-  void whatIsChosenCounts() {
+  void parsesTheGivenOptions() {
     TortureOptions options =
         TortureOptions.parse(
             List.of(
@@ -42,26 +42,26 @@ final class TortureOptionsTest {
   }
 
   @Test
-  void aModeIsNamedAsInASpec() {
+  void modesHaveTheSameNamesAsInASpec() {
     TortureOptions options = TortureOptions.parse(List.of("--mode", "all-active", "--seed", "7"));
 
     assertThat(options.modes()).containsExactly(Mode.MODE_ALL_ACTIVE);
-    assertThat(options.words()).startsWith("--seed 7 --minutes 5.0 --mode all-active ");
-    assertThat(TortureOptions.parse(List.of("--mode", "every")).words()).contains("--mode every");
+    assertThat(options.toCommandLine()).startsWith("--seed 7 --minutes 5.0 --mode all-active ");
+    assertThat(TortureOptions.parse(List.of("--mode", "every")).toCommandLine()).contains("--mode every");
   }
 
   @Test
-  void whatMakesNoSenseIsRefusedByName() {
-    refused("--nemesis: unknown nemesis 'kill-nobody'", "--nemesis", "kill-nobody");
-    refused("--mode: 'some' is not one of active-passive, n-active, sharded, ", "--mode", "some");
-    refused("--workload: 'sleep'", "--workload", "sleep");
-    refused("--minutes: 'long' is not a number", "--minutes", "long");
-    refused("--minutes: 0 is out of range", "--minutes", "0");
-    refused("--seed needs a value", "--seed");
-    refused("unknown option --fast", "--fast", "yes");
+  void rejectsAnInvalidOptionAndNamesIt() {
+    assertRejected("--nemesis: unknown nemesis 'kill-nobody'", "--nemesis", "kill-nobody");
+    assertRejected("--mode: 'some' is not one of active-passive, n-active, sharded, ", "--mode", "some");
+    assertRejected("--workload: 'sleep'", "--workload", "sleep");
+    assertRejected("--minutes: 'long' is not a number", "--minutes", "long");
+    assertRejected("--minutes: 0 is out of range", "--minutes", "0");
+    assertRejected("--seed needs a value", "--seed");
+    assertRejected("unknown option --fast", "--fast", "yes");
   }
 
-  private static void refused(String message, String... arguments) {
+  private static void assertRejected(String message, String... arguments) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TortureOptions.parse(List.of(arguments)))
         .withMessageContaining(message);

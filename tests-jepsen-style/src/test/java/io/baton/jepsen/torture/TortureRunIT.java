@@ -24,10 +24,10 @@ final class TortureRunIT {
   private static final Path FOLDER = Path.of("target", "torture-it");
 
   @Test
-  void aClusterThatIsTorturedKeepsItsPromises() throws InterruptedException, IOException {
+  void aClusterKeepsItsGuaranteesUnderFaults() throws InterruptedException, IOException {
     TemporaryDirectories.delete(FOLDER);
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     TortureOptions options =
         TortureOptions.parse(
             List.of(
@@ -44,8 +44,8 @@ final class TortureRunIT {
 
     int status = TortureMain.run(options, out);
 
-    assertThat(status).as(said.toString(StandardCharsets.UTF_8)).isZero();
-    assertThat(said.toString(StandardCharsets.UTF_8)).contains("skipped: disk-full");
+    assertThat(status).as(output.toString(StandardCharsets.UTF_8)).isZero();
+    assertThat(output.toString(StandardCharsets.UTF_8)).contains("skipped: disk-full");
     assertThat(Files.readString(FOLDER.resolve("report.html"))).contains("exclusion");
     assertThat(Files.readAllLines(FOLDER.resolve("history.jsonl")))
         .anyMatch(line -> line.contains("\"fault\""))

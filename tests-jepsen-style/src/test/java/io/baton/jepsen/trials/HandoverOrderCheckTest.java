@@ -13,54 +13,54 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class HandoverOrderCheckTest {
-  private static final long LIVES = Long.MAX_VALUE;
+  private static final long STILL_RUNNING = Long.MAX_VALUE;
 
-  private static final ProcessLifetime LAST =
-      life("a", LIVES, event(ACTIVATING, 10, 3), event(PASSIVATING, 20, 3), event(PASSIVE, 25, 3));
+  private static final ProcessLifetime PREDECESSOR =
+      lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 3), event(PASSIVATING, 20, 3), event(PASSIVE, 25, 3));
 
   @Test
-  void theNextOneIsCalledWhenTheLastOneHasReturned() {
-    assertThat(broken(LAST, life("b", LIVES, event(ACTIVATING, 25, 3)))).isEmpty();
+  void acceptsAnActivationAfterThePredecessorsOnPassiveReturned() {
+    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 25, 3)))).isEmpty();
   }
 
   @Test
-  void whoIsCalledWhileTheLastOneIsStillInOnPassiveIsNoticed() {
-    assertThat(broken(LAST, life("b", LIVES, event(ACTIVATING, 24, 3))))
+  void detectsAnActivationDuringThePredecessorsOnPassive() {
+    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3))))
         .containsExactly("b was activated for slot 3 before onPassive of a had returned");
   }
 
   @Test
-  void whoIsCalledThoughTheLastOneWasNeverToldIsNoticed() {
-    ProcessLifetime untold = life("a", LIVES, event(ACTIVATING, 10, 3));
+  void detectsAnActivationIfThePredecessorWasNeverDeactivated() {
+    ProcessLifetime neverNotified = lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 3));
 
-    assertThat(broken(untold, life("b", LIVES, event(ACTIVATING, 24, 3)))).hasSize(1);
+    assertThat(violations(neverNotified, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3)))).hasSize(1);
   }
 
   @Test
-  void theDeadReturnFromNothing() {
-    ProcessLifetime dead = life("a", 20, event(ACTIVATING, 10, 3));
+  void doesNotExpectOnPassiveFromADeadProcess() {
+    ProcessLifetime dead = lifetime("a", 20, event(ACTIVATING, 10, 3));
 
-    assertThat(broken(dead, life("b", LIVES, event(ACTIVATING, 24, 3)))).isEmpty();
+    assertThat(violations(dead, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3)))).isEmpty();
   }
 
   @Test
-  void anotherSlotIsAnotherMatter() {
-    assertThat(broken(LAST, life("b", LIVES, event(ACTIVATING, 24, 4)))).isEmpty();
+  void checksSlotsIndependently() {
+    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 4)))).isEmpty();
   }
 
   @Test
-  void whatWasBeforeIsNotJudged() {
+  void ignoresActivationsUpToTheStartTime() {
     assertThat(
-            HandoverOrderCheck.brokenIn(
-                List.of(LAST, life("b", LIVES, event(ACTIVATING, 24, 3))), 24))
+            HandoverOrderCheck.violationsIn(
+                List.of(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3))), 24))
         .isEmpty();
   }
 
-  private static List<String> broken(ProcessLifetime... lives) {
-    return HandoverOrderCheck.brokenIn(List.of(lives), 0);
+  private static List<String> violations(ProcessLifetime... lifetimes) {
+    return HandoverOrderCheck.violationsIn(List.of(lifetimes), 0);
   }
 
-  private static ProcessLifetime life(String member, long endNanos, AgentEvent... events) {
+  private static ProcessLifetime lifetime(String member, long endNanos, AgentEvent... events) {
     return new ProcessLifetime(member, List.of(events), endNanos, List.of());
   }
 

@@ -16,7 +16,7 @@ final class MedianRatioTest {
   }
 
   @Test
-  void theIntervalTellsASlowdownFromNoise() {
+  void theConfidenceIntervalDistinguishesASlowdownFromNoise() {
     List<Double> baseline = noisy(10);
 
     MedianRatio same = MedianRatio.of(noisy(10), baseline);

@@ -11,12 +11,12 @@ final class DeposedLeaderCheckerTest {
       new DeposedLeaderChecker("n1", 100, 200);
 
   @Test
-  void whatWasSentBeforeTheCutMayBeConfirmedAfterIt() {
+  void aRequestSentBeforeThePartitionMayBeAcknowledgedDuringIt() {
     assertThat(violations(new AcknowledgedResponse(Kind.COMMAND, "n1", 99, 150, 1, 2))).isEmpty();
   }
 
   @Test
-  void nothingSentAfterTheCutMayBeConfirmed() {
+  void noRequestSentDuringThePartitionMayBeAcknowledgedDuringIt() {
     for (Kind kind : Kind.values()) {
       assertThat(violations(new AcknowledgedResponse(kind, "n1", 101, 150, 1, 2)))
           .singleElement()
@@ -26,13 +26,13 @@ final class DeposedLeaderCheckerTest {
   }
 
   @Test
-  void othersConfirmAndSoDoesTheOldLeaderOnceItIsBack() {
+  void otherCoordinatorsAndTheReconnectedLeaderMayAcknowledge() {
     assertThat(violations(new AcknowledgedResponse(Kind.READ, "n2", 101, 150, 1, 2))).isEmpty();
     assertThat(violations(new AcknowledgedResponse(Kind.READ, "n1", 101, 201, 1, 2))).isEmpty();
   }
 
   @Test
-  void aReadBelowWhatWasAcknowledgedIsStaleWhereverItWasMade() {
+  void aReadBelowAnAcknowledgedRevisionIsStaleOnAnyCoordinator() {
     assertThat(violations(new AcknowledgedResponse(Kind.READ, "n2", 50, 60, 8, 7)))
         .singleElement()
         .asString()
@@ -40,11 +40,11 @@ final class DeposedLeaderCheckerTest {
   }
 
   @Test
-  void aCommandHasNoFloor() {
+  void aCommandHasNoMinimumRevision() {
     assertThat(violations(new AcknowledgedResponse(Kind.COMMAND, "n2", 50, 60, 8, 7))).isEmpty();
   }
 
-  private static List<String> violations(AcknowledgedResponse answer) {
-    return CUT_FROM_100_TO_200.violations(List.of(answer));
+  private static List<String> violations(AcknowledgedResponse response) {
+    return CUT_FROM_100_TO_200.violations(List.of(response));
   }
 }

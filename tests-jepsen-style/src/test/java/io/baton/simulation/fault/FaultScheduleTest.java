@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class FaultScheduleTest {
   @Property(seed = "3", tries = 200)
-  void whatIsWrittenIsReadAgain(@ForAll("schedules") FaultSchedule schedule) {
+  void formattedScheduleParsesToAnEqualSchedule(@ForAll("schedules") FaultSchedule schedule) {
     assertThat(FaultSchedule.parse(schedule.toString())).isEqualTo(schedule);
   }
 
@@ -31,22 +31,22 @@ final class FaultScheduleTest {
   }
 
   @Test
-  void aScheduleReadsAsPeopleWouldSayIt() {
+  void parsesTimesTargetsAndAmounts() {
     FaultSchedule schedule =
         FaultSchedule.parse(
             "12.5s crash n1 for 3s; 14s switchover; 15s ttl to 1s; 16s depose times 4");
 
     assertThat(schedule.faults())
         .containsExactly(
-            new FaultSchedule.Timed(12_500, new Fault(Fault.Kind.CRASH, "n1", 3_000)),
-            new FaultSchedule.Timed(14_000, new Fault(Fault.Kind.SWITCHOVER, "", 0)),
-            new FaultSchedule.Timed(15_000, new Fault(Fault.Kind.TTL, "", 1_000)),
-            new FaultSchedule.Timed(16_000, new Fault(Fault.Kind.DEPOSE, "", 4)));
+            new FaultSchedule.TimedFault(12_500, new Fault(Fault.Kind.CRASH, "n1", 3_000)),
+            new FaultSchedule.TimedFault(14_000, new Fault(Fault.Kind.SWITCHOVER, "", 0)),
+            new FaultSchedule.TimedFault(15_000, new Fault(Fault.Kind.TTL, "", 1_000)),
+            new FaultSchedule.TimedFault(16_000, new Fault(Fault.Kind.DEPOSE, "", 4)));
     assertThat(schedule.endMillis()).isEqualTo(26_000);
   }
 
   @Test
-  void nonsenseIsRefused() {
+  void parseErrorsNameTheInvalidInput() {
     assertThatThrownBy(() -> FaultSchedule.parse("12.5s smash n1 for 3s"))
         .hasMessageContaining("unknown fault: smash");
     assertThatThrownBy(() -> FaultSchedule.parse("12.5 crash n1 for 3s"))
@@ -76,13 +76,13 @@ final class FaultScheduleTest {
         "12s ttl to 0.5s",
         "12s ttl to 60s"
       })
-  void whatIsNotWrittenLikeAFaultIsRefused(String text) {
+  void malformedFaultIsRejected(String text) {
     assertThatThrownBy(() -> FaultSchedule.parse(text))
         .isExactlyInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void aScheduleWithoutFaultsSaysSo() {
+  void emptyScheduleIsWrittenAsNothing() {
     assertThat(new FaultSchedule(List.of())).hasToString("nothing");
     assertThat(FaultSchedule.parse("nothing").faults()).isEmpty();
   }
@@ -99,25 +99,25 @@ final class FaultScheduleTest {
         "12s unplug n1-n2 for 3s",
         "12s unplug m1-m2 for 3s"
       })
-  void nobodyIsStruckWhoIsNotThere(String text) {
+  void faultWithAnInvalidTargetIsRejected(String text) {
     FaultSchedule schedule = FaultSchedule.parse(text);
 
-    assertThatThrownBy(() -> schedule.checked(Scenario.STANDARD))
+    assertThatThrownBy(() -> schedule.validate(Scenario.STANDARD))
         .hasMessageContaining("invalid target for ");
   }
 
   @Test
-  void aScenarioKeepsItsPremises() {
+  void faultThatTheScenarioDoesNotSupportIsRejected() {
     FaultSchedule schedule = FaultSchedule.parse("12s switchover; 14s cut n1>n3 for 2s");
 
-    assertThat(schedule.checked(Scenario.STANDARD)).isSameAs(schedule);
-    assertThatThrownBy(() -> schedule.checked(Scenario.AGENTS_WELL))
+    assertThat(schedule.validate(Scenario.STANDARD)).isSameAs(schedule);
+    assertThatThrownBy(() -> schedule.validate(Scenario.AGENTS_WELL))
         .hasMessageContaining("does not support the fault switchover");
   }
 
   @Property(seed = "4", tries = 100)
-  void whatIsDrawnFits(@ForAll("schedules") FaultSchedule schedule) {
-    assertThat(schedule.checked(Scenario.STORMY)).isSameAs(schedule);
+  void generatedSchedulesAreValidForTheirScenario(@ForAll("schedules") FaultSchedule schedule) {
+    assertThat(schedule.validate(Scenario.STORMY)).isSameAs(schedule);
   }
 
   @Test
@@ -125,9 +125,9 @@ final class FaultScheduleTest {
     long faults = 0;
     Set<Fault.Kind> kinds = new HashSet<>();
     for (long seed = 1; seed <= 500; seed++) {
-      FaultSchedule drawn = FaultSchedule.draw(Scenario.STANDARD, seed, Simulation.RUN_MILLIS);
-      faults += drawn.faults().size();
-      drawn.faults().forEach(each -> kinds.add(each.fault().kind()));
+      FaultSchedule generated = FaultSchedule.generate(Scenario.STANDARD, seed, Simulation.RUN_MILLIS);
+      faults += generated.faults().size();
+      generated.faults().forEach(each -> kinds.add(each.fault().kind()));
     }
 
     assertThat(500.0 * Simulation.RUN_MILLIS / faults).isBetween(9_500.0, 10_500.0);
@@ -135,7 +135,7 @@ final class FaultScheduleTest {
   }
 
   @Test
-  void groupsOfEveryModeMeetEveryFault() {
+  void groupsOfEveryModeAreExposedToEveryKindOfFault() {
     Set<Fault.Kind> kinds = new HashSet<>(Scenario.EVERY_MODE.mix().kinds());
     // Only the handover scenario, which has the same groups, adds these four kinds.
     kinds.addAll(

@@ -12,7 +12,7 @@ public final class Schedules {
   private Schedules() {}
 
   public static Arbitrary<FaultSchedule> of(Scenario scenario, int faults, int millis) {
-    Arbitrary<FaultSchedule.Timed> timed =
+    Arbitrary<FaultSchedule.TimedFault> timed =
         Combinators.combine(
                 Arbitraries.integers().between(0, millis).withDistribution(uniform()),
                 Arbitraries.of(scenario.mix().kinds()),
@@ -20,7 +20,7 @@ public final class Schedules {
                 Arbitraries.integers().between(20, 1_020).withDistribution(uniform()))
             .as(
                 (at, kind, choice, permille) ->
-                    new FaultSchedule.Timed(at, Fault.of(kind, scenario, choice, permille)));
+                    new FaultSchedule.TimedFault(at, Fault.of(kind, scenario, choice, permille)));
     return timed.list().ofMinSize(0).ofMaxSize(faults).map(FaultSchedule::new);
   }
 

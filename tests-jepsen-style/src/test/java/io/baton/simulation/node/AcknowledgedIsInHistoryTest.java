@@ -40,86 +40,86 @@ final class AcknowledgedIsInHistoryTest {
   }
 
   @Test
-  void whatWasDoneIsFound() {
-    assertThat(invariant.answered(request("one", CREATE), stored(1, 1))).isTrue();
-    assertThat(invariant.answered(request("two", UPDATE), stored(3, 3))).isTrue();
-    assertThat(invariant.answered(request("three", SWITCHOVER), begun(4, 4))).isTrue();
-    assertThat(invariant.answered(request("four", DELETE), done(6))).isTrue();
-    assertThat(invariant.wrong()).isNull();
+  void acknowledgedChangesAreFoundInTheHistory() {
+    assertThat(invariant.onResponse(request("one", CREATE), stored(1, 1))).isTrue();
+    assertThat(invariant.onResponse(request("two", UPDATE), stored(3, 3))).isTrue();
+    assertThat(invariant.onResponse(request("three", SWITCHOVER), begun(4, 4))).isTrue();
+    assertThat(invariant.onResponse(request("four", DELETE), done(6))).isTrue();
+    assertThat(invariant.violation()).isNull();
   }
 
   @Test
-  void aChangeThatWasThereAlreadyIsFine() {
-    assertThat(invariant.answered(request("later", UPDATE), stored(4, 3))).isFalse();
-    assertThat(invariant.wrong()).isNull();
+  void updateThatChangesNothingIsAccepted() {
+    assertThat(invariant.onResponse(request("later", UPDATE), stored(4, 3))).isFalse();
+    assertThat(invariant.violation()).isNull();
   }
 
   @Test
-  void aCreationThatNeverHappenedIsNoticed() {
-    invariant.answered(request("late", CREATE), stored(1, 1));
+  void acknowledgedCreationMissingFromTheHistoryIsAViolation() {
+    invariant.onResponse(request("late", CREATE), stored(1, 1));
 
-    assertThat(invariant.wrong()).contains("late received the response").contains("GROUP_CREATED");
+    assertThat(invariant.violation()).contains("late received the response").contains("GROUP_CREATED");
   }
 
   @Test
-  void aChangeThatNeverHappenedIsNoticed() {
-    invariant.answered(request("late", UPDATE), stored(2, 2));
+  void acknowledgedUpdateMissingFromTheHistoryIsAViolation() {
+    invariant.onResponse(request("late", UPDATE), stored(2, 2));
 
-    assertThat(invariant.wrong()).contains("late received the response").contains("LEASE_GRANTED");
+    assertThat(invariant.violation()).contains("late received the response").contains("LEASE_GRANTED");
   }
 
   @Test
-  void aSpecThatAnotherHasReplacedIsNoticed() {
+  void responseThatRefersToAReplacedSpecIsAViolation() {
     Command first = new GroupCommand.UpdateGroup("g", spec(3_000), 0);
 
-    invariant.answered(request("late", first), stored(4, 1));
+    invariant.onResponse(request("late", first), stored(4, 1));
 
-    assertThat(invariant.wrong()).contains("late received the response");
+    assertThat(invariant.violation()).contains("late received the response");
   }
 
   @Test
-  void aSwitchoverThatNeverHappenedIsNoticed() {
-    invariant.answered(request("late", SWITCHOVER), begun(4, 4));
+  void acknowledgedSwitchoverMissingFromTheHistoryIsAViolation() {
+    invariant.onResponse(request("late", SWITCHOVER), begun(4, 4));
 
-    assertThat(invariant.wrong()).contains("late received the response").contains("LEASE_REVOKED");
+    assertThat(invariant.violation()).contains("late received the response").contains("LEASE_REVOKED");
   }
 
   @Test
-  void aDeletionThatNeverHappenedIsNoticed() {
-    invariant.answered(request("late", DELETE), done(6));
+  void acknowledgedDeletionMissingFromTheHistoryIsAViolation() {
+    invariant.onResponse(request("late", DELETE), done(6));
 
-    assertThat(invariant.wrong()).contains("late received the response").contains("MEMBER_GONE");
+    assertThat(invariant.violation()).contains("late received the response").contains("MEMBER_GONE");
   }
 
   @Test
-  void anotherRevisionThanThatOfTheLastChangeIsNoticed() {
-    invariant.answered(request("two", UPDATE), stored(4, 3));
+  void responseWithTheRevisionOfAnotherCommandIsAViolation() {
+    invariant.onResponse(request("two", UPDATE), stored(4, 3));
 
-    assertThat(invariant.wrong()).contains("two received the response").contains("LEASE_REVOKED");
+    assertThat(invariant.violation()).contains("two received the response").contains("LEASE_REVOKED");
   }
 
   @Test
-  void aRevisionThatNobodyHasReachedIsNoticed() {
-    invariant.answered(request("four", DELETE), done(7));
+  void responseWithARevisionBeyondTheHistoryIsAViolation() {
+    invariant.onResponse(request("four", DELETE), done(7));
 
-    assertThat(invariant.wrong()).contains("the history contains null");
+    assertThat(invariant.violation()).contains("the history contains null");
   }
 
   @Test
-  void anAnswerFromBeforeTheQuestionIsNoticed() {
-    CommandRequest asked =
+  void responseOlderThanTheRequestIsAViolation() {
+    CommandRequest sent =
         new CommandRequest(new RequestId("c", 1, 5), new Actor("two", ""), UPDATE);
 
-    invariant.answered(asked, stored(3, 3));
+    invariant.onResponse(sent, stored(3, 3));
 
-    assertThat(invariant.wrong()).contains("it had already seen revision 5 when it sent the request");
+    assertThat(invariant.violation()).contains("it had already seen revision 5 when it sent the request");
   }
 
   @Test
-  void theAnswerToAnotherQuestionIsNoticed() {
-    invariant.answered(request("two", UPDATE), done(3));
+  void responseWithTheWrongResultTypeIsAViolation() {
+    invariant.onResponse(request("two", UPDATE), done(3));
 
-    assertThat(invariant.wrong()).contains("the result should be GroupStored");
+    assertThat(invariant.violation()).contains("the result should be GroupStored");
   }
 
   private static CommandRequest request(String actor, Command command) {

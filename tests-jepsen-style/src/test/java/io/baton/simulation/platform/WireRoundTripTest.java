@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class WireRoundTripTest {
   private static final PeerList PEERS = new PeerList(6, List.of(new Peer("m2", "i2", "d2", "h:2")));
-  private static final io.baton.agent.internal.protocol.PeerList HEARD_PEERS =
+  private static final io.baton.agent.internal.protocol.PeerList DECODED_PEERS =
       new io.baton.agent.internal.protocol.PeerList(
           6, List.of(new io.baton.agent.internal.protocol.Peer("m2", "i2", "h:2")));
 
@@ -47,7 +47,7 @@ final class WireRoundTripTest {
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF).coordinators().get(0).wire();
 
   @Test
-  void anOlderReleaseNeitherSendsNorSeesReleaseRequests() {
+  void olderReleaseNeitherSendsNorReceivesReleaseRequests() {
     io.baton.proto.v1.Report.Builder report = io.baton.proto.v1.Report.newBuilder().setGroup("g");
     AgentMessage oldReport = AgentMessage.newBuilder().setReport(report).build();
     report.setHandlesReleaseRequests(true).addReleasingBuilder();
@@ -61,24 +61,24 @@ final class WireRoundTripTest {
     assignment.setAcceptsReleasing(true);
     order.setReleaseRequestedAtRevision(9).setReleaseCauseValue(1);
 
-    assertThat(OlderMessages.at(FeatureLevel.SECOND, newReport)).isEqualTo(oldReport);
-    assertThat(OlderMessages.at(FeatureLevel.SECOND, set.build())).isEqualTo(oldSet);
-    assertThat(OlderMessages.at(FeatureLevel.THIRD, newReport)).isEqualTo(newReport);
-    assertThat(OlderMessages.at(FeatureLevel.THIRD, set.build())).isNotEqualTo(oldSet);
+    assertThat(OlderMessages.downgrade(FeatureLevel.SECOND, newReport)).isEqualTo(oldReport);
+    assertThat(OlderMessages.downgrade(FeatureLevel.SECOND, set.build())).isEqualTo(oldSet);
+    assertThat(OlderMessages.downgrade(FeatureLevel.THIRD, newReport)).isEqualTo(newReport);
+    assertThat(OlderMessages.downgrade(FeatureLevel.THIRD, set.build())).isNotEqualTo(oldSet);
   }
 
   // ------------------------------------------------------------------ agent to coordinator
 
   @Test
-  void theFirstWordArrives() {
-    byte[] said =
-        WireRoundTrip.agentSays(FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
+  void openRequestSurvivesTheRoundTrip() {
+    byte[] sent =
+        WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
 
-    assertThat(WireRoundTrip.coordinatorHearsOpen(said)).isEqualTo(new OpenRequest("a", 2, 3, "c"));
+    assertThat(WireRoundTrip.decodeOpen(sent)).isEqualTo(new OpenRequest("a", 2, 3, "c"));
   }
 
   @Test
-  void aJoinArrives() {
+  void joinSurvivesTheRoundTrip() {
     MemberConfig member =
         new MemberConfig(
             "g",
@@ -93,7 +93,7 @@ final class WireRoundTripTest {
             true,
             true);
 
-    assertHeard(
+    assertRoundTrip(
         new OutboundMessage.Join(6, member, io.baton.agent.Readiness.SYNCING, 7),
         new FromAgent.Join(
             6,
@@ -113,8 +113,8 @@ final class WireRoundTripTest {
   }
 
   @Test
-  void whatFollowsArrives() {
-    assertHeard(
+  void keepaliveReportLeaveAndCloseSurviveTheRoundTrip() {
+    assertRoundTrip(
         new OutboundMessage.KeepAlive(
             1,
             Map.of(
@@ -124,7 +124,7 @@ final class WireRoundTripTest {
                 io.baton.agent.internal.protocol.MemberProgress.NONE)),
         new FromAgent.KeepAlive(
             1, Map.of("g", new ReplicationProgress(2, 300), "h", new ReplicationProgress(0, -1))));
-    assertHeard(
+    assertRoundTrip(
         new OutboundMessage.Report(
             "g",
             1,
@@ -151,20 +151,20 @@ final class WireRoundTripTest {
             9,
             false,
             new FromAgent.Releases(true, List.of(), Map.of())));
-    assertHeard(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
-    assertHeard(new OutboundMessage.CloseSession(), new FromAgent.Close());
+    assertRoundTrip(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
+    assertRoundTrip(new OutboundMessage.CloseSession(), new FromAgent.Close());
   }
 
-  private static void assertHeard(OutboundMessage said, FromAgent heard) {
-    assertThat(WireRoundTrip.coordinatorHears(WireRoundTrip.agentSays(FeatureLevel.LATEST, said)))
-        .isEqualTo(heard);
+  private static void assertRoundTrip(OutboundMessage sent, FromAgent received) {
+    assertThat(WireRoundTrip.decodeFromAgent(WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, sent)))
+        .isEqualTo(received);
   }
 
   // ------------------------------------------------------------------ coordinator to agent
 
   @Test
-  void anAssignmentArrives() {
-    assertHeard(
+  void assignmentSurvivesTheRoundTrip() {
+    assertRoundTrip(
         new ToAgent.Assignment(
             1,
             2,
@@ -190,10 +190,10 @@ final class WireRoundTripTest {
             5,
             CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE,
             new InboundMessage.Peers(
-                io.baton.agent.internal.protocol.PeerList.NONE, HEARD_PEERS, true),
+                io.baton.agent.internal.protocol.PeerList.NONE, DECODED_PEERS, true),
             List.of(
-                new InboundMessage.Order(8, 9, null),
-                new InboundMessage.Order(10, 11, io.baton.agent.Cause.REVOKED)),
+                new InboundMessage.AssignedLease(8, 9, null),
+                new InboundMessage.AssignedLease(10, 11, io.baton.agent.Cause.REVOKED)),
             io.baton.agent.Cause.SUPERSEDED,
             List.of(),
             false));
@@ -201,10 +201,10 @@ final class WireRoundTripTest {
 
   @ParameterizedTest
   @EnumSource
-  void aGroupsCheckArrives(GroupCheck.Kind kind) {
+  void groupCheckSurvivesTheRoundTrip(GroupCheck.Kind kind) {
     List<String> target = kind == GroupCheck.Kind.GRPC ? List.of("h:1", "s") : List.of("t");
     long free = kind == GroupCheck.Kind.DISK ? 1 : 0;
-    ToAgent.Assignment said =
+    ToAgent.Assignment sent =
         new ToAgent.Assignment(
             1,
             2,
@@ -220,11 +220,11 @@ final class WireRoundTripTest {
             null,
             List.of(new GroupCheck("c", kind, target, free, 2, 3, 4, 5)));
 
-    assertThat(WireRoundTrip.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said)))
+    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
         .isInstanceOfSatisfying(
             InboundMessage.Assignment.class,
-            heard ->
-                assertThat(heard.checks())
+            received ->
+                assertThat(received.checks())
                     .containsExactly(
                         new io.baton.agent.internal.protocol.GroupCheck(
                             "c",
@@ -238,14 +238,14 @@ final class WireRoundTripTest {
   }
 
   @Test
-  void answersAndNewsArrive() {
-    assertHeard(
+  void acksJoinResponsesAndGroupViewsSurviveTheRoundTrip() {
+    assertRoundTrip(
         new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5))),
         new InboundMessage.Ack(1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5))));
-    assertHeard(
+    assertRoundTrip(
         new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5), null),
         new InboundMessage.JoinAnswer(1, 2, 3, "g", new InboundMessage.Coverage("g", 4, 5), null));
-    assertHeard(
+    assertRoundTrip(
         new ToAgent.JoinAnswer(
             1, 2, 3, "g", null, new Outcome.Rejected(Outcome.Code.ALREADY_EXISTS, "", "no")),
         new InboundMessage.JoinAnswer(
@@ -256,29 +256,29 @@ final class WireRoundTripTest {
             null,
             new InboundMessage.JoinRefused(
                 InboundMessage.JoinRefused.Reason.ALREADY_EXISTS, "no")));
-    assertHeard(
+    assertRoundTrip(
         new ToAgent.GroupView(
             1, 2, "g", 3, List.of(new ToAgent.Active(4, 5, "m", "m:80", Map.of("k", "v"), true))),
         new InboundMessage.GroupView(
             1, 2, "g", 3, List.of(new ActiveMember(4, 5, "m", "m:80", Map.of("k", "v"), true))));
   }
 
-  private void assertHeard(ToAgent said, InboundMessage heard) {
-    assertThat(WireRoundTrip.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said)))
-        .isEqualTo(heard);
+  private void assertRoundTrip(ToAgent sent, InboundMessage received) {
+    assertThat(WireRoundTrip.decodeToAgent(wire.encodeToAgent(FeatureLevel.LATEST, sent)))
+        .isEqualTo(received);
   }
 
   @Test
-  void whoLeadsArrivesHoweverItIsSaid() {
+  void leaderHintSurvivesTheRoundTripInEveryForm() {
     LeaderHint hint = new LeaderHint(5, "n2", "n2:7000");
 
-    assertThat(WireRoundTrip.agentHearsHint(wire.coordinatorHints(hint)).address())
+    assertThat(WireRoundTrip.decodeHint(wire.encodeHint(hint)).address())
         .isEqualTo("n2:7000");
     assertThat(
-            WireRoundTrip.agentHears(
-                wire.coordinatorSays(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
+            WireRoundTrip.decodeToAgent(
+                wire.encodeToAgent(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
         .isEqualTo(
-            new InboundMessage.Leader(WireRoundTrip.agentHearsHint(wire.coordinatorHints(hint))));
+            new InboundMessage.Leader(WireRoundTrip.decodeHint(wire.encodeHint(hint))));
     assertThat(end(new RequestFailure.NotLeader(hint)))
         .isInstanceOfSatisfying(
             StreamCloseReason.NotLeader.class,
@@ -289,7 +289,7 @@ final class WireRoundTripTest {
   }
 
   @Test
-  void howToGoOnArrives() {
+  void requestFailuresMapToStreamCloseReasons() {
     assertThat(end(new RequestFailure.WrongCluster("c")))
         .isInstanceOf(StreamCloseReason.Refused.class);
     assertThat(end(new RequestFailure.Overloaded()))
@@ -301,7 +301,7 @@ final class WireRoundTripTest {
         .isInstanceOf(StreamCloseReason.Broken.class);
   }
 
-  private StreamCloseReason end(RequestFailure why) {
-    return WireRoundTrip.agentHearsEnd(wire.coordinatorEnds(why));
+  private StreamCloseReason end(RequestFailure failure) {
+    return WireRoundTrip.decodeFailure(wire.encodeFailure(failure));
   }
 }

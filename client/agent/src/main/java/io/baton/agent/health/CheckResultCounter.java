@@ -34,13 +34,13 @@ public final class CheckResultCounter {
 
   /**
    * Records a failed run. The verdict keeps the reason of the run that made it unhealthy, because that reason is sent to the cluster, which does not need an update for every run.
-   * @param why a human-readable reason for the failure
+   * @param reason a human-readable reason for the failure
    */
-  public void failed(String why) {
+  public void failed(String reason) {
     succeeded = 0;
     failed = Math.min(failed + 1, settings.fall());
     if (failed == settings.fall() && verdict.state() != Verdict.State.ILL) {
-      verdict = new Verdict(Verdict.State.ILL, "check " + name + ": " + why);
+      verdict = new Verdict(Verdict.State.ILL, "check " + name + ": " + reason);
     }
   }
 

@@ -32,21 +32,21 @@ public record CheckSettings(Duration interval, Duration timeout, int rise, int f
   /**
    * Returns a copy with the given interval.
    */
-  public CheckSettings every(Duration next) {
-    return new CheckSettings(next, timeout, rise, fall);
+  public CheckSettings every(Duration newInterval) {
+    return new CheckSettings(newInterval, timeout, rise, fall);
   }
 
   /**
    * Returns a copy with the given timeout.
    */
-  public CheckSettings within(Duration next) {
-    return new CheckSettings(interval, next, rise, fall);
+  public CheckSettings within(Duration newTimeout) {
+    return new CheckSettings(interval, newTimeout, rise, fall);
   }
 
   /**
    * Returns a copy with the given rise and fall thresholds.
    */
-  public CheckSettings counts(int nextRise, int nextFall) {
-    return new CheckSettings(interval, timeout, nextRise, nextFall);
+  public CheckSettings counts(int newRise, int newFall) {
+    return new CheckSettings(interval, timeout, newRise, newFall);
   }
 }

@@ -23,8 +23,8 @@ import java.util.List;
  * <p>Each check stops when it is interrupted, except during an uninterruptible system call: the DNS lookup in {@link #tcp}, or access to an unresponsive file system, such as a lost NFS mount, in {@link #diskSpace}.
  */
 public final class Checks {
-  private static final int FIRST_REDIRECT = 300;
-  private static final int FIRST_GOOD = 200;
+  private static final int FIRST_REDIRECT_STATUS = 300;
+  private static final int FIRST_SUCCESS_STATUS = 200;
 
   private Checks() {}
 
@@ -36,7 +36,7 @@ public final class Checks {
     HttpRequest request = HttpRequest.newBuilder(uri).version(HttpClient.Version.HTTP_1_1).build();
     return () -> {
       int status = Http.CLIENT.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-      if (status < FIRST_GOOD || status >= FIRST_REDIRECT) {
+      if (status < FIRST_SUCCESS_STATUS || status >= FIRST_REDIRECT_STATUS) {
         throw new IOException(uri + " returned status " + status);
       }
     };
@@ -71,9 +71,9 @@ public final class Checks {
    */
   public static Check diskSpace(Path path, long bytes) {
     return () -> {
-      long left = Files.getFileStore(path).getUsableSpace();
-      if (left < bytes) {
-        throw new IOException(path + " has " + left + " bytes left; " + bytes + " are needed");
+      long usableBytes = Files.getFileStore(path).getUsableSpace();
+      if (usableBytes < bytes) {
+        throw new IOException(path + " has " + usableBytes + " bytes left; " + bytes + " are needed");
       }
     };
   }

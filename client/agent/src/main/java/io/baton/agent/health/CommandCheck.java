@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class CommandCheck implements Check {
   private static final long POLL_MILLIS = 20;
-  private static final int KEPT_BYTES = 4_096;
+  private static final int MAX_TAIL_BYTES = 4_096;
 
   private final List<String> command;
 
@@ -25,15 +25,15 @@ final class CommandCheck implements Check {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
       process.getOutputStream().close();
-      byte[] end = {};
-      boolean ended;
+      byte[] outputTail = {};
+      boolean exited;
       do {
-        ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-        end = endOf(end, available(process.getInputStream()));
-      } while (!ended);
+        exited = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        outputTail = appendToTail(outputTail, readAvailable(process.getInputStream()));
+      } while (!exited);
       if (process.exitValue() != 0) {
         throw new IOException(
-            command.get(0) + " exited with code " + process.exitValue() + ": " + lastLine(end));
+            command.get(0) + " exited with code " + process.exitValue() + ": " + lastLine(outputTail));
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -44,17 +44,17 @@ final class CommandCheck implements Check {
   /**
    * Reads the available output without blocking, because a descendant may keep the pipe open forever.
    */
-  private static byte[] available(InputStream output) throws IOException {
+  private static byte[] readAvailable(InputStream output) throws IOException {
     return output.readNBytes(output.available());
   }
 
-  private static byte[] endOf(byte[] before, byte[] more) {
+  private static byte[] appendToTail(byte[] before, byte[] more) {
     byte[] all = new byte[before.length + more.length];
     System.arraycopy(before, 0, all, 0, before.length);
     System.arraycopy(more, 0, all, before.length, more.length);
-    return all.length <= KEPT_BYTES
+    return all.length <= MAX_TAIL_BYTES
         ? all
-        : Arrays.copyOfRange(all, all.length - KEPT_BYTES, all.length);
+        : Arrays.copyOfRange(all, all.length - MAX_TAIL_BYTES, all.length);
   }
 
   private static String lastLine(byte[] output) {

@@ -23,7 +23,7 @@ final class GrpcCheck implements Check {
   /**
    * Shuts down the channels of garbage-collected checks, because a {@link Check} has no close method.
    */
-  private static final Cleaner FORGOTTEN = Cleaner.create();
+  private static final Cleaner CLEANER = Cleaner.create();
 
   private final String address;
   private final HealthCheckRequest request;
@@ -31,9 +31,9 @@ final class GrpcCheck implements Check {
 
   /**
    * A channel that stays open across runs.
-   * @param end shuts the channel down
+   * @param cleanable shuts the channel down
    */
-  private record Connection(ManagedChannel channel, Cleaner.Cleanable end) {}
+  private record Connection(ManagedChannel channel, Cleaner.Cleanable cleanable) {}
 
   GrpcCheck(String address, String service) {
     this.address = address;
@@ -42,37 +42,37 @@ final class GrpcCheck implements Check {
 
   @Override
   public void run() throws IOException {
-    Connection present = connection();
+    Connection current = connection();
     try {
       ServingStatus status =
-          HealthGrpc.newBlockingStub(present.channel()).check(request).getStatus();
+          HealthGrpc.newBlockingStub(current.channel()).check(request).getStatus();
       if (status != ServingStatus.SERVING) {
         throw new IOException(address + " reports " + status);
       }
     } catch (StatusRuntimeException e) {
       // Reconnect immediately on the next run, because this connection may be silently broken.
-      forget(present);
+      discard(current);
       throw new IOException(address + ": " + StatusText.of(e.getStatus()), e);
     }
   }
 
   private synchronized Connection connection() throws IOException {
-    Connection present = connection;
-    if (present == null) {
+    Connection current = connection;
+    if (current == null) {
       ManagedChannel opened =
           NettyChannelBuilder.forTarget(target())
               .usePlaintext()
               .proxyDetector(server -> null)
               .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
               .build();
-      present = new Connection(opened, FORGOTTEN.register(this, opened::shutdownNow));
-      connection = present;
+      current = new Connection(opened, CLEANER.register(this, opened::shutdownNow));
+      connection = current;
     }
-    return present;
+    return current;
   }
 
-  private synchronized void forget(Connection failed) {
-    failed.end().clean();
+  private synchronized void discard(Connection failed) {
+    failed.cleanable().clean();
     if (failed.equals(connection)) {
       connection = null;
     }

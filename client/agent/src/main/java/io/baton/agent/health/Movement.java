@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 public final class Movement implements Check {
   private final Duration maxAge;
   private final LongSupplier nanos;
-  private volatile long movedAt;
+  private volatile long lastHeartbeatNanos;
 
   /**
    * Creates the check, and counts its creation as the first heartbeat.
@@ -19,19 +19,19 @@ public final class Movement implements Check {
   public Movement(Duration maxAge, LongSupplier nanos) {
     this.maxAge = maxAge;
     this.nanos = nanos;
-    this.movedAt = nanos.getAsLong();
+    this.lastHeartbeatNanos = nanos.getAsLong();
   }
 
   /**
    * Records a heartbeat of the loop.
    */
   public void moved() {
-    movedAt = nanos.getAsLong();
+    lastHeartbeatNanos = nanos.getAsLong();
   }
 
   @Override
   public void run() {
-    Duration age = Duration.ofNanos(nanos.getAsLong() - movedAt);
+    Duration age = Duration.ofNanos(nanos.getAsLong() - lastHeartbeatNanos);
     if (age.compareTo(maxAge) > 0) {
       throw new IllegalStateException("no progress for more than " + maxAge.toMillis() + " ms");
     }

@@ -28,8 +28,8 @@ public record LockRequest(
    */
   public static final int SHARED = Integer.MAX_VALUE;
 
-  private static final int LONGEST_NAME = 255;
-  private static final Duration LONGEST_AT_LEAST = Duration.ofDays(366);
+  private static final int MAX_NAME_CHARS = 255;
+  private static final Duration MAX_MIN_HOLD_TIME = Duration.ofDays(366);
 
   /**
    * Validates the request.
@@ -37,8 +37,8 @@ public record LockRequest(
    */
   public LockRequest {
     require(
-        !name.isEmpty() && name.length() <= LONGEST_NAME && isText(name),
-        "name: must have 1 to " + LONGEST_NAME + " characters, and no control characters");
+        !name.isEmpty() && name.length() <= MAX_NAME_CHARS && isText(name),
+        "name: must have 1 to " + MAX_NAME_CHARS + " characters, and no control characters");
     require(permits > 0, "permits: must be at least 1");
     require(!patience.isNegative(), "waitTimeout: must not be negative");
     requireTimes(atMost, atLeast);
@@ -63,19 +63,19 @@ public record LockRequest(
 
   /**
    * Returns a copy with the given hold times.
-   * @param longest the {@linkplain #atMost() maximum hold time}
-   * @param shortest the {@linkplain #atLeast() minimum hold time}
+   * @param maxHoldTime the {@linkplain #atMost() maximum hold time}
+   * @param minHoldTime the {@linkplain #atLeast() minimum hold time}
    */
-  public LockRequest held(Duration longest, Duration shortest) {
-    return new LockRequest(name, permits, longest, shortest, patience);
+  public LockRequest held(Duration maxHoldTime, Duration minHoldTime) {
+    return new LockRequest(name, permits, maxHoldTime, minHoldTime, patience);
   }
 
   /**
    * Returns a copy with the given wait timeout.
-   * @param time how long to wait if the lock is taken, or {@link #FOR_EVER}
+   * @param timeout how long to wait if the lock is taken, or {@link #FOR_EVER}
    */
-  public LockRequest waitTimeout(Duration time) {
-    return new LockRequest(name, permits, atMost, atLeast, time);
+  public LockRequest waitTimeout(Duration timeout) {
+    return new LockRequest(name, permits, atMost, atLeast, timeout);
   }
 
   /** Returns how long to wait in the queue if the lock is taken, or zero not to wait. */
@@ -90,15 +90,15 @@ public record LockRequest(
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
-  public LockRequest patience(Duration time) {
-    return waitTimeout(time);
+  public LockRequest patience(Duration timeout) {
+    return waitTimeout(timeout);
   }
 
   private static void requireTimes(Duration atMost, Duration atLeast) {
     require(!atMost.isNegative(), "atMost: must not be negative");
     require(!atLeast.isNegative(), "atLeast: must not be negative");
     require(atLeast.compareTo(atMost) <= 0, "atLeast: must not be longer than atMost");
-    require(atLeast.compareTo(LONGEST_AT_LEAST) <= 0, "atLeast: must not be longer than a year");
+    require(atLeast.compareTo(MAX_MIN_HOLD_TIME) <= 0, "atLeast: must not be longer than a year");
   }
 
   /**
@@ -109,9 +109,9 @@ public record LockRequest(
         .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE);
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 }

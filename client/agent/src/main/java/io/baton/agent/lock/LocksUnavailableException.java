@@ -7,9 +7,9 @@ public final class LocksUnavailableException extends IllegalStateException {
   /**
    * Creates the exception.
    * @param name the lock's name
-   * @param why a human-readable reason
+   * @param reason a human-readable reason
    */
-  public LocksUnavailableException(String name, String why) {
-    super("cannot acquire lock " + name + ": " + why);
+  public LocksUnavailableException(String name, String reason) {
+    super("cannot acquire lock " + name + ": " + reason);
   }
 }

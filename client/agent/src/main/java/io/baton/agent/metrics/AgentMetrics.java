@@ -29,6 +29,6 @@ public final class AgentMetrics implements MeterBinder {
    */
   @Override
   public void bindTo(MeterRegistry registry) {
-    AgentMeters.of(agent).ifPresent(meters -> meters.showIn(registry, new MeterGroup(registry)));
+    AgentMeters.of(agent).ifPresent(meters -> meters.registerIn(registry, new MeterGroup(registry)));
   }
 }

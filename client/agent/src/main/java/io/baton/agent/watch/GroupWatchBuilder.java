@@ -39,16 +39,16 @@ public final class GroupWatchBuilder {
   /**
    * Sets the listener that is notified of each change. By default there is none.
    */
-  public GroupWatchBuilder listener(GroupListener told) {
-    listener = told;
+  public GroupWatchBuilder listener(GroupListener groupListener) {
+    listener = groupListener;
     return this;
   }
 
   /**
    * Sets a runtime whose threads and connections the watch shares. The caller is responsible for closing it. By default the watch has its own runtime.
    */
-  public GroupWatchBuilder runtime(AgentRuntime shared) {
-    runtime = shared;
+  public GroupWatchBuilder runtime(AgentRuntime sharedRuntime) {
+    runtime = sharedRuntime;
     return this;
   }
 

@@ -7,74 +7,74 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class CheckResultCounterTest {
-  private final CheckResultCounter tally =
+  private final CheckResultCounter counter =
       new CheckResultCounter("db", CheckSettings.DEFAULT.counts(2, 3));
 
   @Test
-  void beforeEnoughLooksNothingIsKnown() {
-    assertThat(tally.verdict())
+  void healthIsUnknownUntilEnoughChecksHavePassed() {
+    assertThat(counter.verdict())
         .isEqualTo(new Verdict(Verdict.State.UNKNOWN, "check db has not passed yet"));
-    tally.succeeded();
-    assertThat(tally.verdict().state()).isEqualTo(Verdict.State.UNKNOWN);
-    tally.succeeded();
-    assertThat(tally.verdict()).isEqualTo(Verdict.WELL);
+    counter.succeeded();
+    assertThat(counter.verdict().state()).isEqualTo(Verdict.State.UNKNOWN);
+    counter.succeeded();
+    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
   }
 
   @Test
-  void itFallsAfterSoManyFailuresInARowWithTheReasonThatTurnedIt() {
-    well();
-    tally.failed("one");
-    tally.failed("two");
-    assertThat(tally.verdict()).isEqualTo(Verdict.WELL);
-    tally.failed("three");
-    assertThat(tally.verdict()).isEqualTo(new Verdict(Verdict.State.ILL, "check db: three"));
-    tally.failed("four");
-    assertThat(tally.verdict().why()).isEqualTo("check db: three");
+  void becomesUnhealthyAfterConsecutiveFailuresAndKeepsTheTriggeringReason() {
+    becomeHealthy();
+    counter.failed("one");
+    counter.failed("two");
+    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
+    counter.failed("three");
+    assertThat(counter.verdict()).isEqualTo(new Verdict(Verdict.State.ILL, "check db: three"));
+    counter.failed("four");
+    assertThat(counter.verdict().why()).isEqualTo("check db: three");
   }
 
   @Test
-  void aSuccessBetweenFailuresCountsThemAnew() {
-    well();
+  void aSuccessResetsTheFailureCount() {
+    becomeHealthy();
     for (int i = 0; i < 10; i++) {
-      tally.failed("one");
-      tally.failed("two");
-      tally.succeeded();
+      counter.failed("one");
+      counter.failed("two");
+      counter.succeeded();
     }
-    assertThat(tally.verdict()).isEqualTo(Verdict.WELL);
+    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
   }
 
   @Test
-  void itRisesAgainAfterSoManySuccessesInARow() {
+  void recoversAfterConsecutiveSuccesses() {
     for (int i = 0; i < 100; i++) {
-      tally.failed("down");
+      counter.failed("down");
     }
-    tally.succeeded();
-    tally.failed("down");
-    tally.succeeded();
-    assertThat(tally.verdict().state()).isEqualTo(Verdict.State.ILL);
-    tally.succeeded();
-    assertThat(tally.verdict()).isEqualTo(Verdict.WELL);
+    counter.succeeded();
+    counter.failed("down");
+    counter.succeeded();
+    assertThat(counter.verdict().state()).isEqualTo(Verdict.State.ILL);
+    counter.succeeded();
+    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
   }
 
   @Test
-  void theWorseOfTwoVerdictsCounts() {
+  void combiningTwoResultsYieldsTheWorseOne() {
     Verdict unknown = new Verdict(Verdict.State.UNKNOWN, "new");
-    Verdict ill = new Verdict(Verdict.State.ILL, "ill");
+    Verdict unhealthy = new Verdict(Verdict.State.ILL, "ill");
     assertThat(Verdict.WELL.and(unknown)).isEqualTo(unknown);
-    assertThat(unknown.and(ill)).isEqualTo(ill);
-    assertThat(ill.and(unknown)).isEqualTo(ill);
-    assertThat(ill.and(new Verdict(Verdict.State.ILL, "later"))).isEqualTo(ill);
+    assertThat(unknown.and(unhealthy)).isEqualTo(unhealthy);
+    assertThat(unhealthy.and(unknown)).isEqualTo(unhealthy);
+    assertThat(unhealthy.and(new Verdict(Verdict.State.ILL, "later"))).isEqualTo(unhealthy);
   }
 
   @Test
-  void settingsThatMakeNoSenseAreRefused() {
+  void rejectsInvalidSettings() {
     assertThatThrownBy(() -> CheckSettings.DEFAULT.counts(0, 1)).hasMessageContaining("rise");
     assertThatThrownBy(() -> CheckSettings.DEFAULT.every(Duration.ZERO))
         .hasMessageContaining("interval");
   }
 
-  private void well() {
-    tally.succeeded();
-    tally.succeeded();
+  private void becomeHealthy() {
+    counter.succeeded();
+    counter.succeeded();
   }
 }

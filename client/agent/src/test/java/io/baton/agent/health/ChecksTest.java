@@ -38,8 +38,8 @@ final class ChecksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 204})
-  void anHttpAnswerOfSuccessPasses(int status) throws Exception {
-    HttpServer server = answering(status);
+  void httpCheckPassesOnASuccessStatus(int status) throws Exception {
+    HttpServer server = serverReturning(status);
     try {
       assertThatCode(Checks.http(uri(server))::run).doesNotThrowAnyException();
     } finally {
@@ -49,8 +49,8 @@ final class ChecksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {301, 404, 503})
-  void anyOtherHttpAnswerFailsWithItsStatus(int status) throws Exception {
-    HttpServer server = answering(status);
+  void httpCheckFailsOnAnyOtherStatus(int status) throws Exception {
+    HttpServer server = serverReturning(status);
     try {
       assertThatThrownBy(Checks.http(uri(server))::run)
           .hasMessageEndingWith("returned status " + status);
@@ -59,7 +59,7 @@ final class ChecksTest {
     }
   }
 
-  private static HttpServer answering(int status) throws Exception {
+  private static HttpServer serverReturning(int status) throws Exception {
     HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
     server.createContext(
         "/",
@@ -77,7 +77,7 @@ final class ChecksTest {
 
   /** Some servers with HTTP/2 disabled reject every request that has an Upgrade header. */
   @Test
-  void aServerThatRefusesToBeUpgradedPasses() throws Exception {
+  void httpCheckPassesIfTheServerRejectsUpgrades() throws Exception {
     HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
     server.createContext(
         "/",
@@ -97,7 +97,7 @@ final class ChecksTest {
   // ------------------------------------------------------------------ tcp
 
   @Test
-  void whereSomebodyListensTcpPassesAndElsewhereItFails() throws Exception {
+  void tcpCheckPassesOnlyIfThePortIsOpen() throws Exception {
     int port;
     try (ServerSocket listener = new ServerSocket(0, 1, LOOPBACK)) {
       port = listener.getLocalPort();
@@ -112,7 +112,7 @@ final class ChecksTest {
   // ------------------------------------------------------------------ gRPC
 
   @Test
-  void aGrpcServicePassesWhileItServes() throws Exception {
+  void grpcCheckPassesWhileTheServiceIsServing() throws Exception {
     HealthStatusManager health = new HealthStatusManager();
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(LOOPBACK, 0))
@@ -131,21 +131,21 @@ final class ChecksTest {
   }
 
   @Test
-  void aGrpcServiceIsAskedOnOneConnectionAgainAndAgainAndAtOnceWhenItIsBack() throws Exception {
+  void grpcCheckReusesItsConnectionAndReconnectsWithoutBackoff() throws Exception {
     AtomicLong connections = new AtomicLong();
-    Server server = serving(0, connections);
+    Server server = startHealthServer(0, connections);
     int port = server.getPort();
     Check check = Checks.grpc("127.0.0.1:" + port, "");
     try {
-      for (int look = 0; look < 3; look++) {
+      for (int attempt = 0; attempt < 3; attempt++) {
         assertThatCode(check::run).doesNotThrowAnyException();
       }
       assertThat(connections).hasValue(1);
       server.shutdownNow().awaitTermination();
-      for (int look = 0; look < 5; look++) { // enough for a gRPC backoff of about 30 s
+      for (int attempt = 0; attempt < 5; attempt++) { // enough for a gRPC backoff of about 30 s
         assertThatThrownBy(check::run).hasMessageContaining("UNAVAILABLE");
       }
-      server = serving(port, connections);
+      server = startHealthServer(port, connections);
       assertThatCode(check::run).doesNotThrowAnyException();
     } finally {
       server.shutdownNow().awaitTermination();
@@ -154,9 +154,9 @@ final class ChecksTest {
 
   /** The connection may have been dropped silently, for example by a firewall. */
   @Test
-  void aGrpcConnectionThatLeftALookWithoutAnswerIsNotUsedAgain() throws Exception {
+  void grpcCheckDiscardsItsConnectionAfterATimeout() throws Exception {
     AtomicLong connections = new AtomicLong();
-    Server server = serving(0, connections);
+    Server server = startHealthServer(0, connections);
     Check check = Checks.grpc("127.0.0.1:" + server.getPort(), "");
     try {
       check.run();
@@ -171,9 +171,9 @@ final class ChecksTest {
   }
 
   @Test
-  void aGrpcServiceIsAskedWithoutTheProxyOfTheVirtualMachine() throws Exception {
+  void grpcCheckIgnoresTheJvmProxy() throws Exception {
     ProxySelector before = ProxySelector.getDefault();
-    Server server = serving(0, new AtomicLong());
+    Server server = startHealthServer(0, new AtomicLong());
     // Nothing listens on port 1.
     ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(LOOPBACK, 1)));
     try {
@@ -185,7 +185,7 @@ final class ChecksTest {
     }
   }
 
-  private static Server serving(int port, AtomicLong connections) throws IOException {
+  private static Server startHealthServer(int port, AtomicLong connections) throws IOException {
     return NettyServerBuilder.forAddress(new InetSocketAddress(LOOPBACK, port))
         .addService(new HealthStatusManager().getHealthService())
         .addTransportFilter(
@@ -201,7 +201,7 @@ final class ChecksTest {
   }
 
   @Test
-  void aGrpcServerThatIsNotThereIsNamedInOneLine() throws Exception {
+  void grpcCheckReportsAnUnreachableServerInOneLine() throws Exception {
     int port;
     try (ServerSocket listener = new ServerSocket(0, 1, LOOPBACK)) {
       port = listener.getLocalPort();
@@ -217,7 +217,7 @@ final class ChecksTest {
 
   /** The host name {@code unix} must not be mistaken for gRPC's URI scheme of that name. */
   @Test
-  void aGrpcServersNameIsAlwaysAHosts() {
+  void grpcCheckAlwaysTreatsTheNameAsAHost() {
     assertThatThrownBy(Checks.grpc("unix:80", "")::run)
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith("unix:80: UNAVAILABLE Unable to resolve host unix");
@@ -226,7 +226,7 @@ final class ChecksTest {
   // ------------------------------------------------------------------ command
 
   @Test
-  void aCommandPassesWithItsExitCodeAndFailsWithItsLastLine() {
+  void commandCheckUsesTheExitCodeAndReportsTheLastOutputLine() {
     assertThatCode(Checks.command("true")::run).doesNotThrowAnyException();
     assertThatThrownBy(Checks.command("sh", "-c", "echo one; echo two >&2; echo; exit 3")::run)
         .hasMessage("sh exited with code 3: two");
@@ -237,7 +237,7 @@ final class ChecksTest {
   }
 
   @Test
-  void anInterruptedCommandIsKilledWithWhatItStarted(@TempDir Path directory) throws Exception {
+  void anInterruptedCommandIsKilledWithItsChildProcesses(@TempDir Path directory) throws Exception {
     Path pid = directory.resolve("pid");
     AtomicReference<Throwable> thrown = new AtomicReference<>();
     String script = "sleep 600 & echo $! > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; wait";
@@ -265,14 +265,14 @@ final class ChecksTest {
   // ------------------------------------------------------------------ disk and progress
 
   @Test
-  void aDiskPassesWhileItHasRoom(@TempDir Path directory) {
+  void diskCheckPassesWhileThereIsEnoughFreeSpace(@TempDir Path directory) {
     assertThatCode(Checks.diskSpace(directory, 1)::run).doesNotThrowAnyException();
     assertThatThrownBy(Checks.diskSpace(directory, Long.MAX_VALUE)::run)
         .hasMessageContaining("bytes left");
   }
 
   @Test
-  void aLoopThatStandsStillFails() {
+  void progressCheckFailsWhenTheLoopStalls() {
     AtomicLong nanos = new AtomicLong(-5);
     Movement loop = new Movement(Duration.ofMillis(100), nanos::get);
     nanos.addAndGet(100_000_000);

@@ -43,8 +43,8 @@ public final class CertificateReader {
         : List.of();
   }
 
-  static List<CertificateFacts> of(ExamineResponse told) {
-    return of(parse(told.getCertificatesList()), parse(told.getAuthoritiesList()));
+  static List<CertificateFacts> of(ExamineResponse response) {
+    return of(parse(response.getCertificatesList()), parse(response.getAuthoritiesList()));
   }
 
   /**
@@ -52,12 +52,12 @@ public final class CertificateReader {
    */
   private static List<CertificateFacts> of(
       List<X509Certificate> chain, List<X509Certificate> authorities) {
-    Optional<X509Certificate> behind =
+    Optional<X509Certificate> issuer =
         authorities.stream()
             .max(
                 Comparator.comparing((X509Certificate each) -> hasIssued(each, chain))
                     .thenComparing(each -> each.getNotAfter().toInstant()));
-    return Stream.concat(chain.stream(), behind.stream()).map(CertificateReader::facts).toList();
+    return Stream.concat(chain.stream(), issuer.stream()).map(CertificateReader::facts).toList();
   }
 
   private static boolean hasIssued(X509Certificate authority, List<X509Certificate> chain) {
@@ -67,7 +67,7 @@ public final class CertificateReader {
     try {
       chain.get(chain.size() - 1).verify(authority.getPublicKey());
       return true;
-    } catch (GeneralSecurityException another) {
+    } catch (GeneralSecurityException notTheIssuer) {
       return false;
     }
   }
@@ -96,7 +96,7 @@ public final class CertificateReader {
               .map(other -> String.valueOf(other.get(1)))
               .toList();
       name = Keys.name(certificate);
-    } catch (CertificateException nameless) {
+    } catch (CertificateException noName) {
       name = certificate.getSubjectX500Principal().getName();
     }
     return new CertificateFacts(
@@ -111,11 +111,11 @@ public final class CertificateReader {
   /**
    * Returns the certificate that a port presents in a TLS handshake. The handshake is then aborted, so nothing is sent to an untrusted server. Blocks for at most twice the timeout.
    */
-  static Optional<ContactResult.Shown> shownAt(Endpoint endpoint, Keys keys, Duration patience) {
-    Onlooker onlooker = new Onlooker(keys.trust());
-    try (Socket plain = PortProbe.connect(endpoint, patience)) {
+  static Optional<ContactResult.PresentedCertificate> presentedAt(Endpoint endpoint, Keys keys, Duration timeout) {
+    RecordingTrustManager recorder = new RecordingTrustManager(keys.trust());
+    try (Socket plain = PortProbe.connect(endpoint, timeout)) {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {onlooker}, null);
+      context.init(null, new TrustManager[] {recorder}, null);
       try (SSLSocket tls =
           (SSLSocket)
               context
@@ -123,29 +123,29 @@ public final class CertificateReader {
                   .createSocket(plain, endpoint.host(), endpoint.port(), true)) {
         tls.startHandshake();
       }
-      return onlooker.seen;
-    } catch (IOException | GeneralSecurityException brokenOff) {
-      return onlooker.seen;
+      return recorder.presented;
+    } catch (IOException | GeneralSecurityException aborted) {
+      return recorder.presented;
     }
   }
 
   /**
    * A trust manager that records the server's certificate and then rejects it.
    */
-  private static final class Onlooker implements X509TrustManager {
+  private static final class RecordingTrustManager implements X509TrustManager {
     private final X509TrustManager trust;
-    Optional<ContactResult.Shown> seen = Optional.empty();
+    Optional<ContactResult.PresentedCertificate> presented = Optional.empty();
 
-    Onlooker(X509TrustManager trust) {
+    RecordingTrustManager(X509TrustManager trust) {
       this.trust = trust;
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind)
         throws CertificateException {
-      seen = Optional.of(new ContactResult.Shown(facts(chain[0]), false));
+      presented = Optional.of(new ContactResult.PresentedCertificate(facts(chain[0]), false));
       trust.checkServerTrusted(chain, kind);
-      seen = Optional.of(new ContactResult.Shown(facts(chain[0]), true));
+      presented = Optional.of(new ContactResult.PresentedCertificate(facts(chain[0]), true));
       throw new CertificateException("handshake aborted after reading the server's certificate");
     }
 

@@ -37,12 +37,12 @@ public final class FactCollector implements AutoCloseable {
   /**
    * How long to wait for a leader, so that an election in progress is not reported as a finding.
    */
-  private static final Duration ELECTION = Duration.ofSeconds(2);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(2);
 
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
   private final ChannelPool channels;
-  private final SingleEndpointClient visitor;
+  private final SingleEndpointClient endpointClient;
   private final Duration timeout;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
@@ -59,33 +59,33 @@ public final class FactCollector implements AutoCloseable {
    */
   public FactCollector(Credentials credentials, Duration timeout) {
     this.channels = new ChannelPool(credentials);
-    this.visitor = new SingleEndpointClient(channels, credentials, timeout);
+    this.endpointClient = new SingleEndpointClient(channels, credentials, timeout);
     this.timeout = timeout;
   }
 
   /**
    * Collects the facts. Blocks for about two seconds if the cluster is healthy.
-   * @param completed adds the groups and members that did not fit into the leader's first status response
+   * @param statusCompleter adds the groups and members that did not fit into the leader's first status response
    */
   public ClusterFacts facts(
-      ClientFacts asker, BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> completed) {
-    ClusterRoster first = ClusterRoster.of(contacts(List.of(), asker.endpoints()));
-    ClusterRoster asked = withAll(first);
+      ClientFacts client, BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> statusCompleter) {
+    ClusterRoster first = ClusterRoster.of(contacts(List.of(), client.endpoints()));
+    ClusterRoster asked = contactRemaining(first);
     Optional<Leader> leader = leader(asked);
     List<Long> roundMicros =
-        leader.map(found -> visitor.roundMicros(found.endpoint())).orElse(List.of());
+        leader.map(found -> endpointClient.roundMicros(found.endpoint())).orElse(List.of());
     ClusterRoster roster =
         leader
-            .map(found -> completed.apply(found.endpoint(), found.status()))
-            .map(status -> withAll(new ClusterRoster(asked.contacts(), Optional.of(status))))
+            .map(found -> statusCompleter.apply(found.endpoint(), found.status()))
+            .map(status -> contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
             .orElse(asked);
-    return new ClusterFacts(Instant.now(), asker, roster, examinations(roster), roundMicros);
+    return new ClusterFacts(Instant.now(), client, roster, examineAll(roster), roundMicros);
   }
 
   /**
    * Returns the roster after contacting the coordinators of its status that were not contacted yet.
    */
-  private ClusterRoster withAll(ClusterRoster roster) {
+  private ClusterRoster contactRemaining(ClusterRoster roster) {
     List<String> addresses =
         roster.coordinators().stream()
             .map(Coordinator::getApiAddress)
@@ -95,48 +95,48 @@ public final class FactCollector implements AutoCloseable {
   }
 
   private List<ContactResult> contacts(List<ContactResult> known, List<String> addresses) {
-    List<String> fresh = new ArrayList<>(new LinkedHashSet<>(addresses));
-    known.forEach(contact -> fresh.remove(contact.address()));
+    List<String> remaining = new ArrayList<>(new LinkedHashSet<>(addresses));
+    known.forEach(contact -> remaining.remove(contact.address()));
     List<ContactResult> all = new ArrayList<>(known);
-    all.addAll(atOnce(fresh, visitor::contact));
+    all.addAll(inParallel(remaining, endpointClient::contact));
     return all;
   }
 
   private Optional<Leader> leader(ClusterRoster roster) {
     List<Endpoint> candidates =
         serving(roster).map(contact -> Endpoint.parse(contact.address())).toList();
-    Deadline deadline = Deadline.in(timeout.compareTo(ELECTION) < 0 ? timeout : ELECTION);
+    Deadline deadline = Deadline.in(timeout.compareTo(ELECTION_WAIT) < 0 ? timeout : ELECTION_WAIT);
     while (true) {
       Optional<Leader> leader =
-          atOnce(candidates, each -> visitor.leaders(each).map(status -> new Leader(each, status)))
+          inParallel(candidates, each -> endpointClient.leaderStatus(each).map(status -> new Leader(each, status)))
               .stream()
               .flatMap(Optional::stream)
               .findFirst();
-      if (leader.isPresent() || candidates.isEmpty() || deadline.passed()) {
+      if (leader.isPresent() || candidates.isEmpty() || deadline.hasPassed()) {
         return leader;
       }
-      deadline.pause(PAUSE);
+      deadline.sleep(RETRY_INTERVAL);
     }
   }
 
   private static Stream<ContactResult> serving(ClusterRoster roster) {
-    return roster.answering().stream().filter(contact -> contact.status().isPresent());
+    return roster.responding().stream().filter(contact -> contact.status().isPresent());
   }
 
   /**
    * Examines each coordinator once, at any of its addresses. Coordinators that are still starting are included, because they can report what they are waiting for.
    */
-  private List<CoordinatorFacts> examinations(ClusterRoster roster) {
+  private List<CoordinatorFacts> examineAll(ClusterRoster roster) {
     List<ContactResult> contacts =
         Stream.concat(
                 serving(roster),
-                roster.contacts().stream().filter(each -> each.met(ContactFailure.Kind.STARTING)))
+                roster.contacts().stream().filter(each -> each.failedWith(ContactFailure.Kind.STARTING)))
             .toList();
     Map<String, CoordinatorFacts> byId = new TreeMap<>();
-    atOnce(
+    inParallel(
             contacts,
             contact ->
-                visitor.examine(
+                endpointClient.examine(
                     contact,
                     roster.coordinator(contact.id()).map(Coordinator::getHttpAddress).orElse("")))
         .forEach(examination -> byId.putIfAbsent(examination.id(), examination));
@@ -144,15 +144,15 @@ public final class FactCollector implements AutoCloseable {
     return List.copyOf(byId.values());
   }
 
-  private <A, R> List<R> atOnce(List<A> all, Function<A, R> question) {
+  private <A, R> List<R> inParallel(List<A> all, Function<A, R> call) {
     List<Future<R>> asked =
-        all.stream().map(each -> threads.submit(() -> question.apply(each))).toList();
-    List<R> answers = new ArrayList<>();
+        all.stream().map(each -> threads.submit(() -> call.apply(each))).toList();
+    List<R> results = new ArrayList<>();
     try {
-      for (Future<R> answer : asked) {
-        answers.add(answer.get());
+      for (Future<R> future : asked) {
+        results.add(future.get());
       }
-      return answers;
+      return results;
     } catch (InterruptedException interrupted) {
       throw ClusterClient.interrupted();
     } catch (ExecutionException failed) {

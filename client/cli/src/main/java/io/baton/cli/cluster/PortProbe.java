@@ -18,8 +18,8 @@ final class PortProbe {
   /**
    * Connects to the endpoint. The timeout applies to the connection attempt and to each read.
    */
-  static Socket connect(Endpoint endpoint, Duration patience) throws IOException {
-    int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, patience.toMillis()));
+  static Socket connect(Endpoint endpoint, Duration timeout) throws IOException {
+    int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis()));
     Socket socket = new Socket(Proxy.NO_PROXY);
     try {
       socket.setSoTimeout(millis);
@@ -34,9 +34,9 @@ final class PortProbe {
   /**
    * Returns the reason why a connection to the address failed, or an empty string if it succeeded.
    */
-  static String failure(String address, Duration patience) {
+  static String failure(String address, Duration timeout) {
     try {
-      connect(Endpoint.parse(address), patience).close();
+      connect(Endpoint.parse(address), timeout).close();
       return "";
     } catch (UnknownHostException e) {
       return "unknown host";

@@ -38,7 +38,7 @@ import javax.net.ssl.SSLException;
  * Queries one address directly, without following leader redirects and without retries. Failures are returned as results. Each call blocks for at most the timeout. Thread-safe.
  */
 final class SingleEndpointClient {
-  private static final int READINGS = 5;
+  private static final int LATENCY_SAMPLES = 5;
 
   /**
    * The number of clock samples. Only the fastest is used, and the first few are slow in a JVM that has just started.
@@ -58,7 +58,7 @@ final class SingleEndpointClient {
   /**
    * Limits the time spent on a series of samples. It is long enough to show that a coordinator is slow.
    */
-  private static final Duration ENOUGH = Duration.ofSeconds(2);
+  private static final Duration SAMPLING_TIME_LIMIT = Duration.ofSeconds(2);
 
   private final ChannelPool channels;
   private final Credentials credentials;
@@ -81,14 +81,14 @@ final class SingleEndpointClient {
       return new ContactResult(
           address, hello, Optional.of(status(endpoint, true)), Optional.empty(), Optional.empty());
     } catch (StatusRuntimeException failure) {
-      ContactFailure obstacle = obstacle(endpoint, failure);
+      ContactFailure contactFailure = contactFailure(endpoint, failure);
       return new ContactResult(
           address,
           hello,
           Optional.empty(),
-          Optional.of(obstacle),
-          obstacle.kind() == ContactFailure.Kind.DISTRUSTED
-              ? CertificateReader.shownAt(endpoint, credentials.keys(), timeout)
+          Optional.of(contactFailure),
+          contactFailure.kind() == ContactFailure.Kind.DISTRUSTED
+              ? CertificateReader.presentedAt(endpoint, credentials.keys(), timeout)
               : Optional.empty());
     }
   }
@@ -96,7 +96,7 @@ final class SingleEndpointClient {
   /**
    * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a follower.
    */
-  Optional<GetStatusResponse> leaders(Endpoint endpoint) {
+  Optional<GetStatusResponse> leaderStatus(Endpoint endpoint) {
     try {
       return Optional.of(status(endpoint, false));
     } catch (StatusRuntimeException notLeading) {
@@ -109,15 +109,15 @@ final class SingleEndpointClient {
    */
   List<Long> roundMicros(Endpoint leader) {
     List<Long> micros = new ArrayList<>();
-    Deadline enough = Deadline.in(ENOUGH);
+    Deadline deadline = Deadline.in(SAMPLING_TIME_LIMIT);
     try {
-      while (micros.size() < READINGS && !enough.passed()) {
+      while (micros.size() < LATENCY_SAMPLES && !deadline.hasPassed()) {
         long sent = System.nanoTime();
         var unused = admin(leader).listCoordinators(ListCoordinatorsRequest.getDefaultInstance());
         micros.add(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sent));
       }
       return micros;
-    } catch (StatusRuntimeException leadsNoMore) {
+    } catch (StatusRuntimeException notLeader) {
       return micros;
     }
   }
@@ -129,30 +129,30 @@ final class SingleEndpointClient {
   CoordinatorFacts examine(ContactResult contact, String httpAddress) {
     Endpoint endpoint = Endpoint.parse(contact.address());
     List<ClockReading> clocks = new ArrayList<>();
-    Optional<ExamineResponse> told = Optional.empty();
-    Optional<ContactFailure> obstacle = Optional.empty();
+    Optional<ExamineResponse> response = Optional.empty();
+    Optional<ContactFailure> contactFailure = Optional.empty();
     try {
       clocks.add(bestReading(endpoint));
       Deadline window = Deadline.in(clockWindow(clocks.get(0)));
-      told = Optional.of(doctor(endpoint).examine(ExamineRequest.getDefaultInstance()));
-      window.pause(LONGEST_CLOCK_WINDOW);
+      response = Optional.of(doctor(endpoint).examine(ExamineRequest.getDefaultInstance()));
+      window.sleep(LONGEST_CLOCK_WINDOW);
       clocks.add(bestReading(endpoint));
     } catch (StatusRuntimeException failure) {
-      if (told.isEmpty()) {
-        obstacle = Optional.of(obstacle(endpoint, failure));
+      if (response.isEmpty()) {
+        contactFailure = Optional.of(contactFailure(endpoint, failure));
       }
       if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
         readingByStatus(endpoint).ifPresent(clocks::add);
       }
     }
     return new CoordinatorFacts(
-        told.map(ExamineResponse::getCoordinatorId).orElse(contact.id()),
-        told.map(ExamineResponse::getVersion)
+        response.map(ExamineResponse::getCoordinatorId).orElse(contact.id()),
+        response.map(ExamineResponse::getVersion)
             .or(() -> contact.hello().map(HelloResponse::getVersion))
             .orElse(""),
-        told,
-        obstacle,
-        told.map(CertificateReader::of).orElse(List.of()),
+        response,
+        contactFailure,
+        response.map(CertificateReader::of).orElse(List.of()),
         clocks,
         httpAddress.isEmpty() ? "" : PortProbe.failure(httpAddress, timeout));
   }
@@ -166,9 +166,9 @@ final class SingleEndpointClient {
   }
 
   private ClockReading bestReading(Endpoint endpoint) {
-    Deadline enough = Deadline.in(ENOUGH);
+    Deadline deadline = Deadline.in(SAMPLING_TIME_LIMIT);
     ClockReading best = reading(endpoint);
-    for (int i = 1; i < CLOCK_READINGS && !enough.passed(); i++) {
+    for (int i = 1; i < CLOCK_READINGS && !deadline.hasPassed(); i++) {
       ClockReading next = reading(endpoint);
       best = next.roundTripNanos() < best.roundTripNanos() ? next : best;
     }
@@ -179,13 +179,13 @@ final class SingleEndpointClient {
     DoctorServiceGrpc.DoctorServiceBlockingStub stub = doctor(endpoint);
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
-    ReadClocksResponse there = stub.readClocks(ReadClocksRequest.getDefaultInstance());
+    ReadClocksResponse remote = stub.readClocks(ReadClocksRequest.getDefaultInstance());
     return new ClockReading(
         sent,
         System.nanoTime(),
         wall,
-        there.getWallMillis(),
-        OptionalLong.of(there.getMonotonicNanos()));
+        remote.getWallMillis(),
+        OptionalLong.of(remote.getMonotonicNanos()));
   }
 
   /**
@@ -195,10 +195,10 @@ final class SingleEndpointClient {
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
     try {
-      long there = status(endpoint, true).getAtMillis();
+      long remote = status(endpoint, true).getAtMillis();
       return Optional.of(
-          new ClockReading(sent, System.nanoTime(), wall, there, OptionalLong.empty()));
-    } catch (StatusRuntimeException gone) {
+          new ClockReading(sent, System.nanoTime(), wall, remote, OptionalLong.empty()));
+    } catch (StatusRuntimeException unavailable) {
       return Optional.empty();
     }
   }
@@ -208,16 +208,16 @@ final class SingleEndpointClient {
   }
 
   private AdminServiceGrpc.AdminServiceBlockingStub admin(Endpoint endpoint) {
-    return AdminServiceGrpc.newBlockingStub(channels.to(endpoint)).withDeadlineAfter(timeout);
+    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint)).withDeadlineAfter(timeout);
   }
 
   private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(Endpoint endpoint) {
-    return DoctorServiceGrpc.newBlockingStub(channels.to(endpoint)).withDeadlineAfter(timeout);
+    return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint)).withDeadlineAfter(timeout);
   }
 
-  private static ContactFailure obstacle(Endpoint endpoint, StatusRuntimeException failure) {
+  private static ContactFailure contactFailure(Endpoint endpoint, StatusRuntimeException failure) {
     CallFailure call = CallFailure.of(endpoint, failure, true);
-    ContactFailure.Kind kind = call.fromCoordinator() ? ofRefusal(call) : ofTransport(failure);
+    ContactFailure.Kind kind = call.isFromCoordinator() ? kindOfRejection(call) : kindOfTransportError(failure);
     return new ContactFailure(
         kind,
         switch (kind) {
@@ -227,7 +227,7 @@ final class SingleEndpointClient {
         });
   }
 
-  private static ContactFailure.Kind ofRefusal(CallFailure call) {
+  private static ContactFailure.Kind kindOfRejection(CallFailure call) {
     return switch (call.detail().getCode()) {
       case ERROR_CODE_UNAUTHENTICATED -> ContactFailure.Kind.UNPROVEN;
       case ERROR_CODE_DENIED -> ContactFailure.Kind.DENIED;
@@ -236,7 +236,7 @@ final class SingleEndpointClient {
     };
   }
 
-  private static ContactFailure.Kind ofTransport(StatusRuntimeException failure) {
+  private static ContactFailure.Kind kindOfTransportError(StatusRuntimeException failure) {
     List<Throwable> causes =
         Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
     if (causes.stream().anyMatch(UnknownHostException.class::isInstance)) {

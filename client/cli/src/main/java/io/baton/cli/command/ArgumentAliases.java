@@ -21,7 +21,7 @@ public final class ArgumentAliases {
   /**
    * Maps subcommand names from other tools to their Baton equivalents.
    */
-  private static final Map<String, String> MEANT =
+  private static final Map<String, String> EQUIVALENTS =
       Map.ofEntries(
           Map.entry("auth", "access"),
           Map.entry("backup", "snapshot save"),
@@ -57,7 +57,7 @@ public final class ArgumentAliases {
   /**
    * Rewrites {@code help} as {@code --help}, and {@code --version} and its short forms as {@code version}.
    */
-  public static String[] translated(String... arguments) {
+  public static String[] translate(String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
     return switch (first) {
       case "help" ->
@@ -73,17 +73,17 @@ public final class ArgumentAliases {
   /**
    * Returns a hint such as {@code " (did you mean 'status'?)"}, or an empty string if no subcommand is similar.
    */
-  static String suggestion(String word, Collection<String> verbs) {
-    return Optional.ofNullable(MEANT.get(word))
-        .or(() -> Spelling.nearest(word, verbs))
-        .map(meant -> " (did you mean 'baton " + meant + "'?)")
+  static String suggestion(String word, Collection<String> subcommands) {
+    return Optional.ofNullable(EQUIVALENTS.get(word))
+        .or(() -> Spelling.nearest(word, subcommands))
+        .map(suggested -> " (did you mean 'baton " + suggested + "'?)")
         .orElse("");
   }
 
   /**
    * Returns an error message if an option starts with a typographic dash instead of two hyphens.
    */
-  public static Optional<String> joinedHyphens(String... arguments) {
+  public static Optional<String> findTypographicDash(String... arguments) {
     for (int i = 0; i < arguments.length && !arguments[i].equals("--"); i++) {
       Matcher dashed = DASHED.matcher(arguments[i]);
       boolean isValue =

@@ -86,7 +86,7 @@ public final class BatonCommand implements Runnable {
   /**
    * The subcommands, in the order in which the help lists them.
    */
-  private static final List<String> VERBS =
+  private static final List<String> SUBCOMMANDS =
       List.of(
           "status",
           "doctor",
@@ -125,9 +125,9 @@ public final class BatonCommand implements Runnable {
   /**
    * The maximum width of help text. Longer lines are hard to read.
    */
-  private static final int MOST_WIDTH = 100;
+  private static final int MAX_HELP_WIDTH = 100;
 
-  private static final int LEAST_WIDTH = 80;
+  private static final int MIN_HELP_WIDTH = 80;
 
   static final String DEFAULT_ENDPOINTS = "127.0.0.1:7000";
 
@@ -169,32 +169,32 @@ public final class BatonCommand implements Runnable {
   /**
    * Builds the picocli command line. Only the subcommands that appear in the arguments are registered, because building all of them takes longer than running one. All are registered if the arguments name none, or request help.
    */
-  public static CommandLine commandLine(ProcessStreams shell, String... arguments) {
+  public static CommandLine commandLine(ProcessStreams streams, String... arguments) {
     BatonCommand root = new BatonCommand();
-    CliContext context = new CliContext(shell, root);
+    CliContext context = new CliContext(streams, root);
     List<String> words = List.of(arguments);
-    Set<String> named = new LinkedHashSet<>(VERBS);
-    boolean helps = words.contains("--help") || words.contains("-h");
-    if (!helps) {
+    Set<String> named = new LinkedHashSet<>(SUBCOMMANDS);
+    boolean wantsHelp = words.contains("--help") || words.contains("-h");
+    if (!wantsHelp) {
       named.retainAll(words);
     }
     CommandLine line = new CommandLine(root);
-    for (String name : named.isEmpty() ? VERBS : named) {
-      line.addSubcommand(name, verb(name, context));
+    for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
+      line.addSubcommand(name, createSubcommand(name, context));
     }
     return line.setExpandAtFiles(false)
-        .setUsageHelpWidth(named.isEmpty() || helps ? helpWidth(shell) : LEAST_WIDTH)
+        .setUsageHelpWidth(named.isEmpty() || wantsHelp ? helpWidth(streams) : MIN_HELP_WIDTH)
         .registerConverter(Duration.class, BatonCommand::duration)
         .registerConverter(Instant.class, BatonCommand::instant)
         .registerConverter(OutputFormat.class, BatonCommand::format)
         .registerConverter(Cause.class, BatonCommand::cause);
   }
 
-  private static int helpWidth(ProcessStreams shell) {
-    return Math.max(LEAST_WIDTH, Math.min(shell.display().columns(), MOST_WIDTH));
+  private static int helpWidth(ProcessStreams streams) {
+    return Math.max(MIN_HELP_WIDTH, Math.min(streams.display().columns(), MAX_HELP_WIDTH));
   }
 
-  private static Object verb(String name, CliContext context) {
+  private static Object createSubcommand(String name, CliContext context) {
     return switch (name) {
       case "status" -> new StatusCommand(context);
       case "doctor" -> new DoctorCommand(context);
@@ -292,24 +292,24 @@ public final class BatonCommand implements Runnable {
         throw new CommandLine.TypeConversionException("'" + text + "' must be greater than zero");
       }
       return duration;
-    } catch (IllegalArgumentException wrong) {
-      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
     }
   }
 
   private static Instant instant(String text) {
     try {
       return TimeArgument.parse(text, Instant.now());
-    } catch (IllegalArgumentException wrong) {
-      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
     }
   }
 
   private static OutputFormat format(String text) {
     try {
       return OutputFormat.parse(text);
-    } catch (IllegalArgumentException wrong) {
-      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandLine.TypeConversionException(String.valueOf(invalid.getMessage()));
     }
   }
 
@@ -324,8 +324,8 @@ public final class BatonCommand implements Runnable {
   /**
    * Returns the error message for an unknown subcommand, with a suggestion if there is one.
    */
-  public static String noVerb(String word) {
-    return "unknown subcommand '" + word + "'" + ArgumentAliases.suggestion(word, VERBS);
+  public static String unknownSubcommandMessage(String word) {
+    return "unknown subcommand '" + word + "'" + ArgumentAliases.suggestion(word, SUBCOMMANDS);
   }
 
   @Override

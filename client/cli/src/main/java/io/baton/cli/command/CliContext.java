@@ -35,20 +35,20 @@ public final class CliContext {
 
   private static final String ENDPOINTS = "BATON_ENDPOINTS";
 
-  private final ProcessStreams shell;
+  private final ProcessStreams streams;
   private final BatonCommand options;
 
-  CliContext(ProcessStreams shell, BatonCommand options) {
-    this.shell = shell;
+  CliContext(ProcessStreams streams, BatonCommand options) {
+    this.streams = streams;
     this.options = options;
   }
 
-  public ProcessStreams shell() {
-    return shell;
+  public ProcessStreams streams() {
+    return streams;
   }
 
   /** Returns whether the output format is meant for programs (JSON or YAML). */
-  public boolean json() {
+  public boolean isMachineReadable() {
     return switch (options.output) {
       case json, json2, yaml -> true;
       case table, wide -> false;
@@ -60,13 +60,13 @@ public final class CliContext {
   }
 
   public Display display() {
-    Display display = shell.display();
+    Display display = streams.display();
     return options.output == OutputFormat.wide ? display.wide() : display;
   }
 
   /** Returns the value of {@code --timeout}, or the given default if the option was not set. */
-  public Duration timeoutOr(Duration byDefault) {
-    return options.timeout.isZero() ? byDefault : options.timeout;
+  public Duration timeoutOr(Duration defaultTimeout) {
+    return options.timeout.isZero() ? defaultTimeout : options.timeout;
   }
 
   ClusterClient connect() {
@@ -85,13 +85,13 @@ public final class CliContext {
    * Returns whether the endpoints come from {@code BATON_ENDPOINTS}, rather than from {@code
    * --endpoints} or the default.
    */
-  public boolean hasStandingEndpoints() {
-    return options.endpoints.isEmpty() && shell.environment().containsKey(ENDPOINTS);
+  public boolean hasEnvironmentEndpoints() {
+    return options.endpoints.isEmpty() && streams.environment().containsKey(ENDPOINTS);
   }
 
   public List<Endpoint> parsedEndpoints() {
-    if (options.endpoints.isEmpty() && !shell.environment().containsKey(ENDPOINTS)) {
-      Spelling.nearest(ENDPOINTS, shell.environment().keySet())
+    if (options.endpoints.isEmpty() && !streams.environment().containsKey(ENDPOINTS)) {
+      Spelling.nearest(ENDPOINTS, streams.environment().keySet())
           .ifPresent(
               name -> notice("warning: " + name + " is ignored (did you mean " + ENDPOINTS + "?)"));
     }
@@ -100,7 +100,7 @@ public final class CliContext {
 
   public Credentials credentials() {
     try {
-      return Credentials.named(shell.environment().get(Credentials.VARIABLE))
+      return Credentials.named(streams.environment().get(Credentials.VARIABLE))
           .renewing(renewed -> {}, this::notice);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
@@ -110,56 +110,56 @@ public final class CliContext {
   /** Returns the coordinator endpoints as a comma-separated list. */
   public String endpoints() {
     return options.endpoints.isEmpty()
-        ? shell.environment().getOrDefault(ENDPOINTS, BatonCommand.DEFAULT_ENDPOINTS)
+        ? streams.environment().getOrDefault(ENDPOINTS, BatonCommand.DEFAULT_ENDPOINTS)
         : options.endpoints;
   }
 
   /** Returns the public admin client, backed by the given connection. */
   public Operator operator(ClusterClient cluster) {
-    return ClusterOperator.over(cluster, shell.user());
+    return ClusterOperator.over(cluster, streams.user());
   }
 
   public Actor actor(String reason) {
-    return Actor.newBuilder().setName(shell.user()).setReason(reason).build();
+    return Actor.newBuilder().setName(streams.user()).setReason(reason).build();
   }
 
   /** Prints a response as JSON or YAML, or prints the given text if the format is table or wide. */
-  public void print(Message reply, Supplier<String> text) {
-    print(reply, () -> PlainJson.of(reply), display -> text.get());
+  public void print(Message response, Supplier<String> text) {
+    print(response, () -> PlainJson.of(response), display -> text.get());
   }
 
   /** Prints a response whose text form depends on the display. */
-  public void print(Message reply, Function<Display, String> text) {
-    print(reply, () -> PlainJson.of(reply), text);
+  public void print(Message response, Function<Display, String> text) {
+    print(response, () -> PlainJson.of(response), text);
   }
 
   /**
    * Prints a list response. The formats {@code json=v2} and {@code yaml} contain only the items.
    */
-  public void print(Message reply, List<? extends Message> items, Function<Display, String> text) {
-    print(reply, () -> PlainJson.of(items), text);
+  public void print(Message response, List<? extends Message> items, Function<Display, String> text) {
+    print(response, () -> PlainJson.of(items), text);
   }
 
   /** Prints one group. The YAML form is a group file that {@code baton apply} accepts. */
-  public void printGroup(Message reply, Group group, Function<Display, String> text) {
+  public void printGroup(Message response, Group group, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
-      printGroups(reply, List.of(group), text);
+      printGroups(response, List.of(group), text);
     } else {
-      print(reply, () -> PlainJson.of(group), text);
+      print(response, () -> PlainJson.of(group), text);
     }
   }
 
   /** Prints a response whose text form is a diagram. The diagram's lines are never wrapped. */
-  public void printPicture(Message reply, Supplier<String> picture) {
-    if (json()) {
-      print(reply, picture);
+  public void printDiagram(Message response, Supplier<String> diagram) {
+    if (isMachineReadable()) {
+      print(response, diagram);
     } else {
-      print(picture.get().stripTrailing());
+      print(diagram.get().stripTrailing());
     }
   }
 
   /** Prints several groups. The YAML form is a group file that {@code baton apply} accepts. */
-  public void printGroups(Message reply, List<Group> groups, Function<Display, String> text) {
+  public void printGroups(Message response, List<Group> groups, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       print(
           groups.stream()
@@ -167,19 +167,19 @@ public final class CliContext {
               .collect(Collectors.joining("---\n"))
               .stripTrailing());
     } else {
-      print(reply, groups, text);
+      print(response, groups, text);
     }
   }
 
   /**
    * Prints a result in the selected output format.
    *
-   * @param first the result for {@code -o json}, the format of the first release
+   * @param legacy the result for {@code -o json}, the format of the first release
    * @param plain the result for {@code -o json=v2} and {@code -o yaml}
    */
-  public void print(Message first, Supplier<JsonElement> plain, Function<Display, String> text) {
+  public void print(Message legacy, Supplier<JsonElement> plain, Function<Display, String> text) {
     if (options.output == OutputFormat.json) {
-      print(ProtoJson.pretty(first));
+      print(ProtoJson.pretty(legacy));
     } else {
       printPlain(plain, text);
     }
@@ -217,7 +217,7 @@ public final class CliContext {
   }
 
   /** Prints human-readable text to standard output, wrapped to the display's width. */
-  public void tell(String text) {
+  public void printText(String text) {
     print(WrappedText.fit(text, display().columns()));
   }
 
@@ -226,15 +226,15 @@ public final class CliContext {
    * immediately.
    */
   public void print(String line) {
-    shell.out().println(line);
-    shell.out().flush();
+    streams.out().println(line);
+    streams.out().flush();
   }
 
   /**
    * Warns if a local read was served by a coordinator that has no leader. Such a coordinator may
    * have missed changes of the active member.
    */
-  public void warnOfOldNews(ClusterClient cluster, ReadOptions read) {
+  public void warnIfStale(ClusterClient cluster, ReadOptions read) {
     if (read.local) {
       HelloResponse hello = operator(cluster).cluster().hello();
       if (hello.getLeader().getId().isEmpty()) {
@@ -248,12 +248,12 @@ public final class CliContext {
   }
 
   /** Prints the cluster's warnings about a spec that it accepted. */
-  public void warnings(Group group) {
+  public void printWarnings(Group group) {
     group.getWarningsList().forEach(warning -> notice("warning: " + warning));
   }
 
   /** Prints a diagnostic message to standard error, with its line breaks replaced by spaces. */
   public void notice(String line) {
-    shell.say(line.replaceAll("\\s*\\R\\s*", " "));
+    streams.printDiagnostic(line.replaceAll("\\s*\\R\\s*", " "));
   }
 }

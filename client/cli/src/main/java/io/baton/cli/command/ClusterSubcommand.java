@@ -27,8 +27,8 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    Duration patience = requestTimeout();
-    try (ClusterClient cluster = patience == null ? context.connect() : context.connect(patience)) {
+    Duration timeout = requestTimeout();
+    try (ClusterClient cluster = timeout == null ? context.connect() : context.connect(timeout)) {
       try {
         return run(cluster).number();
       } catch (CommandFailure failure) {
@@ -53,9 +53,9 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
               .toList();
       return Spelling.nearest(unknown.group(1), names)
           .filter(name -> !name.equals(unknown.group(1)))
-          .map(name -> failure.adding("did you mean " + name + "?"))
+          .map(name -> failure.withSuffix("did you mean " + name + "?"))
           .orElse(failure);
-    } catch (CommandFailure noAnswer) {
+    } catch (CommandFailure unavailable) {
       return failure;
     }
   }

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * The main loop of subcommands that run until the process is terminated.
  */
 public final class LongRunningCommand {
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
 
   private LongRunningCommand() {}
 
@@ -17,14 +17,14 @@ public final class LongRunningCommand {
    */
   public static void run(CliContext context, Supplier<Optional<String>> problem)
       throws InterruptedException {
-    String said = "";
+    String reported = "";
     while (true) {
-      String now = problem.get().orElse("");
-      if (!now.equals(said)) {
-        context.notice(now.isEmpty() ? "the problem is resolved" : now);
-        said = now;
+      String current = problem.get().orElse("");
+      if (!current.equals(reported)) {
+        context.notice(current.isEmpty() ? "the problem is resolved" : current);
+        reported = current;
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 }

@@ -20,7 +20,7 @@ public final class VersionCommand implements Runnable {
   @Override
   public void run() {
     String version = version();
-    context.print(context.json() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
+    context.print(context.isMachineReadable() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
   }
 
   public static String version() {

@@ -44,10 +44,10 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
         facts.roster().status().map(GetStatusResponse::getClusterName).orElse(""),
         facts.now(),
         subjects,
-        facts.confirmed().isPresent() ? bySeverity(subjects) : byObstacle(facts.roster()));
+        facts.confirmedStatus().isPresent() ? exitCodeBySeverity(subjects) : exitCodeWithoutLeader(facts.roster()));
   }
 
-  private static ExitCode bySeverity(List<CheckReport> subjects) {
+  private static ExitCode exitCodeBySeverity(List<CheckReport> subjects) {
     Finding.Severity worst =
         subjects.stream()
             .flatMap(subject -> subject.findings().stream())
@@ -61,7 +61,7 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
     };
   }
 
-  private static ExitCode byObstacle(ClusterRoster roster) {
+  private static ExitCode exitCodeWithoutLeader(ClusterRoster roster) {
     List<ContactResult> contacts = roster.contacts();
     if (contacts.stream().allMatch(contact -> contact.status().isEmpty())
         && contacts.stream().anyMatch(CredentialCheck::isRefusal)) {
@@ -69,7 +69,7 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
     }
     return contacts.stream()
             .anyMatch(
-                contact -> contact.hello().isPresent() || contact.met(ContactFailure.Kind.STARTING))
+                contact -> contact.hello().isPresent() || contact.failedWith(ContactFailure.Kind.STARTING))
         ? ExitCode.NO_LEADER
         : ExitCode.UNREACHABLE;
   }

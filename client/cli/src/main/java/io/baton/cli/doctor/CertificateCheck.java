@@ -18,25 +18,25 @@ import java.util.function.BiConsumer;
  * Checks the validity periods of the certificates of the CLI, the coordinators and their CAs.
  */
 final class CertificateCheck {
-  private static final Duration NOTICE = Duration.ofDays(30);
+  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
   /**
    * Expiry is reported only in the last quarter of a certificate's lifetime. Short-lived certificates are renewed automatically, usually when a third of their lifetime remains.
    */
-  private static final int SHARE_OF_LIFE = 4;
+  private static final int LIFETIME_DIVISOR = 4;
 
   private CertificateCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = holders(facts);
     List<Finding> findings = new ArrayList<>();
-    holders.forEach((each, who) -> judge(each, who, facts.now()).ifPresent(findings::add));
+    holders.forEach((each, users) -> checkValidity(each, users, facts.now()).ifPresent(findings::add));
     String measured =
         holders.keySet().stream()
             .min(Comparator.comparing(CertificateFacts::until))
             .map(
                 first ->
-                    "%d checked; %s expires first, at %s".formatted(holders.size(), first.name(), at(first.until())))
+                    "%d checked; %s expires first, at %s".formatted(holders.size(), first.name(), toSeconds(first.until())))
             .orElse("");
     return new CheckReport("certificates", measured, findings);
   }
@@ -47,16 +47,16 @@ final class CertificateCheck {
   private static Map<CertificateFacts, Set<String>> holders(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = new LinkedHashMap<>();
     BiConsumer<CertificateFacts, String> add =
-        (each, who) -> holders.computeIfAbsent(each, any -> new LinkedHashSet<>()).add(who);
+        (each, users) -> holders.computeIfAbsent(each, any -> new LinkedHashSet<>()).add(users);
     for (CoordinatorFacts examination : facts.examinations()) {
       examination.certificates().forEach(each -> add.accept(each, examination.id()));
     }
     for (ContactResult contact : facts.roster().contacts()) {
       contact
-          .shown()
-          .ifPresent(shown -> add.accept(shown.certificate(), facts.roster().about(contact)));
+          .presentedCertificate()
+          .ifPresent(shown -> add.accept(shown.certificate(), facts.roster().subjectOf(contact)));
     }
-    facts.asker().certificates().forEach(each -> add.accept(each, "this CLI"));
+    facts.client().certificates().forEach(each -> add.accept(each, "this CLI"));
     return holders;
   }
 
@@ -64,48 +64,48 @@ final class CertificateCheck {
     return !now.isBefore(certificate.from()) && !now.isAfter(certificate.until());
   }
 
-  private static Optional<Finding> judge(
+  private static Optional<Finding> checkValidity(
       CertificateFacts certificate, Set<String> holders, Instant now) {
     String name = certificate.name();
-    String which =
+    String subject =
         "the %s %s, used by %s,".formatted(certificate.authority() ? "CA certificate" : "certificate", name, String.join(", ", holders));
-    Duration left = Duration.between(now, certificate.until());
+    Duration remaining = Duration.between(now, certificate.until());
     if (now.isBefore(certificate.from())) {
       return Optional.of(
           Finding.warning(
               "certificate-early",
               name,
-              which + " is not valid before " + at(certificate.from()),
+              subject + " is not valid before " + toSeconds(certificate.from()),
               "run NTP on this machine and on the machine that issued the certificate"));
     }
-    if (left.isNegative()) {
+    if (remaining.isNegative()) {
       return Optional.of(
           Finding.warning(
               "certificate-expired",
               name,
-              which + " expired at " + at(certificate.until()) + ": new connections fail",
-              renewal(certificate)));
+              subject + " expired at " + toSeconds(certificate.until()) + ": new connections fail",
+              renewalAdvice(certificate)));
     }
-    Duration share =
-        Duration.between(certificate.from(), certificate.until()).dividedBy(SHARE_OF_LIFE);
-    if (left.compareTo(NOTICE) < 0 && left.compareTo(share) < 0) {
+    Duration warningWindow =
+        Duration.between(certificate.from(), certificate.until()).dividedBy(LIFETIME_DIVISOR);
+    if (remaining.compareTo(EXPIRY_WARNING_PERIOD) < 0 && remaining.compareTo(warningWindow) < 0) {
       return Optional.of(
           Finding.warning(
               "certificate-ending",
               name,
-              "%s expires in %s, at %s".formatted(which, TimeFormats.span(left.toMillis()), at(certificate.until())),
-              renewal(certificate)));
+              "%s expires in %s, at %s".formatted(subject, TimeFormats.span(remaining.toMillis()), toSeconds(certificate.until())),
+              renewalAdvice(certificate)));
     }
     return Optional.empty();
   }
 
-  private static String renewal(CertificateFacts certificate) {
+  private static String renewalAdvice(CertificateFacts certificate) {
     return certificate.authority()
         ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all certificates from it"
         : "baton certs issue " + certificate.name() + ", then copy the new files over the old ones; no restart is needed";
   }
 
-  private static Instant at(Instant moment) {
+  private static Instant toSeconds(Instant moment) {
     return moment.truncatedTo(ChronoUnit.SECONDS);
   }
 }

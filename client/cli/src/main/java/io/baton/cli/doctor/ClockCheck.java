@@ -16,13 +16,13 @@ import java.util.function.ToLongFunction;
  * <p>A reading is only as precise as its round trip, so each measurement is a range. A finding is reported only if it holds for the whole range, so a slow network causes no false findings.
  */
 final class ClockCheck {
-  private static final String HERE = "this machine";
-  private static final double APART_MILLIS = 1_000;
+  private static final String THIS_MACHINE = "this machine";
+  private static final double MAX_OFFSET_MILLIS = 1_000;
 
   /**
    * Half of the drift that leases tolerate between two machines, because one clock may be fast and another slow.
    */
-  private static final double APART_PERCENT = 0.5;
+  private static final double MAX_RATE_PERCENT = 0.5;
 
   private ClockCheck() {}
 
@@ -42,9 +42,9 @@ final class ClockCheck {
   static CheckReport of(ClusterFacts facts) {
     Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
     Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
-    List<Finding> wrongRates = odd(rates, APART_PERCENT, ClockCheck::wrongRate);
-    List<Finding> findings = new ArrayList<>(odd(offsets, APART_MILLIS, ClockCheck::wrongTime));
-    findings.addAll(wrongRates);
+    List<Finding> rateFindings = findOutliers(rates, MAX_RATE_PERCENT, ClockCheck::rateFinding);
+    List<Finding> findings = new ArrayList<>(findOutliers(offsets, MAX_OFFSET_MILLIS, ClockCheck::offsetFinding));
+    findings.addAll(rateFindings);
     String measured =
         offsets.size() < 2
             ? ""
@@ -53,7 +53,7 @@ final class ClockCheck {
                 + " apart";
     if (rates.size() > 1) {
       measured +=
-          wrongRates.isEmpty() && spread(rates) > 2 * APART_PERCENT
+          rateFindings.isEmpty() && spread(rates) > 2 * MAX_RATE_PERCENT
               ? "; rates not checked, because slow responses leave an uncertainty of %s".formatted(percent(spread(rates)))
               : ", rates within " + percent(spread(rates));
     }
@@ -65,7 +65,7 @@ final class ClockCheck {
    */
   private static Map<String, Range> ranges(
       ClusterFacts facts, Function<List<ClockReading>, Optional<Range>> range) {
-    Map<String, Range> ranges = new LinkedHashMap<>(Map.of(HERE, new Range(0, 0)));
+    Map<String, Range> ranges = new LinkedHashMap<>(Map.of(THIS_MACHINE, new Range(0, 0)));
     for (CoordinatorFacts each : facts.examinations()) {
       range.apply(each.clocks()).ifPresent(found -> ranges.put(each.id(), found));
     }
@@ -77,8 +77,8 @@ final class ClockCheck {
         .min(Comparator.comparingLong(ClockReading::roundTripNanos))
         .map(
             best -> {
-              double most = (double) (best.wallMillis() - best.sentWallMillis());
-              return new Range(most - best.roundTripNanos() / 1e6, most);
+              double upperBound = (double) (best.wallMillis() - best.sentWallMillis());
+              return new Range(upperBound - best.roundTripNanos() / 1e6, upperBound);
             });
   }
 
@@ -90,36 +90,36 @@ final class ClockCheck {
     }
     ClockReading first = known.get(0);
     ClockReading last = known.get(known.size() - 1);
-    long there = last.monotonicNanos().getAsLong() - first.monotonicNanos().getAsLong();
+    long remoteNanos = last.monotonicNanos().getAsLong() - first.monotonicNanos().getAsLong();
     long longest = last.receivedNanos() - first.sentNanos();
     long shortest = last.sentNanos() - first.receivedNanos();
-    return Optional.of(new Range(100.0 * there / longest - 100, 100.0 * there / shortest - 100));
+    return Optional.of(new Range(100.0 * remoteNanos / longest - 100, 100.0 * remoteNanos / shortest - 100));
   }
 
-  private interface Wording {
-    Finding of(String who, double ahead, String reference);
+  private interface FindingFactory {
+    Finding of(String machine, double ahead, String reference);
   }
 
   /**
    * Returns a finding for each clock that deviates from the reference clock. The reference is the clock that agrees with the most others, or the first such clock in a tie.
    */
-  private static List<Finding> odd(Map<String, Range> ranges, double tolerance, Wording wording) {
+  private static List<Finding> findOutliers(Map<String, Range> ranges, double tolerance, FindingFactory factory) {
     ToLongFunction<Range> agreeing =
         one -> ranges.values().stream().filter(other -> one.isWithin(tolerance, other)).count();
     // A wide range agrees with every clock, so as the reference it would hide outliers.
-    Map.Entry<String, Range> usual =
+    Map.Entry<String, Range> referenceClock =
         ranges.entrySet().stream()
             .filter(each -> each.getValue().high() - each.getValue().low() <= tolerance)
             .max(Comparator.comparingLong(each -> agreeing.applyAsLong(each.getValue())))
             .orElseThrow();
     return ranges.entrySet().stream()
-        .filter(each -> !each.getValue().isWithin(tolerance, usual.getValue()))
+        .filter(each -> !each.getValue().isWithin(tolerance, referenceClock.getValue()))
         .map(
             each ->
-                wording.of(
+                factory.of(
                     each.getKey(),
-                    each.getValue().middle() - usual.getValue().middle(),
-                    usual.getKey()))
+                    each.getValue().middle() - referenceClock.getValue().middle(),
+                    referenceClock.getKey()))
         .toList();
   }
 
@@ -128,26 +128,26 @@ final class ClockCheck {
         - ranges.values().stream().mapToDouble(Range::low).min().orElseThrow();
   }
 
-  private static Finding wrongTime(String who, double aheadMillis, String reference) {
+  private static Finding offsetFinding(String machine, double aheadMillis, String reference) {
     return new Finding(
         "clock-offset",
-        who.equals(HERE) ? Finding.Severity.NOTE : Finding.Severity.WARNING,
-        who,
+        machine.equals(THIS_MACHINE) ? Finding.Severity.NOTE : Finding.Severity.WARNING,
+        machine,
         "the wall clock of %s is %s %s that of %s"
             .formatted(
-                who,
+                machine,
                 TimeFormats.span(Math.round(Math.abs(aheadMillis))),
                 aheadMillis > 0 ? "ahead of" : "behind",
                 reference),
-        "run NTP on " + who + "; certificates and history timestamps depend on the wall clock, but leases do not");
+        "run NTP on " + machine + "; certificates and history timestamps depend on the wall clock, but leases do not");
   }
 
-  private static Finding wrongRate(String who, double fasterPercent, String reference) {
+  private static Finding rateFinding(String machine, double fasterPercent, String reference) {
     return Finding.warning(
         "clock-rate",
-        who,
-        "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once".formatted(who, percent(Math.abs(fasterPercent)), fasterPercent > 0 ? "faster" : "slower", reference),
-        "limit the slew rate of the time service on " + who + " (chrony: maxslewrate 1000), and check its clock source");
+        machine,
+        "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once".formatted(machine, percent(Math.abs(fasterPercent)), fasterPercent > 0 ? "faster" : "slower", reference),
+        "limit the slew rate of the time service on " + machine + " (chrony: maxslewrate 1000), and check its clock source");
   }
 
   private static String percent(double percent) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record ClusterFacts(
     Instant now,
-    ClientFacts asker,
+    ClientFacts client,
     ClusterRoster roster,
     List<CoordinatorFacts> examinations,
     List<Long> roundMicros) {
@@ -28,29 +28,29 @@ public record ClusterFacts(
   /**
    * Returns the status if it came from a leader that a majority confirmed.
    */
-  Optional<GetStatusResponse> confirmed() {
+  Optional<GetStatusResponse> confirmedStatus() {
     return roster.status().filter(status -> !roundMicros.isEmpty());
   }
 
   /**
    * Returns the results of the coordinators' self-examinations.
    */
-  List<ExamineResponse> told() {
-    return examinations.stream().flatMap(each -> each.told().stream()).toList();
+  List<ExamineResponse> examineResponses() {
+    return examinations.stream().flatMap(each -> each.examineResponse().stream()).toList();
   }
 
   /**
    * Returns whether this CLI, the leader or another coordinator saw any sign that the coordinator is running.
    */
-  boolean runs(Coordinator coordinator) {
-    Optional<ContactResult> there = roster.contact(coordinator.getApiAddress());
-    return roster.answers(coordinator.getId())
-        || there.filter(contact -> !contact.isAbsent() && contact.hello().isEmpty()).isPresent()
-        || isHeard(coordinator)
-        || (there.filter(ContactResult::isAbsent).isPresent() && isReached(coordinator));
+  boolean isRunning(Coordinator coordinator) {
+    Optional<ContactResult> apiContact = roster.contact(coordinator.getApiAddress());
+    return roster.isResponding(coordinator.getId())
+        || apiContact.filter(contact -> !contact.isAbsent() && contact.hello().isEmpty()).isPresent()
+        || hasLeaderContact(coordinator)
+        || (apiContact.filter(ContactResult::isAbsent).isPresent() && isReachedByPeer(coordinator));
   }
 
-  private static boolean isHeard(Coordinator coordinator) {
+  private static boolean hasLeaderContact(Coordinator coordinator) {
     return switch (coordinator.getRaftRole()) {
       case "LEADER" -> true;
       case "FOLLOWER", "LISTENER" -> coordinator.getLastContactMillis() < RECENT_MILLIS;
@@ -58,12 +58,12 @@ public record ClusterFacts(
     };
   }
 
-  private boolean isReached(Coordinator coordinator) {
-    return told().stream()
+  private boolean isReachedByPeer(Coordinator coordinator) {
+    return examineResponses().stream()
         .flatMap(each -> each.getWaysList().stream())
         .anyMatch(
-            way ->
-                way.getCoordinatorId().equals(coordinator.getId())
-                    && way.getApiFailure().isEmpty());
+            link ->
+                link.getCoordinatorId().equals(coordinator.getId())
+                    && link.getApiFailure().isEmpty());
   }
 }

@@ -23,18 +23,18 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
    * Creates the roster of the cluster that most contacts belong to, or of the first such cluster in a tie.
    */
   public static ClusterRoster of(List<ContactResult> contacts) {
-    List<GetStatusResponse> told =
+    List<GetStatusResponse> statuses =
         contacts.stream()
             .flatMap(contact -> contact.status().stream())
             .filter(status -> !status.getClusterId().isEmpty())
             .toList();
-    List<String> ids = told.stream().map(GetStatusResponse::getClusterId).toList();
-    String most =
+    List<String> ids = statuses.stream().map(GetStatusResponse::getClusterId).toList();
+    String mostCommonId =
         ids.stream().max(Comparator.comparingInt(id -> Collections.frequency(ids, id))).orElse("");
     return new ClusterRoster(
         contacts,
-        told.stream()
-            .filter(status -> status.getClusterId().equals(most))
+        statuses.stream()
+            .filter(status -> status.getClusterId().equals(mostCommonId))
             .max(
                 Comparator.comparingLong(GetStatusResponse::getRevision)
                     .thenComparing(status -> !status.getLeaderId().isEmpty())
@@ -51,9 +51,9 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   /**
    * Returns one contact for each coordinator of the cluster that responded.
    */
-  public List<ContactResult> answering() {
+  public List<ContactResult> responding() {
     Map<String, ContactResult> byId = new TreeMap<>();
-    contacts.stream().filter(this::isOurs).forEach(each -> byId.putIfAbsent(each.id(), each));
+    contacts.stream().filter(this::isInCluster).forEach(each -> byId.putIfAbsent(each.id(), each));
     return List.copyOf(byId.values());
   }
 
@@ -67,7 +67,7 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   /**
    * Returns whether a coordinator of this cluster responded. Without a status, any coordinator qualifies.
    */
-  boolean isOurs(ContactResult contact) {
+  boolean isInCluster(ContactResult contact) {
     return contact.hello().isPresent()
         && (status.isEmpty() || (!isForeign(contact) && coordinator(contact.id()).isPresent()));
   }
@@ -91,14 +91,14 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
     return contacts.stream().filter(each -> each.address().equals(address)).findFirst();
   }
 
-  boolean answers(String id) {
-    return contacts.stream().anyMatch(each -> isOurs(each) && each.id().equals(id));
+  boolean isResponding(String id) {
+    return contacts.stream().anyMatch(each -> isInCluster(each) && each.id().equals(id));
   }
 
   /**
    * Returns a label such as "n1 at 10.0.0.1:7000", or only the address if no coordinator advertises it.
    */
-  String who(ContactResult contact) {
+  String describe(ContactResult contact) {
     return advertiser(contact.address()).map(each -> each.getId() + " at ").orElse("")
         + contact.address();
   }
@@ -106,7 +106,7 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   /**
    * Returns the subject for a finding about the contact: the coordinator's id, or else the address.
    */
-  String about(ContactResult contact) {
+  String subjectOf(ContactResult contact) {
     return advertiser(contact.address()).map(Coordinator::getId).orElse(contact.address());
   }
 }

@@ -7,19 +7,19 @@ import java.util.Optional;
 /**
  * The result of contacting one address.
  * @param status the coordinator's local status, or empty if the call failed
- * @param shown the server certificate that the CLI rejected, if any
+ * @param presentedCertificate the server certificate that the CLI rejected, if any
  */
 public record ContactResult(
     String address,
     Optional<HelloResponse> hello,
     Optional<GetStatusResponse> status,
-    Optional<ContactFailure> obstacle,
-    Optional<Shown> shown) {
+    Optional<ContactFailure> error,
+    Optional<PresentedCertificate> presentedCertificate) {
   /**
    * The certificate that a port presented.
    * @param trusted whether the certificate is valid and issued by a CA that the CLI trusts
    */
-  public record Shown(CertificateFacts certificate, boolean trusted) {}
+  public record PresentedCertificate(CertificateFacts certificate, boolean trusted) {}
 
   /**
    * Returns the id of the coordinator that responded, or an empty string if none did.
@@ -31,8 +31,8 @@ public record ContactResult(
   /**
    * Returns whether the call failed with the given kind of failure.
    */
-  public boolean met(ContactFailure.Kind kind) {
-    return obstacle.filter(failure -> failure.kind() == kind).isPresent();
+  public boolean failedWith(ContactFailure.Kind kind) {
+    return error.filter(failure -> failure.kind() == kind).isPresent();
   }
 
   /**
@@ -43,10 +43,10 @@ public record ContactResult(
   }
 
   boolean isAbsent() {
-    return hello.isEmpty() && obstacle.filter(ContactFailure::isAbsence).isPresent();
+    return hello.isEmpty() && error.filter(ContactFailure::isAbsence).isPresent();
   }
 
-  String why() {
-    return obstacle.map(ContactFailure::text).orElse("");
+  String errorText() {
+    return error.map(ContactFailure::text).orElse("");
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The measurements of one coordinator.
  * @param version the coordinator's version, or an empty string if it reported none
- * @param told the result of its self-examination, or empty if the call failed
+ * @param examineResponse the result of its self-examination, or empty if the call failed
  * @param certificates its certificate chain and its CA
  * @param clocks its clock readings in chronological order, with some time between the first and the last
  * @param httpFailure why its HTTP port was unreachable from this machine, or an empty string if it was reachable or there is no such port
@@ -15,8 +15,8 @@ import java.util.Optional;
 public record CoordinatorFacts(
     String id,
     String version,
-    Optional<ExamineResponse> told,
-    Optional<ContactFailure> obstacle,
+    Optional<ExamineResponse> examineResponse,
+    Optional<ContactFailure> error,
     List<CertificateFacts> certificates,
     List<ClockReading> clocks,
     String httpFailure) {

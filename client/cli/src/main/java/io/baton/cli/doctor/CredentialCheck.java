@@ -20,40 +20,40 @@ final class CredentialCheck {
     Map<ContactFailure, List<ContactResult>> refusals = new LinkedHashMap<>();
     List<Finding> findings = new ArrayList<>();
     for (ContactResult contact : roster.contacts()) {
-      if (contact.met(ContactFailure.Kind.DISTRUSTED)) {
-        distrusted(facts, contact).ifPresent(findings::add);
-      } else if (isRefusal(contact) || contact.met(ContactFailure.Kind.PLAINTEXT)) {
+      if (contact.failedWith(ContactFailure.Kind.DISTRUSTED)) {
+        certificateFinding(facts, contact).ifPresent(findings::add);
+      } else if (isRefusal(contact) || contact.failedWith(ContactFailure.Kind.PLAINTEXT)) {
         refusals
-            .computeIfAbsent(contact.obstacle().orElseThrow(), any -> new ArrayList<>())
+            .computeIfAbsent(contact.error().orElseThrow(), any -> new ArrayList<>())
             .add(contact);
       }
     }
-    refusals.forEach((why, contacts) -> findings.add(refused(facts, why, contacts)));
-    long taken = roster.contacts().stream().filter(each -> each.status().isPresent()).count();
+    refusals.forEach((failure, contacts) -> findings.add(rejectionFinding(facts, failure, contacts)));
+    long accepted = roster.contacts().stream().filter(each -> each.status().isPresent()).count();
     String measured =
-        facts.asker().certificates().isEmpty()
+        facts.client().certificates().isEmpty()
             ? "none presented, none required"
-            : "accepted at " + taken + " of " + roster.contacts().size() + " addresses";
-    return new CheckReport("credentials", taken == 0 ? "" : measured, findings);
+            : "accepted at " + accepted + " of " + roster.contacts().size() + " addresses";
+    return new CheckReport("credentials", accepted == 0 ? "" : measured, findings);
   }
 
   static boolean isRefusal(ContactResult contact) {
-    return contact.met(ContactFailure.Kind.UNPROVEN) || contact.met(ContactFailure.Kind.DENIED);
+    return contact.failedWith(ContactFailure.Kind.UNPROVEN) || contact.failedWith(ContactFailure.Kind.DENIED);
   }
 
-  private static Finding refused(
-      ClusterFacts facts, ContactFailure why, List<ContactResult> contacts) {
-    String who = contacts.stream().map(facts.roster()::who).collect(Collectors.joining(", "));
-    String about = contacts.size() == 1 ? facts.roster().about(contacts.get(0)) : "";
-    if (why.kind() == ContactFailure.Kind.PLAINTEXT) {
+  private static Finding rejectionFinding(
+      ClusterFacts facts, ContactFailure failure, List<ContactResult> contacts) {
+    String target = contacts.stream().map(facts.roster()::describe).collect(Collectors.joining(", "));
+    String about = contacts.size() == 1 ? facts.roster().subjectOf(contacts.get(0)) : "";
+    if (failure.kind() == ContactFailure.Kind.PLAINTEXT) {
       return Finding.warning(
           "tls-missing",
           about,
-          "this CLI uses TLS, but got a plaintext response from " + who,
+          "this CLI uses TLS, but got a plaintext response from " + target,
           "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset BATON_CREDENTIALS");
     }
-    String text = "this CLI was rejected by " + who + ": " + why.text();
-    if (why.kind() == ContactFailure.Kind.DENIED) {
+    String text = "this CLI was rejected by " + target + ": " + failure.text();
+    if (failure.kind() == ContactFailure.Kind.DENIED) {
       return Finding.warning(
           "role-missing", about, text, "ask an admin to run: baton access grant NAME viewer");
     }
@@ -67,27 +67,27 @@ final class CredentialCheck {
   /**
    * Explains why the CLI rejected a server certificate. Returns empty if the certificate is expired or not yet valid, which {@link CertificateCheck} reports.
    */
-  private static Optional<Finding> distrusted(ClusterFacts facts, ContactResult contact) {
-    String who = facts.roster().who(contact);
-    String about = facts.roster().about(contact);
-    if (contact.shown().isEmpty()) {
+  private static Optional<Finding> certificateFinding(ClusterFacts facts, ContactResult contact) {
+    String target = facts.roster().describe(contact);
+    String about = facts.roster().subjectOf(contact);
+    if (contact.presentedCertificate().isEmpty()) {
       return Optional.of(
           Finding.warning(
               "tls-failed",
               about,
-              "the TLS handshake with " + who + " failed: " + contact.why(),
+              "the TLS handshake with " + target + " failed: " + contact.errorText(),
               "check that this is the coordinator's API port, and check its log"));
     }
-    CertificateFacts certificate = contact.shown().get().certificate();
+    CertificateFacts certificate = contact.presentedCertificate().get().certificate();
     if (!CertificateCheck.isValid(certificate, facts.now())) {
       return Optional.empty();
     }
-    if (!contact.shown().get().trusted()) {
+    if (!contact.presentedCertificate().get().trusted()) {
       return Optional.of(
           Finding.warning(
               "certificate-untrusted",
               about,
-              "%s presents a certificate from %s, a CA that this CLI does not trust".formatted(who, certificate.issuer()),
+              "%s presents a certificate from %s, a CA that this CLI does not trust".formatted(target, certificate.issuer()),
               "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the coordinator's certificate from the cluster's CA"));
     }
     String host = contact.address().replaceAll("^\\[|]?:[0-9]+$", "");
@@ -97,7 +97,7 @@ final class CredentialCheck {
         Finding.warning(
             "certificate-host",
             about,
-            "%s presents a certificate for %s, not for %s".formatted(who, certificate.hosts().isEmpty() ? "no host" : String.join(", ", certificate.hosts()), host),
+            "%s presents a certificate for %s, not for %s".formatted(target, certificate.hosts().isEmpty() ? "no host" : String.join(", ", certificate.hosts()), host),
             "connect to a host that the certificate lists, or run: baton certs issue %s --host %s".formatted(certificate.name(), String.join(",", hosts))));
   }
 }

@@ -15,13 +15,13 @@ final class EndpointCheck {
   static CheckReport of(ClusterFacts facts) {
     ClusterRoster roster = facts.roster();
     List<ContactResult> given =
-        facts.asker().endpoints().stream().flatMap(each -> roster.contact(each).stream()).toList();
+        facts.client().endpoints().stream().flatMap(each -> roster.contact(each).stream()).toList();
     List<Finding> findings = new ArrayList<>();
     if (roster.status().isPresent()) {
       given.stream()
           .filter(contact -> roster.advertiser(contact.address()).isEmpty())
-          .forEach(contact -> stale(roster, contact).ifPresent(findings::add));
-      if (facts.asker().standing() && findings.isEmpty()) {
+          .forEach(contact -> findStale(roster, contact).ifPresent(findings::add));
+      if (facts.client().fromEnvironment() && findings.isEmpty()) {
         missing(roster, given).ifPresent(findings::add);
       }
     } else if (roster.contacts().stream().allMatch(ContactResult::isAbsent)) {
@@ -29,15 +29,15 @@ final class EndpointCheck {
           Finding.down(
               "nobody-answers",
               "",
-              "no coordinator responds at " + String.join(", ", facts.asker().endpoints()),
+              "no coordinator responds at " + String.join(", ", facts.client().endpoints()),
               "start a coordinator (baton server), or specify other endpoints with -e or BATON_ENDPOINTS"));
     }
-    long ours = given.stream().filter(roster::isOurs).count();
+    long inCluster = given.stream().filter(roster::isInCluster).count();
     return new CheckReport(
-        "endpoints", ours + " of " + given.size() + " reach the cluster", findings);
+        "endpoints", inCluster + " of " + given.size() + " reach the cluster", findings);
   }
 
-  private static Optional<Finding> stale(ClusterRoster roster, ContactResult contact) {
+  private static Optional<Finding> findStale(ClusterRoster roster, ContactResult contact) {
     String address = contact.address();
     if (roster.isForeign(contact)) {
       return Optional.of(
@@ -50,23 +50,23 @@ final class EndpointCheck {
                       contact.id(),
                       contact.hello().orElseThrow().getClusterName(),
                       contact.clusterId()),
-              mend(roster)));
+              endpointsAdvice(roster)));
     }
     if (contact.isAbsent()) {
       return Optional.of(
           Finding.warning(
               "endpoint-stale",
               address,
-              "%s is not the address of any coordinator, and none responds there (%s)".formatted(address, contact.why()),
-              mend(roster)));
+              "%s is not the address of any coordinator, and none responds there (%s)".formatted(address, contact.errorText()),
+              endpointsAdvice(roster)));
     }
-    if (contact.hello().isPresent() && !roster.isOurs(contact)) {
+    if (contact.hello().isPresent() && !roster.isInCluster(contact)) {
       return Optional.of(
           Finding.warning(
               "endpoint-stale",
               address,
               "%s responds at %s, but is not in the cluster: it was removed, or never added".formatted(contact.id(), address),
-              mend(roster)));
+              endpointsAdvice(roster)));
     }
     return Optional.empty();
   }
@@ -74,7 +74,7 @@ final class EndpointCheck {
   private static Optional<Finding> missing(ClusterRoster roster, List<ContactResult> given) {
     List<String> missing =
         roster.coordinators().stream()
-            .filter(each -> given.stream().noneMatch(contact -> leadsTo(contact, each)))
+            .filter(each -> given.stream().noneMatch(contact -> refersTo(contact, each)))
             .map(Coordinator::getId)
             .toList();
     return missing.isEmpty()
@@ -84,15 +84,15 @@ final class EndpointCheck {
                 "endpoint-missing",
                 "",
                 "BATON_ENDPOINTS does not include " + String.join(", ", missing) + ": a client that starts while the listed coordinators are down cannot find the cluster",
-                mend(roster)));
+                endpointsAdvice(roster)));
   }
 
-  private static boolean leadsTo(ContactResult contact, Coordinator coordinator) {
+  private static boolean refersTo(ContactResult contact, Coordinator coordinator) {
     return contact.id().equals(coordinator.getId())
         || contact.address().equals(coordinator.getApiAddress());
   }
 
-  private static String mend(ClusterRoster roster) {
+  private static String endpointsAdvice(ClusterRoster roster) {
     return roster.coordinators().stream()
         .map(Coordinator::getApiAddress)
         .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " on this machine and for the services"));

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Formats measurements for the doctor's report.
  */
 final class MeasurementFormat {
-  private static final int NAMED = 3;
+  private static final int MAX_NAMES = 3;
 
   private MeasurementFormat() {}
 
@@ -51,10 +51,10 @@ final class MeasurementFormat {
   /**
    * Lists the first few names, followed by the number of omitted names.
    */
-  static String some(List<String> names) {
-    return names.size() <= NAMED
+  static String abbreviate(List<String> names) {
+    return names.size() <= MAX_NAMES
         ? String.join(", ", names)
-        : String.join(", ", names.subList(0, NAMED)) + " and " + (names.size() - NAMED) + " more";
+        : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
   }
 
   /**
@@ -68,7 +68,7 @@ final class MeasurementFormat {
         .collect(Collectors.joining(", "));
   }
 
-  static boolean differ(SortedMap<String, String> valueById) {
+  static boolean hasDifferentValues(SortedMap<String, String> valueById) {
     return Set.copyOf(valueById.values()).size() > 1;
   }
 }

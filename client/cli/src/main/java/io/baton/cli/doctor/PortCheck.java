@@ -26,31 +26,31 @@ final class PortCheck {
 
   static CheckReport of(ClusterFacts facts) {
     PortCheck check = new PortCheck(facts);
-    facts.roster().contacts().forEach(check::api);
-    check.waysByTarget().forEach(check::ways);
-    facts.examinations().forEach(check::http);
+    facts.roster().contacts().forEach(check::checkApiPort);
+    check.linksByTarget().forEach(check::links);
+    facts.examinations().forEach(check::checkHttpPort);
     return new CheckReport("ports", check.measured(), check.findings);
   }
 
   private String measured() {
-    List<WayExamination> ways =
-        facts.told().stream().flatMap(each -> each.getWaysList().stream()).toList();
+    List<WayExamination> links =
+        facts.examineResponses().stream().flatMap(each -> each.getWaysList().stream()).toList();
     long open =
-        ways.stream()
-            .filter(way -> way.getApiFailure().isEmpty() && way.getRaftFailure().isEmpty())
+        links.stream()
+            .filter(link -> link.getApiFailure().isEmpty() && link.getRaftFailure().isEmpty())
             .count();
-    long there = roster.contacts().stream().filter(contact -> !contact.isAbsent()).count();
-    return "%d of %d API addresses reachable from here".formatted(there, roster.contacts().size()) + (ways.isEmpty() ? "" : ", %d of %d links between coordinators".formatted(open, ways.size()));
+    long reachable = roster.contacts().stream().filter(contact -> !contact.isAbsent()).count();
+    return "%d of %d API addresses reachable from here".formatted(reachable, roster.contacts().size()) + (links.isEmpty() ? "" : ", %d of %d links between coordinators".formatted(open, links.size()));
   }
 
-  private void api(ContactResult contact) {
+  private void checkApiPort(ContactResult contact) {
     Optional<Coordinator> owner = roster.advertiser(contact.address());
-    if (contact.isAbsent() && owner.map(facts::runs).orElse(roster.status().isEmpty())) {
+    if (contact.isAbsent() && owner.map(facts::isRunning).orElse(roster.status().isEmpty())) {
       findings.add(
           Finding.warning(
               "api-unreachable",
-              roster.about(contact),
-              "%s is unreachable from this machine (%s)%s".formatted(roster.who(contact), contact.why(), owner.isPresent() ? ", although it is running" : ""),
+              roster.subjectOf(contact),
+              "%s is unreachable from this machine (%s)%s".formatted(roster.describe(contact), contact.errorText(), owner.isPresent() ? ", although it is running" : ""),
               advice(contact)));
     } else if (owner.isPresent()
         && contact.hello().isPresent()
@@ -65,13 +65,13 @@ final class PortCheck {
   }
 
   private static String advice(ContactResult contact) {
-    if (contact.met(ContactFailure.Kind.UNKNOWN_HOST)) {
+    if (contact.failedWith(ContactFailure.Kind.UNKNOWN_HOST)) {
       return "check the spelling of the host name, and that this machine can resolve it";
     }
-    if (contact.met(ContactFailure.Kind.UNKNOWN_CALL)) {
+    if (contact.failedWith(ContactFailure.Kind.UNKNOWN_CALL)) {
       return "use the API port (7000 by default), not the HTTP or Raft port";
     }
-    return contact.met(ContactFailure.Kind.SILENT)
+    return contact.failedWith(ContactFailure.Kind.SILENT)
         ? "open the port in the firewall, and check that the process is not stalled"
         : "check that the coordinator is running and listens on this address (api.bind), and open the port in the firewall";
   }
@@ -79,23 +79,23 @@ final class PortCheck {
   /**
    * Returns the links between coordinators, keyed by target id and then by source id.
    */
-  private Map<String, Map<String, WayExamination>> waysByTarget() {
-    Map<String, Map<String, WayExamination>> ways = new TreeMap<>();
-    for (ExamineResponse from : facts.told()) {
-      for (WayExamination way : from.getWaysList()) {
-        ways.computeIfAbsent(way.getCoordinatorId(), any -> new TreeMap<>())
-            .put(from.getCoordinatorId(), way);
+  private Map<String, Map<String, WayExamination>> linksByTarget() {
+    Map<String, Map<String, WayExamination>> links = new TreeMap<>();
+    for (ExamineResponse from : facts.examineResponses()) {
+      for (WayExamination link : from.getWaysList()) {
+        links.computeIfAbsent(link.getCoordinatorId(), any -> new TreeMap<>())
+            .put(from.getCoordinatorId(), link);
       }
     }
-    return ways;
+    return links;
   }
 
-  private void ways(String to, Map<String, WayExamination> ways) {
+  private void links(String to, Map<String, WayExamination> links) {
     Optional<Coordinator> target = roster.coordinator(to);
-    if (!target.map(facts::runs).orElse(roster.status().isEmpty())) {
+    if (!target.map(facts::isRunning).orElse(roster.status().isEmpty())) {
       return;
     }
-    failures(to, "API", ways, WayExamination::getApiAddress, WayExamination::getApiFailure)
+    failures(to, "API", links, WayExamination::getApiAddress, WayExamination::getApiFailure)
         .map(
             text ->
                 Finding.warning(
@@ -107,9 +107,9 @@ final class PortCheck {
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target
         .flatMap(each -> roster.contact(each.getApiAddress()))
-        .filter(contact -> !contact.met(ContactFailure.Kind.STARTING))
+        .filter(contact -> !contact.failedWith(ContactFailure.Kind.STARTING))
         .isPresent()) {
-      failures(to, "Raft", ways, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
+      failures(to, "Raft", links, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
           .map(
               text ->
                   Finding.warning(
@@ -124,14 +124,14 @@ final class PortCheck {
   private static Optional<String> failures(
       String to,
       String port,
-      Map<String, WayExamination> ways,
+      Map<String, WayExamination> links,
       Function<WayExamination, String> address,
       Function<WayExamination, String> failure) {
     SortedMap<String, String> failed = new TreeMap<>();
-    ways.forEach(
-        (from, way) -> {
-          if (!failure.apply(way).isEmpty()) {
-            failed.put(from, address.apply(way) + ": " + failure.apply(way));
+    links.forEach(
+        (from, link) -> {
+          if (!failure.apply(link).isEmpty()) {
+            failed.put(from, address.apply(link) + ": " + failure.apply(link));
           }
         });
     return failed.isEmpty()
@@ -140,7 +140,7 @@ final class PortCheck {
             "the %s port of %s is unreachable from other coordinators: %s".formatted(port, to, MeasurementFormat.byValue(failed)));
   }
 
-  private void http(CoordinatorFacts examination) {
+  private void checkHttpPort(CoordinatorFacts examination) {
     if (!examination.httpFailure().isEmpty()) {
       String id = examination.id();
       findings.add(

@@ -13,7 +13,7 @@ final class QuorumCheck {
   /**
    * The replication lag that causes a warning. It corresponds to a few seconds of a busy cluster's log.
    */
-  private static final long BEHIND_ENTRIES = 5_000;
+  private static final long MAX_LAG_ENTRIES = 5_000;
 
   private final ClusterFacts facts;
   private final List<Coordinator> voters;
@@ -23,35 +23,35 @@ final class QuorumCheck {
   private QuorumCheck(ClusterFacts facts) {
     this.facts = facts;
     this.voters = facts.roster().coordinators().stream().filter(Coordinator::getVoter).toList();
-    this.running = voters.stream().filter(facts::runs).count();
+    this.running = voters.stream().filter(facts::isRunning).count();
   }
 
   static CheckReport of(ClusterFacts facts) {
     QuorumCheck check = new QuorumCheck(facts);
-    check.leader();
-    facts.roster().contacts().forEach(check::serving);
-    facts.roster().coordinators().forEach(check::following);
-    check.number();
+    check.checkLeader();
+    facts.roster().contacts().forEach(check::checkServing);
+    facts.roster().coordinators().forEach(check::checkReplication);
+    check.checkVoterCount();
     return new CheckReport("coordinators", check.measured(), check.findings);
   }
 
   private String measured() {
     return voters.isEmpty()
         ? ""
-        : "%d of %d running, %s".formatted(running, voters.size(), facts.confirmed().map(status -> "leader " + status.getLeaderId()).orElse("no leader responds"));
+        : "%d of %d running, %s".formatted(running, voters.size(), facts.confirmedStatus().map(status -> "leader " + status.getLeaderId()).orElse("no leader responds"));
   }
 
   private int majority() {
     return voters.size() / 2 + 1;
   }
 
-  private void leader() {
+  private void checkLeader() {
     ClusterRoster roster = facts.roster();
-    if (facts.confirmed().isPresent()
+    if (facts.confirmedStatus().isPresent()
         || roster.contacts().stream().allMatch(contact -> contact.status().isEmpty())) {
       return;
     }
-    String named = roster.status().map(GetStatusResponse::getLeaderId).orElse("");
+    String leaderId = roster.status().map(GetStatusResponse::getLeaderId).orElse("");
     if (!voters.isEmpty() && running < majority()) {
       findings.add(
           Finding.down(
@@ -59,13 +59,13 @@ final class QuorumCheck {
               "",
               "%d of %d coordinators are running, but %d are needed to make decisions and renew leases".formatted(running, voters.size(), majority()),
               "restart the other coordinators; if their disks are permanently lost: baton recover --help"));
-    } else if (!named.isEmpty() && !roster.answers(named)) {
+    } else if (!leaderId.isEmpty() && !roster.isResponding(leaderId)) {
       findings.add(
           Finding.down(
               "leader-unreachable",
-              named,
-              named + " is the leader, but is unreachable from this machine: no changes can be made from here",
-              "fix the other findings about " + named));
+              leaderId,
+              leaderId + " is the leader, but is unreachable from this machine: no changes can be made from here",
+              "fix the other findings about " + leaderId));
     } else {
       findings.add(
           Finding.down(
@@ -76,33 +76,33 @@ final class QuorumCheck {
     }
   }
 
-  private void serving(ContactResult contact) {
+  private void checkServing(ContactResult contact) {
     ClusterRoster roster = facts.roster();
-    if (contact.met(ContactFailure.Kind.STARTING)) {
+    if (contact.failedWith(ContactFailure.Kind.STARTING)) {
       findings.add(
           new Finding(
               "coordinator-starting",
               roster.status().isEmpty() ? Finding.Severity.DOWN : Finding.Severity.WARNING,
-              roster.about(contact),
-              roster.who(contact) + " is starting, and is not serving requests yet",
+              roster.subjectOf(contact),
+              roster.describe(contact) + " is starting, and is not serving requests yet",
               "if this persists, its log shows what it is waiting for: bootstrapping needs all coordinators, and joining later needs baton coordinator add"));
-    } else if (contact.met(ContactFailure.Kind.BUSY)
+    } else if (contact.failedWith(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()
-            && contact.obstacle().filter(ContactFailure::isAbsence).isPresent())) {
+            && contact.error().filter(ContactFailure::isAbsence).isPresent())) {
       findings.add(
           Finding.warning(
               "coordinator-busy",
-              roster.about(contact),
-              roster.who(contact) + " did not return its status (" + contact.why() + ")",
+              roster.subjectOf(contact),
+              roster.describe(contact) + " did not return its status (" + contact.errorText() + ")",
               "check its log, the load on its machine, and its configured limits"));
     }
   }
 
-  private void following(Coordinator coordinator) {
+  private void checkReplication(Coordinator coordinator) {
     String id = coordinator.getId();
-    if (!facts.runs(coordinator)) {
-      findings.add(down(coordinator));
-    } else if (facts.confirmed().isEmpty()) {
+    if (!facts.isRunning(coordinator)) {
+      findings.add(downFinding(coordinator));
+    } else if (facts.confirmedStatus().isEmpty()) {
       return;
     } else if (coordinator.getRaftRole().equals("UNREACHABLE")) {
       findings.add(
@@ -118,37 +118,37 @@ final class QuorumCheck {
               id,
               id + " is not a voter: it is being added or removed, or that operation was interrupted",
               "repeat baton coordinator add, or baton coordinator remove " + id));
-    } else if (behind(coordinator) > BEHIND_ENTRIES) {
+    } else if (lagEntries(coordinator) > MAX_LAG_ENTRIES) {
       findings.add(
           Finding.warning(
               "coordinator-behind",
               id,
-              id + " is " + behind(coordinator) + " log entries behind the leader",
+              id + " is " + lagEntries(coordinator) + " log entries behind the leader",
               "do not stop another coordinator until it has caught up; if it does not catch up, check its disk and log"));
     }
   }
 
-  private long behind(Coordinator coordinator) {
+  private long lagEntries(Coordinator coordinator) {
     return voters.stream().mapToLong(Coordinator::getMatchIndex).max().orElse(0)
         - coordinator.getMatchIndex();
   }
 
-  private Finding down(Coordinator coordinator) {
+  private Finding downFinding(Coordinator coordinator) {
     String id = coordinator.getId();
-    String why =
+    String reason =
         facts
             .roster()
             .contact(coordinator.getApiAddress())
-            .map(contact -> contact.hello().isPresent() ? "a different coordinator does" : contact.why())
+            .map(contact -> contact.hello().isPresent() ? "a different coordinator does" : contact.errorText())
             .orElse("not contacted");
     return Finding.warning(
         "coordinator-down",
         id,
-        "%s does not respond at %s (%s), and no other coordinator has contact with it%s".formatted(id, coordinator.getApiAddress(), why, running == majority() ? "; one more failure would lose the quorum" : ""),
+        "%s does not respond at %s (%s), and no other coordinator has contact with it%s".formatted(id, coordinator.getApiAddress(), reason, running == majority() ? "; one more failure would lose the quorum" : ""),
         "restart it; if its disk is lost: baton coordinator replace " + id + " NEW");
   }
 
-  private void number() {
+  private void checkVoterCount() {
     if (!voters.isEmpty() && voters.size() % 2 == 0) {
       findings.add(
           Finding.warning(

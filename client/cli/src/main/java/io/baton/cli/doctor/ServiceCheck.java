@@ -16,24 +16,24 @@ final class ServiceCheck {
   private ServiceCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
-    return facts.confirmed().map(ServiceCheck::of).orElse(new CheckReport("groups", "", List.of()));
+    return facts.confirmedStatus().map(ServiceCheck::of).orElse(new CheckReport("groups", "", List.of()));
   }
 
   private static CheckReport of(GetStatusResponse status) {
     Map<HealthStatus, List<Group>> groups = new EnumMap<>(HealthStatus.class);
     for (Group group : status.getGroupsList()) {
       // Spec warnings were shown when the spec was applied, and TimingCheck checks the TTLs.
-      Group plain = group.toBuilder().clearWarnings().build();
-      groups.computeIfAbsent(HealthStatus.of(status, plain), any -> new ArrayList<>()).add(plain);
+      Group withoutWarnings = group.toBuilder().clearWarnings().build();
+      groups.computeIfAbsent(HealthStatus.of(status, withoutWarnings), any -> new ArrayList<>()).add(withoutWarnings);
     }
     List<Finding> findings = new ArrayList<>();
     List<Group> down = groups.getOrDefault(HealthStatus.DOWN, List.of());
     if (!down.isEmpty()) {
       findings.add(finding("no-active", Finding.Severity.DOWN, status, down));
     }
-    List<Group> troubled = groups.getOrDefault(HealthStatus.WARNING, List.of());
-    if (!troubled.isEmpty()) {
-      findings.add(finding("group-problem", Finding.Severity.WARNING, status, troubled));
+    List<Group> degraded = groups.getOrDefault(HealthStatus.WARNING, List.of());
+    if (!degraded.isEmpty()) {
+      findings.add(finding("group-problem", Finding.Severity.WARNING, status, degraded));
     }
     if (status.getGroupsOfOldCopy() > 0) {
       findings.add(
@@ -72,7 +72,7 @@ final class ServiceCheck {
         id,
         severity,
         first.getName(),
-        problem + (others.isEmpty() ? "" : "; also check " + MeasurementFormat.some(others)),
+        problem + (others.isEmpty() ? "" : "; also check " + MeasurementFormat.abbreviate(others)),
         others.isEmpty() ? "baton status " + first.getName() : "baton status");
   }
 }

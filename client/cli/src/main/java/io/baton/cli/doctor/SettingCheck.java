@@ -15,11 +15,11 @@ final class SettingCheck {
   private SettingCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
-    SortedMap<String, String> elections = each(facts, SettingCheck::elections);
+    SortedMap<String, String> elections = settingById(facts, SettingCheck::elections);
     SortedMap<String, String> modes =
-        each(facts, told -> told.getTlsMode().isEmpty() ? "none" : told.getTlsMode());
+        settingById(facts, response -> response.getTlsMode().isEmpty() ? "none" : response.getTlsMode());
     List<Finding> findings = new ArrayList<>();
-    if (MeasurementFormat.differ(elections)) {
+    if (MeasurementFormat.hasDifferentValues(elections)) {
       findings.add(
           Finding.warning(
               "settings-differ",
@@ -27,7 +27,7 @@ final class SettingCheck {
               "timing.election-timeout differs between coordinators, and so does the safe TTL: " + MeasurementFormat.byValue(elections),
               "set the same value on all coordinators, and restart them one at a time"));
     }
-    if (MeasurementFormat.differ(modes)) {
+    if (MeasurementFormat.hasDifferentValues(modes)) {
       findings.add(
           Finding.warning(
               "settings-differ",
@@ -36,7 +36,7 @@ final class SettingCheck {
               "move all coordinators to the same mode, and finally to require, restarting one at a time"));
     }
     List<String> exposed =
-        facts.told().stream()
+        facts.examineResponses().stream()
             .filter(ExamineResponse::getExposed)
             .map(ExamineResponse::getCoordinatorId)
             .toList();
@@ -56,16 +56,16 @@ final class SettingCheck {
     return new CheckReport("settings", elections.isEmpty() ? "" : measured, findings);
   }
 
-  private static String elections(ExamineResponse told) {
-    return TimeFormats.setting(told.getElectionMinMillis())
+  private static String elections(ExamineResponse response) {
+    return TimeFormats.setting(response.getElectionMinMillis())
         + ".."
-        + TimeFormats.setting(told.getElectionMaxMillis());
+        + TimeFormats.setting(response.getElectionMaxMillis());
   }
 
-  private static SortedMap<String, String> each(
+  private static SortedMap<String, String> settingById(
       ClusterFacts facts, Function<ExamineResponse, String> setting) {
     SortedMap<String, String> values = new TreeMap<>();
-    facts.told().forEach(told -> values.put(told.getCoordinatorId(), setting.apply(told)));
+    facts.examineResponses().forEach(response -> values.put(response.getCoordinatorId(), setting.apply(response)));
     return values;
   }
 }

@@ -16,7 +16,7 @@ final class StorageCheck {
    */
   private static final long SLOW_MICROS = 50_000;
 
-  private static final String QUICKER =
+  private static final String SLOW_DISK_ADVICE =
       "put its data directory on a dedicated local SSD; every renewal and command waits for the disks of a majority";
 
   private StorageCheck() {}
@@ -24,34 +24,34 @@ final class StorageCheck {
   static CheckReport of(ClusterFacts facts) {
     List<Finding> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
-    for (ExamineResponse told : facts.told()) {
-      String id = told.getCoordinatorId();
-      DiskExamination disk = told.getDisk();
-      speed(id, disk).ifPresent(findings::add);
-      room(id, disk).ifPresent(findings::add);
+    for (ExamineResponse response : facts.examineResponses()) {
+      String id = response.getCoordinatorId();
+      DiskExamination disk = response.getDisk();
+      checkLatency(id, disk).ifPresent(findings::add);
+      checkFreeSpace(id, disk).ifPresent(findings::add);
       if (disk.getFsyncMicrosCount() > 0) {
         measured.add(
             "%s fsync %s, %s free"
                 .formatted(
                     id,
-                    MeasurementFormat.micros(usual(disk)),
+                    MeasurementFormat.micros(medianFsyncMicros(disk)),
                     MeasurementFormat.bytes(disk.getFreeBytes())));
       }
     }
     if (findings.isEmpty()) {
       facts
-          .confirmed()
+          .confirmedStatus()
           .filter(GetStatusResponse::getReadOnly)
-          .ifPresent(status -> findings.add(full(status.getLeaderId(), "too little space")));
+          .ifPresent(status -> findings.add(diskFullFinding(status.getLeaderId(), "too little space")));
     }
     return new CheckReport("disks", String.join("; ", measured), findings);
   }
 
-  private static long usual(DiskExamination disk) {
+  private static long medianFsyncMicros(DiskExamination disk) {
     return MeasurementFormat.median(disk.getFsyncMicrosList());
   }
 
-  private static Optional<Finding> speed(String id, DiskExamination disk) {
+  private static Optional<Finding> checkLatency(String id, DiskExamination disk) {
     if (!disk.getFailure().isEmpty()) {
       return Optional.of(
           Finding.warning(
@@ -63,19 +63,19 @@ final class StorageCheck {
     if (disk.getFsyncMicrosCount() == 0) {
       return Optional.of(
           Finding.warning(
-              "disk-stalled", id, "an fsync on " + id + " did not complete within 3 s", QUICKER));
+              "disk-stalled", id, "an fsync on " + id + " did not complete within 3 s", SLOW_DISK_ADVICE));
     }
-    return usual(disk) > SLOW_MICROS
+    return medianFsyncMicros(disk) > SLOW_MICROS
         ? Optional.of(
             Finding.warning(
                 "disk-slow",
                 id,
-                "an fsync on %s takes %s; it should take well under %s".formatted(id, MeasurementFormat.micros(usual(disk)), MeasurementFormat.micros(SLOW_MICROS)),
-                QUICKER))
+                "an fsync on %s takes %s; it should take well under %s".formatted(id, MeasurementFormat.micros(medianFsyncMicros(disk)), MeasurementFormat.micros(SLOW_MICROS)),
+                SLOW_DISK_ADVICE))
         : Optional.empty();
   }
 
-  private static Optional<Finding> room(String id, DiskExamination disk) {
+  private static Optional<Finding> checkFreeSpace(String id, DiskExamination disk) {
     long watermark = disk.getWatermarkBytes();
     if (!disk.hasFreeBytes() || disk.getFreeBytes() / 2 >= watermark) {
       return Optional.empty();
@@ -83,23 +83,23 @@ final class StorageCheck {
     String free = MeasurementFormat.bytes(disk.getFreeBytes());
     return Optional.of(
         disk.getFreeBytes() < watermark
-            ? full(id, free)
+            ? diskFullFinding(id, free)
             : Finding.warning(
                 "disk-low",
                 id,
                 "%s has %s free; below %s it rejects changes".formatted(id, free, MeasurementFormat.bytes(watermark)),
-                makeRoom(id)));
+                freeSpaceAdvice(id)));
   }
 
-  private static Finding full(String id, String free) {
+  private static Finding diskFullFinding(String id, String free) {
     return Finding.warning(
         "disk-full",
         id,
         "%s has %s free, below advanced.disk-watermark: it rejects changes while it is the leader, and exits below advanced.disk-floor".formatted(id, free),
-        makeRoom(id));
+        freeSpaceAdvice(id));
   }
 
-  private static String makeRoom(String id) {
+  private static String freeSpaceAdvice(String id) {
     return "free up disk space on " + id + ", but do not delete anything in its data directory";
   }
 }

@@ -26,8 +26,8 @@ final class TimingCheck {
   static CheckReport of(ClusterFacts facts) {
     List<Finding> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
-    if (facts.confirmed().isPresent()) {
-      GetStatusResponse status = facts.confirmed().get();
+    if (facts.confirmedStatus().isPresent()) {
+      GetStatusResponse status = facts.confirmedStatus().get();
       List<Group> groups =
           status.getGroupsList().stream()
               .filter(group -> !group.getDeleting())
@@ -39,21 +39,21 @@ final class TimingCheck {
           .findFirst()
           .ifPresent(
               first -> measured.add("the shortest TTL is " + TimeFormats.setting(ttl(first))));
-      unsafe(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
+      checkSafeTtl(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
       tight(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
           .ifPresent(findings::add);
     }
-    List<Trip> trips = trips(facts);
+    List<RoundTrip> trips = trips(facts);
     trips.stream()
-        .max(Comparator.comparingLong(Trip::micros))
+        .max(Comparator.comparingLong(RoundTrip::micros))
         .ifPresent(
             longest ->
                 measured.add(
                     "between coordinators up to " + MeasurementFormat.micros(longest.micros())));
     trips.stream()
         .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
-        .max(Comparator.comparingLong(Trip::micros))
-        .ifPresent(longest -> findings.add(far(longest)));
+        .max(Comparator.comparingLong(RoundTrip::micros))
+        .ifPresent(longest -> findings.add(slowLinkFinding(longest)));
     return new CheckReport("round trips", String.join("; ", measured), findings);
   }
 
@@ -64,14 +64,14 @@ final class TimingCheck {
   /**
    * Returns the highest safe TTL of all coordinators, because the next leader may have a longer election timeout than the current one.
    */
-  private static long safeTtlMillis(ClusterFacts facts, GetStatusResponse leaders) {
-    return facts.roster().answering().stream()
+  private static long safeTtlMillis(ClusterFacts facts, GetStatusResponse leaderStatus) {
+    return facts.roster().responding().stream()
         .flatMap(contact -> contact.status().stream())
         .mapToLong(GetStatusResponse::getSafeTtlMillis)
-        .reduce(leaders.getSafeTtlMillis(), Math::max);
+        .reduce(leaderStatus.getSafeTtlMillis(), Math::max);
   }
 
-  private static Optional<Finding> unsafe(List<Group> groups, long safeMillis) {
+  private static Optional<Finding> checkSafeTtl(List<Group> groups, long safeMillis) {
     List<Group> below = groups.stream().filter(group -> ttl(group) < safeMillis).toList();
     return below.stream()
         .findFirst()
@@ -80,49 +80,49 @@ final class TimingCheck {
                 Finding.warning(
                     "ttl-unsafe",
                     first.getName(),
-                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails".formatted(named(below), TimeFormats.setting(safeMillis)),
-                    set(below, safeMillis)));
+                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails".formatted(describe(below), TimeFormats.setting(safeMillis)),
+                    setTtlAdvice(below, safeMillis)));
   }
 
   private static Optional<Finding> tight(
       List<Group> groups, long renewalMicros, long safeMillis, long maxMillis) {
     long needed = RENEWALS * renewalMicros / 1_000;
     List<Group> tight =
-        groups.stream().filter(group -> roomMillis(group, ttl(group)) < needed).toList();
+        groups.stream().filter(group -> renewalWindowMillis(group, ttl(group)) < needed).toList();
     if (tight.isEmpty()) {
       return Optional.empty();
     }
     Group first = tight.get(0);
-    String nearer = "reduce the latency of the network to the leader, and of the coordinators' disks";
-    OptionalLong enough =
+    String latencyAdvice = "reduce the latency of the network to the leader, and of the coordinators' disks";
+    OptionalLong sufficientTtl =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
-            .filter(ttl -> tight.stream().allMatch(group -> roomMillis(group, ttl) >= needed))
+            .filter(ttl -> tight.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
         Finding.warning(
             "ttl-tight",
             first.getName(),
-            "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay".formatted(MeasurementFormat.micros(renewalMicros), named(tight), RENEWALS),
-            enough.isPresent() ? set(tight, enough.getAsLong()) + "; or " + nearer : nearer));
+            "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay".formatted(MeasurementFormat.micros(renewalMicros), describe(tight), RENEWALS),
+            sufficientTtl.isPresent() ? setTtlAdvice(tight, sufficientTtl.getAsLong()) + "; or " + latencyAdvice : latencyAdvice));
   }
 
   /**
    * Returns the time from when a renewal is due until the agent gives up the lease: the TTL minus the drift bound, the safety margin and the keepalive interval.
    */
-  private static long roomMillis(Group group, long ttlMillis) {
-    long said = group.getSpec().getKeepaliveMillis();
-    long keepalive = said == 0 ? Math.min(ttlMillis / 5, 2_000) : said;
+  private static long renewalWindowMillis(Group group, long ttlMillis) {
+    long configured = group.getSpec().getKeepaliveMillis();
+    long keepalive = configured == 0 ? Math.min(ttlMillis / 5, 2_000) : configured;
     return ttlMillis - ttlMillis / 100 - Math.max(250, ttlMillis / 10) - keepalive;
   }
 
-  private static String named(List<Group> groups) {
-    return MeasurementFormat.some(
+  private static String describe(List<Group> groups) {
+    return MeasurementFormat.abbreviate(
         groups.stream()
             .map(each -> each.getName() + " (" + TimeFormats.setting(ttl(each)) + ")")
             .toList());
   }
 
-  private static String set(List<Group> groups, long ttlMillis) {
+  private static String setTtlAdvice(List<Group> groups, long ttlMillis) {
     return "baton group set %s --ttl %s%s"
         .formatted(
             groups.get(0).getName(),
@@ -130,18 +130,18 @@ final class TimingCheck {
             groups.size() > 1 ? ", and likewise the others" : "");
   }
 
-  private record Trip(String from, String to, long micros, long electionMinMillis) {}
+  private record RoundTrip(String from, String to, long micros, long electionMinMillis) {}
 
-  private static List<Trip> trips(ClusterFacts facts) {
-    List<Trip> trips = new ArrayList<>();
-    for (ExamineResponse from : facts.told()) {
-      for (WayExamination way : from.getWaysList()) {
-        if (way.getApiFailure().isEmpty()) {
+  private static List<RoundTrip> trips(ClusterFacts facts) {
+    List<RoundTrip> trips = new ArrayList<>();
+    for (ExamineResponse from : facts.examineResponses()) {
+      for (WayExamination link : from.getWaysList()) {
+        if (link.getApiFailure().isEmpty()) {
           trips.add(
-              new Trip(
+              new RoundTrip(
                   from.getCoordinatorId(),
-                  way.getCoordinatorId(),
-                  way.getRoundTripMicros(),
+                  link.getCoordinatorId(),
+                  link.getRoundTripMicros(),
                   from.getElectionMinMillis()));
         }
       }
@@ -152,7 +152,7 @@ final class TimingCheck {
   /**
    * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum election timeout.
    */
-  private static Finding far(Trip trip) {
+  private static Finding slowLinkFinding(RoundTrip trip) {
     long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
     return Finding.warning(
         "election-tight",

@@ -20,24 +20,24 @@ final class VersionCheck {
         .filter(each -> !each.version().isEmpty())
         .forEach(each -> versions.put(each.id(), each.version()));
     List<Finding> findings = new ArrayList<>();
-    String own = facts.asker().version();
-    if (MeasurementFormat.differ(versions)) {
+    String cliVersion = facts.client().version();
+    if (MeasurementFormat.hasDifferentValues(versions)) {
       findings.add(
           Finding.warning(
               "versions-differ",
               "",
               "the coordinators run different versions: " + MeasurementFormat.byValue(versions),
               "finish the upgrade, one coordinator at a time, the leader last"));
-    } else if (!versions.isEmpty() && !versions.containsValue(own)) {
+    } else if (!versions.isEmpty() && !versions.containsValue(cliVersion)) {
       findings.add(
           Finding.note(
               "command-version",
               "",
-              "the CLI version is %s, and the coordinator version is %s".formatted(own, versions.get(versions.firstKey())),
+              "the CLI version is %s, and the coordinator version is %s".formatted(cliVersion, versions.get(versions.firstKey())),
               "the versions are compatible; upgrade the older side to use the newer features"));
     }
-    facts.confirmed().flatMap(status -> level(facts.roster(), status)).ifPresent(findings::add);
-    facts.examinations().forEach(each -> unexamined(each).ifPresent(findings::add));
+    facts.confirmedStatus().flatMap(status -> level(facts.roster(), status)).ifPresent(findings::add);
+    facts.examinations().forEach(each -> checkExamined(each).ifPresent(findings::add));
     String level =
         facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
     return new CheckReport(
@@ -54,15 +54,15 @@ final class VersionCheck {
   }
 
   private static Optional<Finding> level(ClusterRoster roster, GetStatusResponse status) {
-    List<Integer> known =
-        roster.answering().stream()
+    List<Integer> supportedLevels =
+        roster.responding().stream()
             .flatMap(contact -> contact.status().stream())
             .map(GetStatusResponse::getLatestLevel)
             .toList();
-    if (known.size() < roster.coordinators().size()) {
+    if (supportedLevels.size() < roster.coordinators().size()) {
       return Optional.empty();
     }
-    return known.stream()
+    return supportedLevels.stream()
         .min(Comparator.naturalOrder())
         .filter(possible -> possible > levelOf(status))
         .map(
@@ -74,20 +74,20 @@ final class VersionCheck {
                     "once you no longer need to roll back: baton cluster raise-level"));
   }
 
-  private static Optional<Finding> unexamined(CoordinatorFacts examination) {
+  private static Optional<Finding> checkExamined(CoordinatorFacts examination) {
     String id = examination.id();
-    String lack = ": its disk, certificate and links to other coordinators were not checked";
+    String consequence = ": its disk, certificate and links to other coordinators were not checked";
     return examination
-        .obstacle()
+        .error()
         .map(
-            why ->
-                why.kind() == ContactFailure.Kind.UNKNOWN_CALL
+            failure ->
+                failure.kind() == ContactFailure.Kind.UNKNOWN_CALL
                     ? Finding.note(
-                        "too-old", id, id + " is too old to be examined" + lack, "upgrade " + id)
+                        "too-old", id, id + " is too old to be examined" + consequence, "upgrade " + id)
                     : Finding.warning(
                         "not-examined",
                         id,
-                        id + " could not be examined (" + why.text() + ")" + lack,
+                        id + " could not be examined (" + failure.text() + ")" + consequence,
                         "increase the timeout (--timeout 30s), and check its log"));
   }
 }

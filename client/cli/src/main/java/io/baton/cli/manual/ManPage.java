@@ -18,57 +18,57 @@ final class ManPage {
   /**
    * A help width at which picocli does not wrap lines, because man wraps them to the reader's terminal.
    */
-  private static final int UNBROKEN = 10_000;
+  private static final int UNWRAPPED_WIDTH = 10_000;
 
-  private final CommandSpec verb;
+  private final CommandSpec command;
   private final List<String> lines = new ArrayList<>();
 
-  private ManPage(CommandSpec verb, String version, LocalDate date) {
-    this.verb = verb;
-    String title = escaped(name(verb).toUpperCase(Locale.ROOT));
+  private ManPage(CommandSpec command, String version, LocalDate date) {
+    this.command = command;
+    String title = escape(name(command).toUpperCase(Locale.ROOT));
     lines.add(".TH %s 1 %s \"Baton %s\" \"Baton Manual\"".formatted(title, date, version));
     // Turn off hyphenation and justification, so that options stay intact.
     lines.addAll(List.of(".nh", ".ad l", ".SH NAME"));
-    lines.add(escaped(name(verb) + " - " + summary(verb)));
+    lines.add(escape(name(command) + " - " + summary(command)));
   }
 
   /**
    * Returns the page's name, such as {@code baton-group-create}.
    */
-  static String name(CommandSpec verb) {
-    return verb.qualifiedName("-");
+  static String name(CommandSpec command) {
+    return command.qualifiedName("-");
   }
 
   /**
    * Renders the page of a subcommand that picocli parses.
    */
-  static String of(CommandSpec verb, String version, LocalDate date) {
-    ManPage page = new ManPage(verb, version, date);
+  static String of(CommandSpec command, String version, LocalDate date) {
+    ManPage page = new ManPage(command, version, date);
     page.paragraphs("SYNOPSIS", page.synopsis());
-    page.paragraphs("DESCRIPTION", verb.usageMessage().description());
-    page.verbs();
-    page.arguments("ARGUMENTS", verb.positionalParameters());
-    page.arguments("OPTIONS", verb.options());
-    page.paragraphs("NOTES", verb.usageMessage().footer());
-    return page.ended();
+    page.paragraphs("DESCRIPTION", command.usageMessage().description());
+    page.addSubcommands();
+    page.arguments("ARGUMENTS", command.positionalParameters());
+    page.arguments("OPTIONS", command.options());
+    page.paragraphs("NOTES", command.usageMessage().footer());
+    return page.finish();
   }
 
   /**
    * Renders the page of a subcommand that has its own help text, which is included verbatim.
    */
-  static String of(CommandSpec verb, String help, String version, LocalDate date) {
-    ManPage page = new ManPage(verb, version, date);
+  static String of(CommandSpec command, String help, String version, LocalDate date) {
+    ManPage page = new ManPage(command, version, date);
     page.lines.addAll(List.of(".SH DESCRIPTION", ".nf"));
-    help.lines().map(ManPage::escaped).forEach(page.lines::add);
+    help.lines().map(ManPage::escape).forEach(page.lines::add);
     page.lines.add(".fi");
-    return page.ended();
+    return page.finish();
   }
 
   private String synopsis() {
-    int width = verb.usageMessage().width();
-    verb.usageMessage().width(UNBROKEN);
-    String synopsis = new Help(verb, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0);
-    verb.usageMessage().width(width);
+    int width = command.usageMessage().width();
+    command.usageMessage().width(UNWRAPPED_WIDTH);
+    String synopsis = new Help(command, Help.defaultColorScheme(Help.Ansi.OFF)).synopsis(0);
+    command.usageMessage().width(width);
     return synopsis.strip().replace("%", "%%");
   }
 
@@ -76,18 +76,18 @@ final class ManPage {
     List<String> texts = texts(paragraphs);
     if (!texts.isEmpty()) {
       lines.add(".SH " + heading);
-      lines.add(texts.stream().map(ManPage::escaped).collect(Collectors.joining("\n.PP\n")));
+      lines.add(texts.stream().map(ManPage::escape).collect(Collectors.joining("\n.PP\n")));
     }
   }
 
-  private void verbs() {
-    if (!verb.subcommands().isEmpty()) {
+  private void addSubcommands() {
+    if (!command.subcommands().isEmpty()) {
       lines.add(".SH SUBCOMMANDS");
     }
-    for (CommandLine below : verb.subcommands().values()) {
+    for (CommandLine subcommand : command.subcommands().values()) {
       lines.add(".TP");
-      lines.add(reference(below.getCommandSpec()));
-      lines.add(escaped(summary(below.getCommandSpec())));
+      lines.add(reference(subcommand.getCommandSpec()));
+      lines.add(escape(summary(subcommand.getCommandSpec())));
     }
   }
 
@@ -99,36 +99,36 @@ final class ManPage {
     for (ArgSpec argument : shown) {
       lines.add(".TP");
       lines.add(label(argument));
-      lines.add(escaped(String.join(" ", texts(argument.description()))));
+      lines.add(escape(String.join(" ", texts(argument.description()))));
     }
   }
 
   private static String label(ArgSpec argument) {
-    String value = "\\fI" + escaped(argument.paramLabel()) + "\\fR";
+    String value = "\\fI" + escape(argument.paramLabel()) + "\\fR";
     if (!(argument instanceof OptionSpec option)) {
       return value;
     }
-    String names = "\\fB" + escaped(String.join(", ", option.names())) + "\\fR";
+    String names = "\\fB" + escape(String.join(", ", option.names())) + "\\fR";
     if (option.arity().max() == 0) {
       return names;
     }
     return option.arity().min() == 0 ? names + "[=" + value + "]" : names + "=" + value;
   }
 
-  private String ended() {
-    if (verb.parent() != null) {
+  private String finish() {
+    if (command.parent() != null) {
       lines.add(".SH SEE ALSO");
-      lines.add(reference(verb.parent()));
+      lines.add(reference(command.parent()));
     }
     return String.join("\n", lines) + "\n";
   }
 
   private static String reference(CommandSpec other) {
-    return "\\fB" + escaped(name(other)) + "\\fR(1)";
+    return "\\fB" + escape(name(other)) + "\\fR(1)";
   }
 
-  private static String summary(CommandSpec verb) {
-    return texts(verb.usageMessage().description()).stream().findFirst().orElse("");
+  private static String summary(CommandSpec command) {
+    return texts(command.usageMessage().description()).stream().findFirst().orElse("");
   }
 
   /**
@@ -147,7 +147,7 @@ final class ManPage {
   /**
    * Escapes text so that roff renders it literally, and commands can be copied from the page.
    */
-  private static String escaped(String text) {
+  private static String escape(String text) {
     StringBuilder roff = new StringBuilder(text.startsWith(".") ? "\\&" : "");
     text.codePoints()
         .forEach(

@@ -57,15 +57,15 @@ public final class ManualGenerator {
   }
 
   private static void addPages(
-      CommandSpec verb, String version, LocalDate date, Map<String, String> files) {
-    files.put(pathOf(verb), ManPage.of(verb, version, date));
-    for (CommandLine below : verb.subcommands().values()) {
-      addPages(below.getCommandSpec(), version, date, files);
+      CommandSpec spec, String version, LocalDate date, Map<String, String> files) {
+    files.put(pathOf(spec), ManPage.of(spec, version, date));
+    for (CommandLine subcommand : spec.subcommands().values()) {
+      addPages(subcommand.getCommandSpec(), version, date, files);
     }
   }
 
-  private static String pathOf(CommandSpec verb) {
-    return "man/man1/" + ManPage.name(verb) + ".1";
+  private static String pathOf(CommandSpec spec) {
+    return "man/man1/" + ManPage.name(spec) + ".1";
   }
 
   /**

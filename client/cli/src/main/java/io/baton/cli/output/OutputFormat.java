@@ -29,13 +29,13 @@ public enum OutputFormat {
    */
   yaml("yaml");
 
-  private final String typed;
+  private final String optionValue;
 
-  OutputFormat(String typed) {
-    this.typed = typed;
+  OutputFormat(String optionValue) {
+    this.optionValue = optionValue;
   }
 
-  static List<String> words() {
+  static List<String> optionValues() {
     return Arrays.stream(values()).map(OutputFormat::toString).toList();
   }
 
@@ -44,12 +44,12 @@ public enum OutputFormat {
    */
   public static OutputFormat parse(String text) {
     return Arrays.stream(values())
-        .filter(format -> format.typed.equalsIgnoreCase(text))
+        .filter(format -> format.optionValue.equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "'" + text + "' is not a valid format" + Spelling.suggestion(text, words()) + "; use one of " + String.join(", ", words())));
+                    "'" + text + "' is not a valid format" + Spelling.suggestion(text, optionValues()) + "; use one of " + String.join(", ", optionValues())));
   }
 
   /**
@@ -57,6 +57,6 @@ public enum OutputFormat {
    */
   @Override
   public String toString() {
-    return typed;
+    return optionValue;
   }
 }

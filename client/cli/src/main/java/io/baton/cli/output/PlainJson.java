@@ -22,7 +22,7 @@ public final class PlainJson {
   /**
    * Numbers of this magnitude or more are printed as strings, because many JSON parsers would round them.
    */
-  private static final long MOST = 1L << 53;
+  private static final long EXACT_NUMBER_LIMIT = 1L << 53;
 
   private static final Gson PRETTY =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().serializeNulls().create();
@@ -82,13 +82,13 @@ public final class PlainJson {
       return of(message);
     }
     if (value instanceof EnumValueDescriptor constant) {
-      return constant.getNumber() == 0 ? JsonNull.INSTANCE : new JsonPrimitive(word(constant));
+      return constant.getNumber() == 0 ? JsonNull.INSTANCE : new JsonPrimitive(enumName(constant));
     }
-    if (value instanceof Boolean truth) {
-      return new JsonPrimitive(truth);
+    if (value instanceof Boolean flag) {
+      return new JsonPrimitive(flag);
     }
     if (value instanceof Number number) {
-      return Math.abs(number.doubleValue()) < MOST
+      return Math.abs(number.doubleValue()) < EXACT_NUMBER_LIMIT
           ? new JsonPrimitive(number)
           : new JsonPrimitive(number.toString());
     }
@@ -99,7 +99,7 @@ public final class PlainJson {
   /**
    * Returns an enum value's name without the type prefix. For example, {@code CAUSE_DRAINED} becomes {@code DRAINED}.
    */
-  private static String word(EnumValueDescriptor value) {
+  private static String enumName(EnumValueDescriptor value) {
     String type = value.getType().getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_");
     String prefix = type.toUpperCase(Locale.ROOT) + "_";
     return value.getName().startsWith(prefix)

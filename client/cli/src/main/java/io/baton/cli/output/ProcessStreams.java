@@ -61,7 +61,7 @@ public record ProcessStreams(
    * Returns the display for standard output. On a terminal it has the terminal's width. Otherwise the width is unlimited by default, because a program may parse the output.
    */
   public Display display() {
-    if (!terminal.live()) {
+    if (!terminal.stdoutIsTerminal()) {
       return new Display(columns(false), false);
     }
     boolean coloured =
@@ -73,22 +73,22 @@ public record ProcessStreams(
   /**
    * Returns the maximum line length, or 0 if there is no limit.
    */
-  private int columns(boolean shown) {
+  private int columns(boolean isTerminal) {
     return Terminal.columns(environment)
-        .orElseGet(() -> shown ? terminal.size().get().columns() : 0);
+        .orElseGet(() -> isTerminal ? terminal.size().get().columns() : 0);
   }
 
   /**
    * Prints an error or a notice to standard error, prefixed with {@code baton:}.
    */
-  public void say(String line) {
-    err.println(WrappedText.fit("baton: " + line, columns(terminal.errors())));
+  public void printDiagnostic(String line) {
+    err.println(WrappedText.fit("baton: " + line, columns(terminal.stderrIsTerminal())));
   }
 
   /**
    * Prompts with a yes/no question, blocks until the user answers, and returns true for yes.
    */
-  public boolean confirmed(String question) {
+  public boolean confirm(String question) {
     err.print(question + " [y/N] ");
     err.flush();
     try {

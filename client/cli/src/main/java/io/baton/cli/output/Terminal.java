@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the terminal, if any, of standard output and standard error.
- * @param live whether standard output is a terminal, on which lines can be redrawn
- * @param errors whether standard error is a terminal
+ * @param stdoutIsTerminal whether standard output is a terminal, on which lines can be redrawn
+ * @param stderrIsTerminal whether standard error is a terminal
  * @param charset the terminal's character encoding
  * @param size supplies the current size, which changes when the window is resized
  */
-public record Terminal(boolean live, boolean errors, Charset charset, Supplier<Size> size) {
+public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Charset charset, Supplier<Size> size) {
   /**
    * A terminal's size in characters.
    */
@@ -29,7 +29,7 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     /**
      * The default if there is no terminal or its size is unknown.
      */
-    public static final Size USUAL = new Size(24, 80);
+    public static final Size DEFAULT = new Size(24, 80);
   }
 
   private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,4}) ([1-9][0-9]{0,4})");
@@ -37,37 +37,37 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
   /**
    * Creates a terminal for which standard output and standard error are either both terminals or both not.
    */
-  public Terminal(boolean live, Charset charset, Supplier<Size> size) {
-    this(live, live, charset, size);
+  public Terminal(boolean stdoutIsTerminal, Charset charset, Supplier<Size> size) {
+    this(stdoutIsTerminal, stdoutIsTerminal, charset, size);
   }
 
   /**
    * Describes output to a file or a pipe.
    */
   public static final Terminal NONE =
-      new Terminal(false, StandardCharsets.US_ASCII, () -> Size.USUAL);
+      new Terminal(false, StandardCharsets.US_ASCII, () -> Size.DEFAULT);
 
   /**
    * Returns the terminal of this process.
    */
-  static Terminal ofThisProcess(boolean live, boolean errors, Map<String, String> environment) {
+  static Terminal ofThisProcess(boolean stdoutIsTerminal, boolean stderrIsTerminal, Map<String, String> environment) {
     return new Terminal(
-        live,
-        errors,
-        takenByStdout(),
-        live || errors ? new Remembered(() -> ask(environment), System::nanoTime) : NONE.size());
+        stdoutIsTerminal,
+        stderrIsTerminal,
+        stdoutCharset(),
+        stdoutIsTerminal || stderrIsTerminal ? new CachedSize(() -> querySize(environment), System::nanoTime) : NONE.size());
   }
 
   /**
    * Caches the size for one second, because each query starts a process. Not thread-safe.
    */
-  static final class Remembered implements Supplier<Size> {
+  static final class CachedSize implements Supplier<Size> {
     private final Supplier<Size> source;
     private final LongSupplier nanos;
     private @Nullable Size last;
-    private long askedAt;
+    private long queriedAtNanos;
 
-    Remembered(Supplier<Size> source, LongSupplier nanos) {
+    CachedSize(Supplier<Size> source, LongSupplier nanos) {
       this.source = source;
       this.nanos = nanos;
     }
@@ -76,10 +76,10 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     public Size get() {
       long now = nanos.getAsLong();
       Size known = last;
-      if (known == null || now - askedAt > TimeUnit.SECONDS.toNanos(1)) {
+      if (known == null || now - queriedAtNanos > TimeUnit.SECONDS.toNanos(1)) {
         known = source.get();
         last = known;
-        askedAt = now;
+        queriedAtNanos = now;
       }
       return known;
     }
@@ -88,7 +88,7 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
   /**
    * Returns the encoding of standard output. Java 17 has no {@code stdout.encoding} property, so the fallback is the locale's encoding, which terminals follow.
    */
-  private static Charset takenByStdout() {
+  private static Charset stdoutCharset() {
     String name = System.getProperty("stdout.encoding", System.getProperty("native.encoding", ""));
     try {
       return Charset.forName(name);
@@ -100,7 +100,7 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
   /**
    * Returns whether the terminal's encoding can represent the text.
    */
-  public boolean shows(String text) {
+  public boolean canDisplay(String text) {
     return charset.canEncode() && charset.newEncoder().canEncode(text);
   }
 
@@ -115,14 +115,14 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     return parse("24 " + environment.get(variable)).map(Size::columns);
   }
 
-  private static Size ask(Map<String, String> environment) {
+  private static Size querySize(Map<String, String> environment) {
     Optional<Integer> rows = number(environment, "LINES");
     Optional<Integer> columns = number(environment, "COLUMNS");
     if (rows.isPresent() && columns.isPresent()) {
       return new Size(rows.get(), columns.get());
     }
-    Size own = parse(stty()).orElse(Size.USUAL);
-    return new Size(rows.orElse(own.rows()), columns.orElse(own.columns()));
+    Size reported = parse(stty()).orElse(Size.DEFAULT);
+    return new Size(rows.orElse(reported.rows()), columns.orElse(reported.columns()));
   }
 
   /**
@@ -146,10 +146,10 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       try (InputStream out = process.getInputStream()) {
-        String said = new String(out.readNBytes(64), StandardCharsets.US_ASCII);
-        return process.waitFor(1, TimeUnit.SECONDS) ? said : "";
+        String output = new String(out.readNBytes(64), StandardCharsets.US_ASCII);
+        return process.waitFor(1, TimeUnit.SECONDS) ? output : "";
       }
-    } catch (IOException none) {
+    } catch (IOException unavailable) {
       return "";
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -65,7 +65,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
     String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);
     String keys =
         ALL.stream()
-            .filter(key -> key.goesWith(kind) && !key.isLeftToItsDefault(check))
+            .filter(key -> key.appliesTo(kind) && !key.hasDefaultValue(check))
             .map(key -> key.name() + ": " + key.wire().write(check))
             .collect(Collectors.joining(", "));
     String command =
@@ -77,15 +77,15 @@ record CheckKey(String name, String field, String kind, WireField wire) {
         : "{" + keys + "}";
   }
 
-  private boolean isLeftToItsDefault(Check check) {
+  private boolean hasDefaultValue(Check check) {
     return kind.isEmpty() && wire.write(check).equals(wire.write(Check.getDefaultInstance()));
   }
 
-  boolean goesWith(String ofKind) {
-    return kind.isEmpty() || kind.equals(ofKind);
+  boolean appliesTo(String checkKind) {
+    return kind.isEmpty() || kind.equals(checkKind);
   }
 
-  boolean isNeededBy(String ofKind) {
-    return name.equals(MIN_FREE) && kind.equals(ofKind);
+  boolean isRequiredBy(String checkKind) {
+    return name.equals(MIN_FREE) && kind.equals(checkKind);
   }
 }

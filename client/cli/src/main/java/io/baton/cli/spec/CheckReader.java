@@ -35,43 +35,43 @@ final class CheckReader {
     if (entry == null) {
       return Optional.empty();
     }
-    reader.stands(FIELD, entry.node());
+    reader.recordOrigin(FIELD, entry.node());
     CheckList.Builder checks = CheckList.newBuilder();
     reader
         .yaml()
         .entries(CHECKS, entry.node())
-        .forEach((name, of) -> check(name, of).ifPresent(checks::addChecks));
+        .forEach((name, settings) -> check(name, settings).ifPresent(checks::addChecks));
     return Optional.of(checks.build());
   }
 
   private Optional<Check> check(String name, YamlFile.Entry entry) {
-    String what = CHECKS + "." + name;
-    String path = what + ".";
-    Map<String, YamlFile.Entry> of =
-        reader.yaml().settings(what, entry.node(), path, CheckKey.names());
-    List<String> kinds = KINDS.stream().filter(of::containsKey).toList();
+    String checkPath = CHECKS + "." + name;
+    String path = checkPath + ".";
+    Map<String, YamlFile.Entry> settings =
+        reader.yaml().settings(checkPath, entry.node(), path, CheckKey.names());
+    List<String> kinds = KINDS.stream().filter(settings::containsKey).toList();
     if (kinds.size() != 1) {
-      reader.mistake(
+      reader.addError(
           entry.keyOrigin(),
-          what + ": needs exactly one of " + String.join(", ", KINDS) + (kinds.isEmpty() ? "" : ", but has " + String.join(" and ", kinds)));
+          checkPath + ": needs exactly one of " + String.join(", ", KINDS) + (kinds.isEmpty() ? "" : ", but has " + String.join(" and ", kinds)));
       return Optional.empty();
     }
     String kind = kinds.get(0);
     Check.Builder check = Check.newBuilder().setName(name);
     for (CheckKey key : CheckKey.ALL) {
-      YamlFile.Entry value = of.get(key.name());
-      if (value == null && key.isNeededBy(kind)) {
-        reader.mistake(
+      YamlFile.Entry value = settings.get(key.name());
+      if (value == null && key.isRequiredBy(kind)) {
+        reader.addError(
             entry.keyOrigin(), path + key.name() + ": is required for a check of kind " + kind);
-      } else if (value != null && !key.goesWith(kind)) {
-        reader.mistake(
+      } else if (value != null && !key.appliesTo(kind)) {
+        reader.addError(
             value.keyOrigin(), path + key.name() + ": does not apply to a check of kind " + kind);
       } else if (value != null) {
         String field = SpecKey.SPEC + path + key.field();
         reader.read(path + key.name(), field, value, key.wire(), check);
       }
     }
-    command(path + COMMAND, of.get(COMMAND), check);
+    command(path + COMMAND, settings.get(COMMAND), check);
     return Optional.of(check.build());
   }
 
@@ -79,8 +79,8 @@ final class CheckReader {
     if (entry == null) {
       return;
     }
-    reader.stands(SpecKey.SPEC + path, entry.node());
+    reader.recordOrigin(SpecKey.SPEC + path, entry.node());
     CommandCheck.Builder command = check.getCommandBuilder();
-    reader.yaml().values(path, entry.node()).forEach(word -> command.addArgv(word.value()));
+    reader.yaml().values(path, entry.node()).forEach(argument -> command.addArgv(argument.value()));
   }
 }

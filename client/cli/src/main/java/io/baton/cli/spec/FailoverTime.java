@@ -35,7 +35,7 @@ public final class FailoverTime {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long RECONNECT_MILLIS = 500;
 
-  private static final String ASSUMED =
+  private static final String ASSUMPTIONS =
       "  assumptions (your cluster may differ): drift of " + DRIFT_PERMILLE / 10 + "%, election in " + TimeFormats.setting(ELECTION_MILLIS) + " (three timeouts of 600ms)";
 
   private FailoverTime() {}
@@ -45,7 +45,7 @@ public final class FailoverTime {
    */
   public static List<String> lines(GroupSpec spec) {
     if (spec.getMode() == Mode.MODE_ALL_ACTIVE) {
-      return ofOneThatNobodyFollows(spec);
+      return allActiveLines(spec);
     }
     FailoverKind kind = spec.getFailover().getKind();
     if (kind == FailoverKind.FAILOVER_KIND_MANUAL || kind == FailoverKind.FAILOVER_KIND_OBSERVE) {
@@ -57,28 +57,28 @@ public final class FailoverTime {
     long granted = ttl + drift + TICK_MILLIS + delay;
     long promise = promise(spec);
     long active = granted + promise + spec.getPromoteMillis();
-    long withLeader = Math.max(granted, ELECTION_MILLIS + grace(spec) + TICK_MILLIS + delay);
+    long withLeaderFailure = Math.max(granted, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
     return List.of(
         "worst-case failover if the active member crashes:",
         "  new lease granted: ttl + drift + tick + lock-delay = " + sum(ttl, drift, TICK_MILLIS, delay) + " = " + TimeFormats.setting(granted),
         "  new member active: granted" + (promise == 0 ? "" : " + peer promise") + " + promote-deadline = " + (promise == 0 ? sum(granted, spec.getPromoteMillis()) : sum(granted, promise, spec.getPromoteMillis())) + " = " + TimeFormats.setting(active),
-        "  granted if the coordinator leader also fails: max(granted, election + grace + tick + lock-delay) = max(" + TimeFormats.setting(granted) + ", " + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS, delay) + ") = " + TimeFormats.setting(withLeader),
-        ASSUMED);
+        "  granted if the coordinator leader also fails: max(granted, election + grace + tick + lock-delay) = max(" + TimeFormats.setting(granted) + ", " + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS, delay) + ") = " + TimeFormats.setting(withLeaderFailure),
+        ASSUMPTIONS);
   }
 
   /**
    * Returns the calculation for an all-active group. A slot of such a group disappears with its lease, so neither a policy nor an operator moves it to another member.
    */
-  private static List<String> ofOneThatNobodyFollows(GroupSpec spec) {
+  private static List<String> allActiveLines(GroupSpec spec) {
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
     long ended = ttl + drift + TICK_MILLIS;
-    long withLeader = Math.max(ended, ELECTION_MILLIS + grace(spec) + TICK_MILLIS);
+    long withLeaderFailure = Math.max(ended, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS);
     return List.of(
         "no failover: every healthy member is active, and a crashed member is not replaced",
         "  lease expiry: ttl + drift + tick = " + sum(ttl, drift, TICK_MILLIS) + " = " + TimeFormats.setting(ended),
-        "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max(" + TimeFormats.setting(ended) + ", " + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS) + ") = " + TimeFormats.setting(withLeader),
-        ASSUMED);
+        "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max(" + TimeFormats.setting(ended) + ", " + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS) + ") = " + TimeFormats.setting(withLeaderFailure),
+        ASSUMPTIONS);
   }
 
   /**
@@ -94,7 +94,7 @@ public final class FailoverTime {
   /**
    * Returns the time that a new leader gives sessions to reconnect (protocol rule 9).
    */
-  private static long grace(GroupSpec spec) {
+  private static long reconnectGraceMillis(GroupSpec spec) {
     long keepalive =
         spec.getKeepaliveMillis() == 0
             ? Math.min(spec.getTtlMillis() / 5, MAX_KEEPALIVE_MILLIS)

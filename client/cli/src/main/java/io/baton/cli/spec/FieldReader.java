@@ -12,26 +12,26 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 final class FieldReader {
   private final YamlFile yaml;
-  private final Mistakes mistakes;
+  private final Mistakes errors;
   private final Map<String, String> origins = new HashMap<>();
 
-  FieldReader(YamlFile yaml, Mistakes mistakes) {
+  FieldReader(YamlFile yaml, Mistakes errors) {
     this.yaml = yaml;
-    this.mistakes = mistakes;
+    this.errors = errors;
   }
 
   YamlFile yaml() {
     return yaml;
   }
 
-  void mistake(String origin, String message) {
-    mistakes.add(origin, message);
+  void addError(String origin, String message) {
+    errors.add(origin, message);
   }
 
   /**
    * Records the position of a field's value in the file.
    */
-  void stands(String field, Node node) {
+  void recordOrigin(String field, Node node) {
     origins.put(field, yaml.at(node));
   }
 
@@ -46,11 +46,11 @@ final class FieldReader {
    */
   void read(
       String key, String field, YamlFile.Entry entry, WireField wire, Message.Builder message) {
-    stands(field, entry.node());
+    recordOrigin(field, entry.node());
     yaml.scalar(key, entry.node())
         .ifPresent(
             text ->
-                mistakes.parse(
+                errors.parse(
                     key,
                     text,
                     value -> {

@@ -30,13 +30,13 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
   /**
    * Formats a rejection from the cluster, prefixed with the position and the key of the rejected value.
    */
-  public String refused(ErrorDetail refusal) {
-    String key = SpecKey.nameOf(refusal.getField());
-    String message = refusal.getMessage();
-    return originOf(refusal.getField())
+  public String formatRejection(ErrorDetail rejection) {
+    String key = SpecKey.nameOf(rejection.getField());
+    String message = rejection.getMessage();
+    return originOf(rejection.getField())
         + ": "
         + (key.isEmpty() ? "" : key + ": ")
-        + (message.matches(RANGE) && refusal.getField().endsWith("_millis")
+        + (message.matches(RANGE) && rejection.getField().endsWith("_millis")
             ? inUnits(message)
             : message);
   }

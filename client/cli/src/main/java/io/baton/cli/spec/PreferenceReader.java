@@ -48,21 +48,21 @@ final class PreferenceReader {
     if (KEYS.stream().noneMatch(entries::containsKey)) {
       return Optional.empty();
     }
-    zones(entries.get(ZONES));
-    maxLag(entries.get(MAX_LAG));
-    members(entries.get(MEMBERS));
+    readZones(entries.get(ZONES));
+    readMaxLag(entries.get(MAX_LAG));
+    readMembers(entries.get(MEMBERS));
     return Optional.of(preference.build());
   }
 
-  private void zones(YamlFile.@Nullable Entry entry) {
+  private void readZones(YamlFile.@Nullable Entry entry) {
     if (entry == null) {
       return;
     }
-    reader.stands(FIELD + ZONES, entry.node());
+    reader.recordOrigin(FIELD + ZONES, entry.node());
     reader.yaml().values(ZONES, entry.node()).forEach(zone -> preference.addZones(zone.value()));
   }
 
-  private void maxLag(YamlFile.@Nullable Entry entry) {
+  private void readMaxLag(YamlFile.@Nullable Entry entry) {
     boolean any =
         entry != null
             && reader
@@ -79,20 +79,20 @@ final class PreferenceReader {
     return text.value().strip().equalsIgnoreCase(ANY);
   }
 
-  private void members(YamlFile.@Nullable Entry entry) {
+  private void readMembers(YamlFile.@Nullable Entry entry) {
     if (entry == null) {
       return;
     }
-    reader.stands(FIELD + MEMBERS, entry.node());
+    reader.recordOrigin(FIELD + MEMBERS, entry.node());
     reader.yaml().entries(MEMBERS, entry.node()).forEach(this::member);
   }
 
   private void member(String id, YamlFile.Entry entry) {
     String path = MEMBERS + "." + id;
-    Map<String, YamlFile.Entry> of =
+    Map<String, YamlFile.Entry> settings =
         reader.yaml().settings(path, entry.node(), path + ".", MEMBER_KEYS);
     MemberPreference.Builder member = MemberPreference.newBuilder();
-    of.forEach(
+    settings.forEach(
         (key, value) -> {
           WireField wire = WireField.of(MemberPreference.getDescriptor(), key);
           reader.read(path + "." + key, FIELD + path + "." + key, value, wire, member);

@@ -29,21 +29,21 @@ public final class SpecDiff {
         changes.add("-" + line);
         continue;
       }
-      next = addedUntil(line, after, next, kept, changes);
+      next = appendAddedLines(line, after, next, kept, changes);
     }
-    addedUntil(null, after, next, kept, changes);
+    appendAddedLines(null, after, next, kept, changes);
     return changes;
   }
 
   /**
    * Returns the diff for a new group, which lists the settings that its file specifies.
    */
-  public static List<String> ofNew(String name, GroupSpec said) {
-    GroupSpec nothing = GroupSpec.newBuilder().setMode(said.getMode()).build();
-    List<String> lines = new ArrayList<>(SpecText.lines(name, said));
-    lines.removeAll(SpecText.lines(name, nothing));
-    if (said.getMode() != Mode.MODE_UNSPECIFIED) {
-      lines.add(0, "mode: " + SpecKey.ALL.get(0).wire().write(said));
+  public static List<String> ofNew(String name, GroupSpec spec) {
+    GroupSpec emptySpec = GroupSpec.newBuilder().setMode(spec.getMode()).build();
+    List<String> lines = new ArrayList<>(SpecText.lines(name, spec));
+    lines.removeAll(SpecText.lines(name, emptySpec));
+    if (spec.getMode() != Mode.MODE_UNSPECIFIED) {
+      lines.add(0, "mode: " + SpecKey.ALL.get(0).wire().write(spec));
     }
     return lines.stream().map(line -> "+" + line).toList();
   }
@@ -51,7 +51,7 @@ public final class SpecDiff {
   /**
    * Appends the added lines that precede the given common line. Returns the index after that line.
    */
-  private static int addedUntil(
+  private static int appendAddedLines(
       @Nullable String line, List<String> after, int from, Set<String> kept, List<String> changes) {
     int at = from;
     while (at < after.size() && !after.get(at).equals(line)) {

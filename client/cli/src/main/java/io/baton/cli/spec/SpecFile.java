@@ -25,29 +25,29 @@ public final class SpecFile {
    */
   public static List<GroupFile> read(String name, String text, Map<String, String> environment)
       throws InvalidSettingsException {
-    Mistakes mistakes = new Mistakes();
-    YamlFile yaml = new YamlFile(name, mistakes, new Expansion(environment));
+    Mistakes errors = new Mistakes();
+    YamlFile yaml = new YamlFile(name, errors, new Expansion(environment));
     List<Node> roots =
         yaml.parseAll(text).stream().flatMap(root -> YamlFile.items(root).stream()).toList();
-    if (roots.isEmpty() && mistakes.none()) {
-      mistakes.add(name + ":1:1", "the file is empty; expected one document per group");
+    if (roots.isEmpty() && errors.none()) {
+      errors.add(name + ":1:1", "the file is empty; expected one document per group");
     }
     List<GroupFile> groups = new ArrayList<>();
     Map<String, String> seen = new HashMap<>();
     for (Node root : roots) {
-      Optional<GroupFile> group = new SpecReader(yaml, mistakes, root).read();
+      Optional<GroupFile> group = new SpecReader(yaml, errors, root).read();
       group.ifPresent(
           read -> {
             String before = seen.putIfAbsent(read.name(), read.originOf(SpecReader.NAME_FIELD));
             if (before != null) {
-              mistakes.add(
+              errors.add(
                   read.originOf(SpecReader.NAME_FIELD),
                   "group: '" + read.name() + "' is defined twice, first at " + before);
             }
             groups.add(read);
           });
     }
-    mistakes.throwIfAny();
+    errors.throwIfAny();
     return groups;
   }
 }

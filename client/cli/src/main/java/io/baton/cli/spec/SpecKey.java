@@ -26,7 +26,7 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
   /**
    * The keys whose name or position cannot be derived from the protobuf definition.
    */
-  private static final List<SpecKey> FIRST =
+  private static final List<SpecKey> EXPLICIT_KEYS =
       List.of(
           key("mode", "mode"),
           key("slots", "slots", WITH_SLOTS),
@@ -51,11 +51,11 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
    */
   static final List<SpecKey> ALL =
       Stream.concat(
-              FIRST.stream(),
+              EXPLICIT_KEYS.stream(),
               GroupSpec.getDescriptor().getFields().stream()
                   .filter(field -> field.getJavaType() != JavaType.MESSAGE)
                   .map(FieldDescriptor::getName)
-                  .filter(name -> FIRST.stream().noneMatch(key -> key.field().equals(name)))
+                  .filter(name -> EXPLICIT_KEYS.stream().noneMatch(key -> key.field().equals(name)))
                   .map(name -> key(wire(name).key(), name)))
           .toList();
 

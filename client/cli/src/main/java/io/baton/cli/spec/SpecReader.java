@@ -23,8 +23,8 @@ final class SpecReader {
   private final Node root;
   private final GroupSpec.Builder spec = GroupSpec.newBuilder();
 
-  SpecReader(YamlFile yaml, Mistakes mistakes, Node root) {
-    this.reader = new FieldReader(yaml, mistakes);
+  SpecReader(YamlFile yaml, Mistakes errors, Node root) {
+    this.reader = new FieldReader(yaml, errors);
     this.root = root;
   }
 
@@ -33,7 +33,7 @@ final class SpecReader {
    */
   Optional<GroupFile> read() {
     if (!YamlFile.isMapping(root)) {
-      reader.mistake(reader.yaml().at(root), "the group: expected keys and values");
+      reader.addError(reader.yaml().at(root), "the group: expected keys and values");
       return Optional.empty();
     }
     Map<String, YamlFile.Entry> entries = reader.yaml().settings("the group", root, "", known());
@@ -46,11 +46,11 @@ final class SpecReader {
     }
     new PreferenceReader(reader).read(entries).ifPresent(spec::setPreference);
     new CheckReader(reader).read(entries.get(CheckReader.CHECKS)).ifPresent(spec::setChecks);
-    together(entries);
-    return name.map(of -> new GroupFile(of, spec.build(), place(), reader.origins()));
+    validateKeysForMode(entries);
+    return name.map(groupName -> new GroupFile(groupName, spec.build(), origin(), reader.origins()));
   }
 
-  private String place() {
+  private String origin() {
     return reader.yaml().at(root);
   }
 
@@ -67,14 +67,14 @@ final class SpecReader {
   private Optional<String> name(Map<String, YamlFile.Entry> entries) {
     YamlFile.Entry entry = entries.get(NAME);
     if (entry == null) {
-      reader.mistake(place(), NAME + ": is required; set it to the group's name");
+      reader.addError(origin(), NAME + ": is required; set it to the group's name");
       return Optional.empty();
     }
-    reader.stands(NAME_FIELD, entry.node());
+    reader.recordOrigin(NAME_FIELD, entry.node());
     return reader.yaml().scalar(NAME, entry.node()).map(text -> text.value().strip());
   }
 
-  private void together(Map<String, YamlFile.Entry> entries) {
+  private void validateKeysForMode(Map<String, YamlFile.Entry> entries) {
     if (entries.containsKey("mode") && spec.getMode() == Mode.MODE_UNSPECIFIED) {
       return; // The mode is invalid, which has already been reported.
     }
@@ -82,27 +82,27 @@ final class SpecReader {
     for (SpecKey key : SpecKey.ALL) {
       YamlFile.Entry entry = entries.get(key.name());
       if (entry != null && !key.modes().contains(mode)) {
-        reader.mistake(
+        reader.addError(
             entry.keyOrigin(),
-            key.name() + ": does not apply to mode " + word(mode) + ", only to " + modesOf(key));
+            key.name() + ": does not apply to mode " + modeName(mode) + ", only to " + modesOf(key));
       }
     }
-    YamlFile.Entry said = entries.get("mode");
-    if (said != null && SpecKey.WITH_SLOTS.contains(mode) && !entries.containsKey("slots")) {
-      reader.mistake(
-          reader.yaml().at(said.node()),
-          "mode: " + word(mode) + " needs slots, a whole number above 0");
+    YamlFile.Entry modeEntry = entries.get("mode");
+    if (modeEntry != null && SpecKey.WITH_SLOTS.contains(mode) && !entries.containsKey("slots")) {
+      reader.addError(
+          reader.yaml().at(modeEntry.node()),
+          "mode: " + modeName(mode) + " needs slots, a whole number above 0");
     }
   }
 
-  private static String word(Mode mode) {
+  private static String modeName(Mode mode) {
     return SpecKey.ALL.get(0).wire().write(GroupSpec.newBuilder().setMode(mode));
   }
 
   private static String modesOf(SpecKey key) {
     return List.of(Mode.values()).stream()
         .filter(key.modes()::contains)
-        .map(SpecReader::word)
+        .map(SpecReader::modeName)
         .collect(Collectors.joining(" and "));
   }
 }

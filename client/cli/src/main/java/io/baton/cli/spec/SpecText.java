@@ -93,11 +93,11 @@ public final class SpecText {
     List<String> lines = new ArrayList<>();
     lines.add(PreferenceReader.MEMBERS + ":");
     new TreeMap<>(preference.getMembersMap())
-        .forEach((id, of) -> lines.add("  " + id + ": {" + words(of) + "}"));
+        .forEach((id, of) -> lines.add("  " + id + ": {" + memberSettings(of) + "}"));
     return lines;
   }
 
-  private static String words(MemberPreference member) {
+  private static String memberSettings(MemberPreference member) {
     String priority = PreferenceReader.PRIORITY + ": " + member.getPriority();
     return member.getWeight() == 0
         ? priority

@@ -23,11 +23,11 @@ final class WireField {
   private static final String BYTES = "_bytes";
 
   private final List<FieldDescriptor> path;
-  private final Map<String, EnumValueDescriptor> words;
+  private final Map<String, EnumValueDescriptor> enumValues;
 
   private WireField(List<FieldDescriptor> path) {
     this.path = List.copyOf(path);
-    this.words = last().getJavaType() == JavaType.ENUM ? words(last().getEnumType()) : Map.of();
+    this.enumValues = last().getJavaType() == JavaType.ENUM ? enumValues(last().getEnumType()) : Map.of();
   }
 
   /**
@@ -35,11 +35,11 @@ final class WireField {
    */
   static WireField of(Descriptor message, String name) {
     List<FieldDescriptor> path = new ArrayList<>();
-    Descriptor within = message;
+    Descriptor parent = message;
     for (String each : name.split("\\.", -1)) {
-      FieldDescriptor field = within.findFieldByName(each);
+      FieldDescriptor field = parent.findFieldByName(each);
       path.add(field);
-      within = field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : within;
+      parent = field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : parent;
     }
     return new WireField(path);
   }
@@ -47,16 +47,16 @@ final class WireField {
   /**
    * Maps the names in a file to enum values, for example {@code host} to {@code SPREAD_HOST}. The first entry is also the name for an unset value.
    */
-  private static Map<String, EnumValueDescriptor> words(EnumDescriptor type) {
+  private static Map<String, EnumValueDescriptor> enumValues(EnumDescriptor type) {
     String prefix = type.getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_") + "_";
-    Map<String, EnumValueDescriptor> words = new LinkedHashMap<>();
+    Map<String, EnumValueDescriptor> enumValues = new LinkedHashMap<>();
     for (EnumValueDescriptor value : type.getValues()) {
       if (value.getNumber() != 0) {
         String word = value.getName().substring(prefix.length());
-        words.put(word.toLowerCase(Locale.ROOT).replace('_', '-'), value);
+        enumValues.put(word.toLowerCase(Locale.ROOT).replace('_', '-'), value);
       }
     }
-    return words;
+    return enumValues;
   }
 
   private FieldDescriptor last() {
@@ -76,17 +76,17 @@ final class WireField {
    * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is invalid.
    */
   void read(Message.Builder message, String text) {
-    Message.Builder within = message;
+    Message.Builder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
-      within = within.getFieldBuilder(field);
+      parent = parent.getFieldBuilder(field);
     }
-    within.setField(last(), value(text));
+    parent.setField(last(), value(text));
   }
 
   private Object value(String text) {
     String name = last().getName();
     return switch (last().getJavaType()) {
-      case ENUM -> Quantities.choice(text, words);
+      case ENUM -> Quantities.choice(text, enumValues);
       case STRING -> text;
       case INT -> (int) number(text, Quantities.wholeNumber(text), Integer.MAX_VALUE);
       default -> {
@@ -103,7 +103,7 @@ final class WireField {
   /**
    * Validates a number. Rejects 0 for an unsigned field without presence, because the cluster would treat it as not set.
    */
-  private long number(String text, long number, long most) {
+  private long number(String text, long number, long max) {
     boolean signed = last().getType() == FieldDescriptor.Type.SINT32;
     if (number == 0 && !last().hasPresence() && !signed) {
       throw new IllegalArgumentException("'" + text + "' must be greater than 0");
@@ -111,7 +111,7 @@ final class WireField {
     if (number < 0 && !signed) {
       throw new IllegalArgumentException("'" + text + "' must not be negative");
     }
-    if (Math.abs(number) > most) {
+    if (Math.abs(number) > max) {
       throw new IllegalArgumentException("'" + text + "' is too large");
     }
     return number;
@@ -123,22 +123,22 @@ final class WireField {
    * Returns the value as it is written in a file, or an empty string if the field tracks presence and is not set.
    */
   String write(MessageOrBuilder message) {
-    MessageOrBuilder within = message;
+    MessageOrBuilder parent = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
-      within = (MessageOrBuilder) within.getField(field);
+      parent = (MessageOrBuilder) parent.getField(field);
     }
-    if (last().hasPresence() && !within.hasField(last())) {
+    if (last().hasPresence() && !parent.hasField(last())) {
       return "";
     }
-    return text(within.getField(last()));
+    return text(parent.getField(last()));
   }
 
   private String text(Object value) {
     if (value instanceof EnumValueDescriptor word) {
-      return words.entrySet().stream()
+      return enumValues.entrySet().stream()
           .filter(each -> each.getValue().equals(word))
           .findFirst()
-          .orElseGet(() -> words.entrySet().iterator().next())
+          .orElseGet(() -> enumValues.entrySet().iterator().next())
           .getKey();
     }
     if (value instanceof String string) {

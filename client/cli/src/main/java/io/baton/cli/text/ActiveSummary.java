@@ -19,7 +19,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   /**
    * The maximum number of members to list by name. For more, only their count is shown.
    */
-  static final int NAMED = 3;
+  static final int MAX_NAMES = 3;
 
   static ActiveSummary of(GetStatusResponse status, Group group) {
     List<Lease> started = started(group);
@@ -35,12 +35,12 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   private static int wanted(GetStatusResponse status, Group group) {
     return switch (group.getSpec().getMode()) {
       case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
-      case MODE_ALL_ACTIVE -> Math.max(group.getLeasesCount(), fit(status, group));
+      case MODE_ALL_ACTIVE -> Math.max(group.getLeasesCount(), countEligibleMembers(status, group));
       default -> 1;
     };
   }
 
-  private static int fit(GetStatusResponse status, Group group) {
+  private static int countEligibleMembers(GetStatusResponse status, Group group) {
     return (int)
         MemberText.of(status, group)
             .filter(m -> m.getReadiness() == Readiness.READINESS_READY && !m.getDrained())
@@ -59,7 +59,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   /**
    * Returns the free slots that no rule holds back. Such a slot usually has no candidate.
    */
-  static SortedSet<Integer> withoutRule(Group group) {
+  static SortedSet<Integer> freeSlotsNotHeldBack(Group group) {
     SortedSet<Integer> free = new TreeSet<>();
     if (group.getDeleting() || group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE) {
       return free;
@@ -81,6 +81,6 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   }
 
   static String names(List<String> members) {
-    return members.size() <= NAMED ? String.join(", ", members) : members.size() + " members";
+    return members.size() <= MAX_NAMES ? String.join(", ", members) : members.size() + " members";
   }
 }

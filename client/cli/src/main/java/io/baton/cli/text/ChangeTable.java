@@ -40,7 +40,7 @@ public final class ChangeTable {
         .text("TO", r -> orNobody(r.to()))
         .text("CAUSE", r -> EnumNames.of(r.cause()))
         .text("STOP", r -> EnumNames.of(r.stop()))
-        .ifAny()
+        .omitIfEmpty()
         .number("FREE FOR", r -> r.freeMillis() < 0 ? "" : TimeFormats.span(r.freeMillis()))
         .render(rows, display);
   }

@@ -14,7 +14,7 @@ public final class EventLine {
   /**
    * The actor name of events that the cluster itself causes.
    */
-  private static final String NOBODY = "system";
+  private static final String SYSTEM_ACTOR = "system";
 
   private EventLine() {}
 
@@ -66,21 +66,21 @@ public final class EventLine {
       String group = "group " + event.getGroup();
       text = text.replace(group + " slot ", "slot ").replace(" of " + group, "");
     }
-    return saysMoreThanColumns(event.getActor(), event) ? withActor(event, text) : text;
+    return isActorInformative(event.getActor(), event) ? withActor(event, text) : text;
   }
 
-  private static boolean saysMoreThanColumns(Actor actor, Event event) {
-    String who = actor.getName();
-    return !actor.getReason().isEmpty() || !(who.equals(event.getMember()) || who.equals(NOBODY));
+  private static boolean isActorInformative(Actor actor, Event event) {
+    String actorName = actor.getName();
+    return !actor.getReason().isEmpty() || !(actorName.equals(event.getMember()) || actorName.equals(SYSTEM_ACTOR));
   }
 
   private static String withActor(Event event, String text) {
-    String who = event.getActor().getName();
-    if (who.isEmpty()) {
+    String actorName = event.getActor().getName();
+    if (actorName.isEmpty()) {
       return text;
     }
     String reason = event.getActor().getReason();
-    String by = "(by " + who + (reason.isEmpty() ? "" : ": " + reason) + ")";
+    String by = "(by " + actorName + (reason.isEmpty() ? "" : ": " + reason) + ")";
     return text.isEmpty() ? by : text + " " + by;
   }
 

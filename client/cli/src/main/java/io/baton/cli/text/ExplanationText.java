@@ -15,27 +15,27 @@ public final class ExplanationText {
   /**
    * The maximum number of members to list in a sentence.
    */
-  private static final int NAMED = 3;
+  private static final int MAX_NAMES = 3;
 
   private ExplanationText() {}
 
   /**
    * Returns the explanation, without a trailing line break.
-   * @param asked the requested slot, which is used if the response does not name one
+   * @param requestedSlot the requested slot, which is used if the response does not name one
    */
-  public static String of(String group, int asked, ExplainResponse why, Display display) {
-    int slot = why.hasSlot() ? why.getSlot() : asked;
+  public static String of(String group, int requestedSlot, ExplainResponse response, Display display) {
+    int slot = response.hasSlot() ? response.getSlot() : requestedSlot;
     String decision =
-        why.hasEvent() ? past(why.getEvent()) : holder(group, slot, why) + "\n" + choice(why);
+        response.hasEvent() ? pastDecision(response.getEvent()) : holder(group, slot, response) + "\n" + choice(response);
     return decision
         + "\n"
         + new Table<Candidate>()
             .text("MEMBER", Candidate::getMember)
             .text("RULE", Candidate::getRule)
             .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
-            .ifAny()
-            .message("WHICH SAYS", c -> why.getRulesOrDefault(c.getRule(), ""))
-            .render(why.getCandidatesList(), display);
+            .omitIfEmpty()
+            .message("WHICH SAYS", c -> response.getRulesOrDefault(c.getRule(), ""))
+            .render(response.getCandidatesList(), display);
   }
 
   /**
@@ -43,33 +43,33 @@ public final class ExplanationText {
    * @param member the member to explain, or an empty string for all members
    * @return the rules, or an empty string if none is known
    */
-  public static String whyNot(String member, ExplainResponse now) {
+  public static String exclusionReasons(String member, ExplainResponse explanation) {
     List<Candidate> others =
-        now.getCandidatesList().stream()
+        explanation.getCandidatesList().stream()
             .filter(c -> !c.getChosen() && !c.getRule().equals("NOT_FIRST"))
-            .filter(c -> !c.getMember().equals(now.getHolder()))
+            .filter(c -> !c.getMember().equals(explanation.getHolder()))
             .toList();
-    return EnumNames.printable(member.isEmpty() ? rules(others) : rule(member, others, now));
+    return EnumNames.printable(member.isEmpty() ? rules(others) : rule(member, others, explanation));
   }
 
   private static String rules(List<Candidate> others) {
     String named =
         others.stream()
-            .limit(NAMED)
+            .limit(MAX_NAMES)
             .map(c -> c.getMember() + " " + c.getRule())
             .collect(Collectors.joining(", "));
-    return others.size() > NAMED ? named + ", and " + (others.size() - NAMED) + " more" : named;
+    return others.size() > MAX_NAMES ? named + ", and " + (others.size() - MAX_NAMES) + " more" : named;
   }
 
-  private static String rule(String member, List<Candidate> others, ExplainResponse now) {
+  private static String rule(String member, List<Candidate> others, ExplainResponse explanation) {
     return others.stream()
         .filter(c -> c.getMember().equals(member))
         .findFirst()
-        .map(c -> c.getRule() + ", " + now.getRulesOrDefault(c.getRule(), ""))
+        .map(c -> c.getRule() + ", " + explanation.getRulesOrDefault(c.getRule(), ""))
         .orElse("");
   }
 
-  private static String past(Event event) {
+  private static String pastDecision(Event event) {
     String omitted =
         event.getCandidatesOmitted() == 0
             ? ""
@@ -84,40 +84,40 @@ public final class ExplanationText {
         + omitted;
   }
 
-  private static String holder(String group, int slot, ExplainResponse why) {
-    String where = "Slot " + slot + " of " + group;
-    return why.getHolder().isEmpty()
-        ? where + " is free."
-        : where
+  private static String holder(String group, int slot, ExplainResponse response) {
+    String slotName = "Slot " + slot + " of " + group;
+    return response.getHolder().isEmpty()
+        ? slotName + " is free."
+        : slotName
             + " is held by "
-            + why.getHolder()
+            + response.getHolder()
             + " under epoch "
-            + why.getEpoch()
+            + response.getEpoch()
             + "."
-            + phase(why);
+            + phase(response);
   }
 
   /**
    * Describes the lease's state. Returns an empty string if the lease is active without a note, or if the coordinator's version does not report the lease.
    */
-  private static String phase(ExplainResponse why) {
-    String state = LeaseText.state(why.getLease());
-    String note = LeaseText.note(why.getLease());
-    if (!why.hasLease() || (state.equals("ACTIVE") && note.isEmpty())) {
+  private static String phase(ExplainResponse response) {
+    String state = LeaseText.state(response.getLease());
+    String note = LeaseText.note(response.getLease());
+    if (!response.hasLease() || (state.equals("ACTIVE") && note.isEmpty())) {
       return "";
     }
     return "\nThe lease is " + state + (note.isEmpty() ? "" : ": " + note) + ".";
   }
 
-  private static String choice(ExplainResponse why) {
-    boolean free = why.getHolder().isEmpty();
-    String nobody = free ? "No member" : "no member";
+  private static String choice(ExplainResponse response) {
+    boolean free = response.getHolder().isEmpty();
+    String noMember = free ? "No member" : "no member";
     String held =
-        why.getHeldBack().isEmpty()
+        response.getHeldBack().isEmpty()
             ? ""
-            : ". Failover is restricted: " + why.getRulesOrDefault(why.getHeldBack(), "");
+            : ". Failover is restricted: " + response.getRulesOrDefault(response.getHeldBack(), "");
     return (free ? "" : "If the slot were free now, ")
-        + (why.getChosen().isEmpty() ? nobody : why.getChosen())
+        + (response.getChosen().isEmpty() ? noMember : response.getChosen())
         + " would get it"
         + held
         + ".";

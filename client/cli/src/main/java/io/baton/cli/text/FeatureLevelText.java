@@ -14,25 +14,25 @@ public final class FeatureLevelText {
    * Returns the description, without a trailing line break.
    */
   public static String text(RaiseLevelResponse levels) {
-    String now = "The cluster is at feature level " + levels.getLevel() + ".";
+    String current = "The cluster is at feature level " + levels.getLevel() + ".";
     if (levels.getPossible() > levels.getLevel()) {
-      return now + "\n" + canBeRaised(levels.getPossible());
+      return current + "\n" + raiseHint(levels.getPossible());
     }
     String behind =
         levels.getCoordinatorsList().stream()
-            .filter(known -> known.getLevel() <= levels.getLevel())
-            .map(FeatureLevelText::known)
+            .filter(supportedLevel -> supportedLevel.getLevel() <= levels.getLevel())
+            .map(FeatureLevelText::supportedLevel)
             .collect(Collectors.joining(", "));
-    boolean somebodyKnowsMore =
+    boolean anySupportsHigherLevel =
         levels.getCoordinatorsList().stream().anyMatch(c -> c.getLevel() > levels.getLevel());
-    return somebodyKnowsMore ? now + " It cannot be raised yet: " + behind + "." : now;
+    return anySupportsHigherLevel ? current + " It cannot be raised yet: " + behind + "." : current;
   }
 
-  static String canBeRaised(int possible) {
+  static String raiseHint(int possible) {
     return "All coordinators support level " + possible + ". Once you no longer need to roll back: baton cluster raise-level";
   }
 
-  private static String known(KnownLevel coordinator) {
+  private static String supportedLevel(KnownLevel coordinator) {
     return coordinator.getLevel() == 0
         ? coordinator.getCoordinatorId() + " does not respond"
         : coordinator.getCoordinatorId() + " supports level " + coordinator.getLevel();

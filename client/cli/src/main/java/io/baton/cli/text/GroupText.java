@@ -40,7 +40,7 @@ public final class GroupText {
       line(text, "Only observed", withheld);
     }
     if (group.hasAgreement()) {
-      line(text, "Relies on peers", relies(group.getAgreement()));
+      line(text, "Relies on peers", describeAgreement(group.getAgreement()));
     }
     for (String warning : group.getWarningsList()) {
       line(text, "Warning", warning);
@@ -54,7 +54,7 @@ public final class GroupText {
     return text.toString();
   }
 
-  private static String relies(Agreement agreement) {
+  private static String describeAgreement(Agreement agreement) {
     String peers = String.join(", ", agreement.getPeersList());
     return agreement.getOpen()
         ? agreement.getHolder() + " may still be active while all of " + peers + " agree"

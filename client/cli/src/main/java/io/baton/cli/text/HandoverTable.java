@@ -18,31 +18,31 @@ public final class HandoverTable {
    * Returns a table with one row per event, in the given order. Each event must complete a handover.
    */
   public static String of(List<Event> events, Display display) {
-    return rest(detected().text("GROUP", Event::getGroup)).render(events, display);
+    return addHandoverColumns(detectedAtColumn().text("GROUP", Event::getGroup)).render(events, display);
   }
 
   /**
    * Returns the table for the handovers of one group, without the group column.
    */
   public static String ofGroup(List<Event> events, Display display) {
-    return rest(detected()).render(events, display);
+    return addHandoverColumns(detectedAtColumn()).render(events, display);
   }
 
-  private static Table<Event> detected() {
+  private static Table<Event> detectedAtColumn() {
     return new Table<Event>()
         .text("DETECTED AT", e -> TimeFormats.instant(e.getHandover().getDetectedAtMillis()));
   }
 
-  private static Table<Event> rest(Table<Event> table) {
+  private static Table<Event> addHandoverColumns(Table<Event> table) {
     return table
         .number("SLOT", Event::getSlot)
         .text("FROM", e -> e.getHandover().getFrom())
         .text("TO", Event::getMember)
         .text("CAUSE", e -> EnumNames.of(e.getHandover().getCause()))
         .text("STOP", e -> EnumNames.of(e.getHandover().getStop()))
-        .ifAny()
-        .number("SILENT FOR", e -> silent(e.getHandover()))
-        .ifAny()
+        .omitIfEmpty()
+        .number("SILENT FOR", e -> silentFor(e.getHandover()))
+        .omitIfEmpty()
         .optional()
         .number("DECIDED", e -> after(e.getHandover(), e.getHandover().getDecidedAtMillis()))
         .optional()
@@ -53,10 +53,10 @@ public final class HandoverTable {
         .number("ACTIVE", e -> after(e.getHandover(), e.getHandover().getActiveAtMillis()))
         .number("EPOCH", Event::getEpoch)
         .optional()
-        .message("WHAT WAS SEEN", e -> seen(e.getHandover()));
+        .message("WHAT WAS SEEN", e -> details(e.getHandover()));
   }
 
-  private static String silent(Handover handover) {
+  private static String silentFor(Handover handover) {
     return handover.getSilentMillis() == 0 ? "" : TimeFormats.span(handover.getSilentMillis());
   }
 
@@ -68,7 +68,7 @@ public final class HandoverTable {
     return (after < 0 ? "-" : "+") + TimeFormats.span(Math.abs(after));
   }
 
-  private static String seen(Handover handover) {
+  private static String details(Handover handover) {
     List<String> parts = new ArrayList<>();
     if (!handover.getDetail().isEmpty()) {
       parts.add(handover.getDetail());

@@ -48,19 +48,19 @@ public enum HealthStatus {
 
   /**
    * Returns the health of the cluster, including all its groups.
-   * @param answering the API addresses at which a coordinator responded to this client
+   * @param responding the API addresses at which a coordinator responded to this client
    */
-  public static HealthStatus of(GetStatusResponse status, Set<String> answering) {
+  public static HealthStatus of(GetStatusResponse status, Set<String> responding) {
     if (isUnknown(status)) {
       return UNKNOWN;
     }
     boolean down =
-        !QuorumStatus.of(status, answering).isThere()
+        !QuorumStatus.of(status, responding).hasQuorum()
             || status.getGroupsList().stream().anyMatch(group -> of(status, group) == DOWN);
     if (down) {
       return DOWN;
     }
-    return ProblemFinder.of(status, answering).isEmpty() ? OK : WARNING;
+    return ProblemFinder.of(status, responding).isEmpty() ? OK : WARNING;
   }
 
   /**

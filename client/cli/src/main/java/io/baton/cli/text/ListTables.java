@@ -50,7 +50,7 @@ public final class ListTables {
   }
 
   private static String epochs(Group group) {
-    return group.getLeasesCount() > ActiveSummary.NAMED
+    return group.getLeasesCount() > ActiveSummary.MAX_NAMES
         ? ""
         : ActiveSummary.started(group).stream()
             .map(lease -> Long.toString(lease.getEpoch()))
@@ -70,14 +70,14 @@ public final class ListTables {
    * Returns a table with one row per member.
    */
   public static String members(List<Member> members, Display display) {
-    return ofMembers(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
+    return addMemberColumns(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
         .render(members, display);
   }
 
   /**
    * Appends the member columns to a table, using the given header for the role column.
    */
-  static Table<Member> ofMembers(Table<Member> table, String role) {
+  static Table<Member> addMemberColumns(Table<Member> table, String role) {
     return table
         .text("MEMBER", Member::getId)
         .text(role, ListTables::role)
@@ -86,12 +86,12 @@ public final class ListTables {
         .optional()
         .number("EPOCH", m -> EnumNames.orEmpty(m.getEpoch()))
         .text("HOST", m -> m.getSite().getHost())
-        .ifAny()
+        .omitIfEmpty()
         .optional()
         .text("ADDRESS", Member::getAddress)
-        .ifAny()
+        .omitIfEmpty()
         .optional()
-        .number("LAST RENEWAL", ListTables::renewal)
+        .number("LAST RENEWAL", ListTables::lastRenewal)
         .optional()
         .message("NOTE", MemberText::note);
   }
@@ -113,11 +113,11 @@ public final class ListTables {
     return member.getPresence() == Presence.PRESENCE_GONE;
   }
 
-  static String renewal(Member member) {
+  static String lastRenewal(Member member) {
     return isGone(member) ? "" : TimeFormats.span(member.getRenewedMillisAgo()) + " ago";
   }
 
-  static String farewell(Member member) {
+  static String goneNote(Member member) {
     return isGone(member)
         ? "gone since "
             + TimeFormats.instant(member.getGoneAtMillis())
@@ -139,7 +139,7 @@ public final class ListTables {
         .text("GRANTED", l -> TimeFormats.instant(l.getGrantedAtMillis()))
         .optional()
         .text("ADDRESS", Lease::getAddress)
-        .ifAny()
+        .omitIfEmpty()
         .optional()
         .number("TTL", l -> TimeFormats.setting(l.getTtlMillis()))
         .optional()
@@ -161,7 +161,7 @@ public final class ListTables {
         .number("EPOCH", LockClaim::getEpoch)
         .optional()
         .number("PERMITS", ListTables::permits)
-        .ifAny()
+        .omitIfEmpty()
         .render(claims, display);
   }
 
@@ -194,13 +194,13 @@ public final class ListTables {
         .text("HTTP", Coordinator::getHttpAddress)
         .optional()
         .number("MATCHED", Coordinator::getMatchIndex)
-        .number("LAST CONTACT", ListTables::contact)
+        .number("LAST CONTACT", ListTables::lastContact)
         .text("VERSION", c -> versions.getOrDefault(c.getId(), ""))
-        .ifAny()
+        .omitIfEmpty()
         .render(coordinators, display);
   }
 
-  static String contact(Coordinator coordinator) {
+  static String lastContact(Coordinator coordinator) {
     return coordinator.getLastContactMillis() == 0
         ? ""
         : TimeFormats.span(coordinator.getLastContactMillis()) + " ago";
@@ -210,17 +210,17 @@ public final class ListTables {
    * Returns a table with one row per event, in the given order.
    */
   public static String events(List<Event> events, Display display) {
-    return why(when().text("GROUP", Event::getGroup)).render(events, display);
+    return addEventDetailColumns(eventColumns().text("GROUP", Event::getGroup)).render(events, display);
   }
 
   /**
    * Returns the table for the events of one group, without the group column.
    */
   public static String eventsOfGroup(List<Event> events, Display display) {
-    return why(when()).render(events, display);
+    return addEventDetailColumns(eventColumns()).render(events, display);
   }
 
-  private static Table<Event> when() {
+  private static Table<Event> eventColumns() {
     return new Table<Event>()
         .number("REVISION", Event::getRevision)
         .text("AT", e -> TimeFormats.instant(e.getAtMillis()))
@@ -228,7 +228,7 @@ public final class ListTables {
         .optional();
   }
 
-  private static Table<Event> why(Table<Event> table) {
+  private static Table<Event> addEventDetailColumns(Table<Event> table) {
     return table
         .text("MEMBER", Event::getMember)
         .optional()

@@ -20,12 +20,12 @@ public final class LogLevelText {
         .text("BATON", LogLevelsResponse::getBaton)
         .text("RAFT", LogLevelsResponse::getRaft)
         .text("GRPC", LogLevelsResponse::getGrpc)
-        .text("FOR", LogLevelText::left)
-        .ifAny()
+        .text("FOR", LogLevelText::remainingTime)
+        .omitIfEmpty()
         .render(coordinators, display);
   }
 
-  private static String left(LogLevelsResponse levels) {
+  private static String remainingTime(LogLevelsResponse levels) {
     long seconds = (levels.getLeftMillis() + 999) / 1000;
     return seconds == 0 ? "" : Quantities.text(Duration.ofSeconds(seconds));
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Selects and describes the members of a group.
  */
 final class MemberText {
-  private static final int BAR = 10;
+  private static final int BAR_WIDTH = 10;
 
   /**
    * The prefix of the readiness detail with which an agent reports why a start failed.
@@ -47,7 +47,7 @@ final class MemberText {
    */
   static String note(Member member) {
     if (ListTables.isGone(member)) {
-      return ListTables.farewell(member);
+      return ListTables.goneNote(member);
     }
     List<String> notes = new ArrayList<>();
     if (member.getReadiness() == Readiness.READINESS_SYNCING
@@ -82,8 +82,8 @@ final class MemberText {
    */
   static String bar(int permille) {
     int done = Math.max(0, Math.min(1_000, permille));
-    int full = done * BAR / 1_000;
+    int full = done * BAR_WIDTH / 1_000;
     return String.format(
-        Locale.ROOT, "[%s%s] %d %%", "#".repeat(full), " ".repeat(BAR - full), done / 10);
+        Locale.ROOT, "[%s%s] %d %%", "#".repeat(full), " ".repeat(BAR_WIDTH - full), done / 10);
   }
 }

@@ -22,15 +22,15 @@ import java.util.stream.Collectors;
 final class ProblemFinder {
   private ProblemFinder() {}
 
-  static List<String> of(GetStatusResponse status, Set<String> answering) {
+  static List<String> of(GetStatusResponse status, Set<String> responding) {
     List<String> problems = new ArrayList<>();
-    QuorumStatus quorum = QuorumStatus.of(status, answering);
+    QuorumStatus quorum = QuorumStatus.of(status, responding);
     for (Coordinator coordinator : status.getCoordinatorsList()) {
-      if (!answering.contains(coordinator.getApiAddress())) {
-        problems.add(silent(coordinator, answering));
+      if (!responding.contains(coordinator.getApiAddress())) {
+        problems.add(unresponsive(coordinator, responding));
       }
     }
-    if (!quorum.isThere()) {
+    if (!quorum.hasQuorum()) {
       problems.add("no quorum: no decisions are made until more coordinators are running");
     } else if (quorum.up() == quorum.majority() && quorum.voters() > 2) {
       problems.add("one more coordinator failure would lose the quorum");
@@ -49,13 +49,13 @@ final class ProblemFinder {
     if (status.hasPaused()) {
       problems.add(
           "the cluster is paused"
-              + TopText.by(status.getPaused())
+              + TopText.actorSuffix(status.getPaused())
               + ". Try: baton resume --cluster");
     }
     for (String host : status.getDrainedHostsList()) {
       problems.add("host " + host + " is drained. Try: baton undrain --host " + host);
     }
-    waiting(status)
+    leasesWaitingForDrain(status)
         .forEach(
             (group, leases) ->
                 problems.add(
@@ -67,18 +67,18 @@ final class ProblemFinder {
   /**
    * Returns the leases that a host drain has yet to move, keyed by the group that they are waiting for.
    */
-  private static SortedMap<String, List<Lease>> waiting(GetStatusResponse status) {
+  private static SortedMap<String, List<Lease>> leasesWaitingForDrain(GetStatusResponse status) {
     return status.getGroupsList().stream()
         .flatMap(group -> group.getLeasesList().stream())
         .filter(lease -> !lease.getDrainWaitsFor().isEmpty())
         .collect(Collectors.groupingBy(Lease::getDrainWaitsFor, TreeMap::new, Collectors.toList()));
   }
 
-  private static String silent(Coordinator coordinator, Set<String> answering) {
-    String where = coordinator.getId() + " does not respond at " + coordinator.getApiAddress();
-    return QuorumStatus.isUp(coordinator, answering)
-        ? where + ", but the leader has contact with it. Try: check the network path from this machine"
-        : where + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton coordinator remove " + coordinator.getId();
+  private static String unresponsive(Coordinator coordinator, Set<String> responding) {
+    String prefix = coordinator.getId() + " does not respond at " + coordinator.getApiAddress();
+    return QuorumStatus.isUp(coordinator, responding)
+        ? prefix + ", but the leader has contact with it. Try: check the network path from this machine"
+        : prefix + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton coordinator remove " + coordinator.getId();
   }
 
   private static String leaderless(GetStatusResponse status) {
@@ -100,21 +100,21 @@ final class ProblemFinder {
       problems.add(
           name + " has no active member yet; starting: " + ActiveSummary.names(starting) + ". Try: baton leases " + name);
     } else if (actives.held() == 0) {
-      String look = group.getHeldBackCount() > 0 ? "explain " : "members ";
-      problems.add(name + " has no active member: " + whyNone(group) + ". Try: baton " + look + name);
-    } else if (lacksStandBy(status, group)) {
+      String hint = group.getHeldBackCount() > 0 ? "explain " : "members ";
+      problems.add(name + " has no active member: " + noActiveReason(group) + ". Try: baton " + hint + name);
+    } else if (lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
     if (actives.held() > 0 && actives.held() < actives.wanted()) {
-      String look =
+      String hint =
           group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
               ? ". Try: baton members " + name
               : ": see its slots above";
-      String why = starting.isEmpty() ? look : "; starting: " + ActiveSummary.names(starting);
-      problems.add(name + " has an active member for only " + actives.count() + " slots" + why);
+      String suffix = starting.isEmpty() ? hint : "; starting: " + ActiveSummary.names(starting);
+      problems.add(name + " has an active member for only " + actives.count() + " slots" + suffix);
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
-    problems.addAll(operators(group));
+    problems.addAll(operatorProblems(group));
     for (Lease lease : group.getLeasesList()) {
       if (!lease.getStarted()
           && lease.getRevokedAtRevision() == 0
@@ -133,7 +133,7 @@ final class ProblemFinder {
     }
     for (String warning : group.getWarningsList()) {
       problems.add(
-          name + ": " + warning + (warning.contains("safe TTL") ? tryTtl(status, group) : ""));
+          name + ": " + warning + (warning.contains("safe TTL") ? ttlAdvice(status, group) : ""));
     }
     return problems;
   }
@@ -141,12 +141,12 @@ final class ProblemFinder {
   /**
    * Returns the problems that an operator caused or has to resolve.
    */
-  private static List<String> operators(Group group) {
+  private static List<String> operatorProblems(Group group) {
     List<String> problems = new ArrayList<>();
     String name = group.getName();
     if (group.hasPaused()) {
       problems.add(
-          name + " is paused" + TopText.by(group.getPaused()) + ". Try: baton resume " + name);
+          name + " is paused" + TopText.actorSuffix(group.getPaused()) + ". Try: baton resume " + name);
     }
     if (group.getFlappingSinceRevision() != 0) {
       problems.add(
@@ -176,7 +176,7 @@ final class ProblemFinder {
   /**
    * Returns whether no member could take over. In sharded and all-active groups, the active members are standbys for each other.
    */
-  private static boolean lacksStandBy(GetStatusResponse status, Group group) {
+  private static boolean lacksStandby(GetStatusResponse status, Group group) {
     if (!group.hasCandidates()) {
       return lacksReadyMembers(status, group);
     }
@@ -188,7 +188,7 @@ final class ProblemFinder {
   }
 
   /**
-   * Approximates {@link #lacksStandBy} for a coordinator that does not report the number of candidates.
+   * Approximates {@link #lacksStandby} for a coordinator that does not report the number of candidates.
    */
   private static boolean lacksReadyMembers(GetStatusResponse status, Group group) {
     return switch (group.getSpec().getMode()) {
@@ -197,7 +197,7 @@ final class ProblemFinder {
     };
   }
 
-  private static String whyNone(Group group) {
+  private static String noActiveReason(Group group) {
     if (group.getMembersPresent() == 0) {
       return "no member is present";
     }
@@ -227,7 +227,7 @@ final class ProblemFinder {
     return sinceMillis > group.getSpec().getPromoteMillis() / 2;
   }
 
-  private static String tryTtl(GetStatusResponse status, Group group) {
+  private static String ttlAdvice(GetStatusResponse status, Group group) {
     return group.getSpec().getTtlMillis() < status.getSafeTtlMillis()
         ? ". Try: baton group set "
             + group.getName()

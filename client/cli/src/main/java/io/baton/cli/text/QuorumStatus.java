@@ -13,18 +13,18 @@ import java.util.Set;
 record QuorumStatus(int up, int voters) {
   private static final long RECENT_MILLIS = 3_000;
 
-  static QuorumStatus of(GetStatusResponse status, Set<String> answering) {
+  static QuorumStatus of(GetStatusResponse status, Set<String> responding) {
     List<Coordinator> voters =
         status.getCoordinatorsList().stream().filter(Coordinator::getVoter).toList();
-    long up = voters.stream().filter(c -> isUp(c, answering)).count();
+    long up = voters.stream().filter(c -> isUp(c, responding)).count();
     return new QuorumStatus((int) up, voters.size());
   }
 
-  static boolean isUp(Coordinator coordinator, Set<String> answering) {
-    return answering.contains(coordinator.getApiAddress()) || heardByLeader(coordinator);
+  static boolean isUp(Coordinator coordinator, Set<String> responding) {
+    return responding.contains(coordinator.getApiAddress()) || hasLeaderContact(coordinator);
   }
 
-  private static boolean heardByLeader(Coordinator coordinator) {
+  private static boolean hasLeaderContact(Coordinator coordinator) {
     return switch (coordinator.getRaftRole()) {
       case "LEADER" -> true;
       case "FOLLOWER", "LISTENER", "CANDIDATE" ->
@@ -34,7 +34,7 @@ record QuorumStatus(int up, int voters) {
     };
   }
 
-  boolean isThere() {
+  boolean hasQuorum() {
     return up >= majority();
   }
 

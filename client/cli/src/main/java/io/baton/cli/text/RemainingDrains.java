@@ -47,14 +47,14 @@ public final class RemainingDrains {
       return Optional.of(
           "Host " + host + " was not drained" + others(before.getDrainedHostsList()));
     }
-    String byThemselves =
+    String drainedIndividually =
         before.getGroupsList().stream()
             .flatMap(group -> drainedOn(before, group, host))
             .collect(Collectors.joining(", "));
-    return byThemselves.isEmpty()
+    return drainedIndividually.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Host " + host + " is no longer drained, but these members are still drained individually: " + byThemselves + ". Try: baton undrain GROUP MEMBER");
+            "Host " + host + " is no longer drained, but these members are still drained individually: " + drainedIndividually + ". Try: baton undrain GROUP MEMBER");
   }
 
   private static Stream<String> drainedOn(GetStatusResponse status, Group group, String host) {

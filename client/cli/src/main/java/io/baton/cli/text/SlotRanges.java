@@ -11,7 +11,7 @@ public final class SlotRanges {
   /**
    * The maximum number of ranges to list.
    */
-  private static final int SHOWN = 4;
+  private static final int MAX_RANGES = 4;
 
   private SlotRanges() {}
 
@@ -33,9 +33,9 @@ public final class SlotRanges {
     if (last >= 0) {
       ranges.add(range(first, last));
     }
-    return ranges.size() <= SHOWN
+    return ranges.size() <= MAX_RANGES
         ? String.join(",", ranges)
-        : String.join(",", ranges.subList(0, SHOWN)) + ",... (" + slots.size() + " slots)";
+        : String.join(",", ranges.subList(0, MAX_RANGES)) + ",... (" + slots.size() + " slots)";
   }
 
   private static String range(int first, int last) {

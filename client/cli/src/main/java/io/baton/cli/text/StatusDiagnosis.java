@@ -8,19 +8,19 @@ import java.util.Set;
 
 /**
  * The health and the problems that the CLI derives from a status response.
- * @param of a description of the diagnosed cluster or group
+ * @param subject a description of the diagnosed cluster or group
  * @param problems the problems, each with the command to try
  */
-public record StatusDiagnosis(String of, HealthStatus health, List<String> problems) {
+public record StatusDiagnosis(String subject, HealthStatus health, List<String> problems) {
   /**
    * Diagnoses the cluster, including all its groups.
-   * @param answering the API addresses at which a coordinator responded to this client
+   * @param responding the API addresses at which a coordinator responded to this client
    */
-  public static StatusDiagnosis ofCluster(GetStatusResponse status, Set<String> answering) {
+  public static StatusDiagnosis ofCluster(GetStatusResponse status, Set<String> responding) {
     return new StatusDiagnosis(
         "cluster " + status.getClusterName() + ", groups: " + status.getGroupsCount(),
-        HealthStatus.of(status, answering),
-        ProblemFinder.of(status, answering));
+        HealthStatus.of(status, responding),
+        ProblemFinder.of(status, responding));
   }
 
   /**
@@ -39,7 +39,7 @@ public record StatusDiagnosis(String of, HealthStatus health, List<String> probl
    * Returns the output of {@code status --check}: a summary line, followed by one line per problem.
    */
   public String text() {
-    StringBuilder text = new StringBuilder(health + ": " + EnumNames.printable(of));
+    StringBuilder text = new StringBuilder(health + ": " + EnumNames.printable(subject));
     problems.forEach(problem -> text.append("\n  ").append(EnumNames.printable(problem)));
     return text.toString();
   }

@@ -19,38 +19,38 @@ public final class StatusText {
   /**
    * The maximum number of gone members to show per group. {@code baton members} lists all of them.
    */
-  private static final int GONE_SHOWN = 3;
+  private static final int MAX_GONE_MEMBERS = 3;
 
   /**
    * The maximum number of leases to show in detail on a group's line. {@code baton leases} lists all of them.
    */
-  private static final int LEASES_SHOWN = 3;
+  private static final int MAX_LEASES = 3;
 
   private final GetStatusResponse status;
-  private final Set<String> answering;
+  private final Set<String> responding;
   private final int possibleLevel;
   private final Display display;
 
   private StatusText(
-      GetStatusResponse status, Set<String> answering, int possibleLevel, Display display) {
+      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
     this.status = status;
-    this.answering = answering;
+    this.responding = responding;
     this.possibleLevel = possibleLevel;
     this.display = display;
   }
 
   /**
    * Returns the status text, with a trailing line break.
-   * @param answering the API addresses at which a coordinator responded to this client
+   * @param responding the API addresses at which a coordinator responded to this client
    * @param possibleLevel the feature level that the cluster can be raised to, or 0 if there is none
    */
   public static String render(
-      GetStatusResponse status, Set<String> answering, int possibleLevel, Display display) {
-    return new StatusText(status, answering, possibleLevel, display).screen();
+      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
+    return new StatusText(status, responding, possibleLevel, display).screen();
   }
 
   private String screen() {
-    StringBuilder text = new StringBuilder(clusterLine(status, answering)).append("\n\n");
+    StringBuilder text = new StringBuilder(clusterLine(status, responding)).append("\n\n");
     text.append(coordinators()).append('\n');
     for (Group group : status.getGroupsList()) {
       text.append('\n').append(groupLine(group)).append('\n');
@@ -62,22 +62,22 @@ public final class StatusText {
       if (!members.isEmpty()) {
         text.append(members(members)).append('\n');
       }
-      List<UnfilledSlots> held = UnfilledSlots.of(status, group);
-      if (!held.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
+      List<UnfilledSlots> unfilled = UnfilledSlots.of(status, group);
+      if (!unfilled.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
         text.append("Slots without an active member:\n")
-            .append(UnfilledSlots.tableOfGroup(held, display))
+            .append(UnfilledSlots.tableOfGroup(unfilled, display))
             .append('\n');
       }
     }
-    text.append('\n').append(problems(status, answering));
+    text.append('\n').append(problems(status, responding));
     if (possibleLevel > 0) {
-      text.append(FeatureLevelText.canBeRaised(possibleLevel)).append('\n');
+      text.append(FeatureLevelText.raiseHint(possibleLevel)).append('\n');
     }
     return text.toString();
   }
 
-  static String clusterLine(GetStatusResponse status, Set<String> answering) {
-    QuorumStatus quorum = QuorumStatus.of(status, answering);
+  static String clusterLine(GetStatusResponse status, Set<String> responding) {
+    QuorumStatus quorum = QuorumStatus.of(status, responding);
     String leader = status.getLeaderId().isEmpty() ? "none" : status.getLeaderId();
     return "CLUSTER "
         + EnumNames.printable(status.getClusterName())
@@ -107,8 +107,8 @@ public final class StatusText {
         .optional()
         .number("MATCHED", Coordinator::getMatchIndex)
         .optional()
-        .number("LAST CONTACT", ListTables::contact)
-        .text("ANSWERS", c -> answering.contains(c.getApiAddress()) ? "yes" : "NO")
+        .number("LAST CONTACT", ListTables::lastContact)
+        .text("ANSWERS", c -> responding.contains(c.getApiAddress()) ? "yes" : "NO")
         .render(status.getCoordinatorsList(), display);
   }
 
@@ -126,7 +126,7 @@ public final class StatusText {
     if (actives.wanted() > 1) {
       line.append("   ").append(actives.count()).append(" active");
     }
-    if (group.getLeasesCount() > LEASES_SHOWN) {
+    if (group.getLeasesCount() > MAX_LEASES) {
       return line.append("   ").append(actives.names()).toString().stripTrailing();
     }
     for (Lease lease : group.getLeasesList()) {
@@ -155,18 +155,18 @@ public final class StatusText {
     }
     shown.sort(Comparator.comparing((Member m) -> m.getEpoch() == 0).thenComparing(Member::getId));
     gone.sort(Comparator.comparingLong(Member::getGoneAtMillis).reversed());
-    shown.addAll(gone.subList(0, Math.min(GONE_SHOWN, gone.size())));
+    shown.addAll(gone.subList(0, Math.min(MAX_GONE_MEMBERS, gone.size())));
     return shown;
   }
 
   private String members(List<Member> members) {
-    return ListTables.ofMembers(
+    return ListTables.addMemberColumns(
             new Table<>(), HealthStatus.isUnknown(status) ? "LAST ROLE" : "ROLE")
         .render(members, display);
   }
 
-  static String problems(GetStatusResponse status, Set<String> answering) {
-    List<String> problems = ProblemFinder.of(status, answering);
+  static String problems(GetStatusResponse status, Set<String> responding) {
+    List<String> problems = ProblemFinder.of(status, responding);
     if (problems.isEmpty()) {
       return "No problems.\n";
     }

@@ -10,12 +10,12 @@ import java.util.function.Function;
  * @param <T> the type of a row
  */
 public final class Table<T> {
-  private record ColumnSource<T>(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {}
+  private record ColumnSource<T>(TableLayout.Kind kind, boolean omitIfEmpty, Function<T, Object> value) {}
 
   private final List<ColumnSource<T>> columns = new ArrayList<>();
 
-  private Table<T> add(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {
-    columns.add(new ColumnSource<>(kind, ifAny, value));
+  private Table<T> add(TableLayout.Kind kind, boolean omitIfEmpty, Function<T, Object> value) {
+    columns.add(new ColumnSource<>(kind, omitIfEmpty, value));
     return this;
   }
 
@@ -45,13 +45,13 @@ public final class Table<T> {
    */
   Table<T> optional() {
     ColumnSource<T> last = columns.remove(columns.size() - 1);
-    return add(last.kind().asOptional(), last.ifAny(), last.value());
+    return add(last.kind().asOptional(), last.omitIfEmpty(), last.value());
   }
 
   /**
    * Omits the most recently added column if all its cells are empty.
    */
-  Table<T> ifAny() {
+  Table<T> omitIfEmpty() {
     ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind(), true, last.value());
   }
@@ -63,7 +63,7 @@ public final class Table<T> {
     List<TableLayout.Column> filled = new ArrayList<>();
     for (ColumnSource<T> column : columns) {
       List<String> cells = rows.stream().map(row -> cell(column, row)).toList();
-      if (!column.ifAny() || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+      if (!column.omitIfEmpty() || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
         filled.add(new TableLayout.Column(column.kind(), cells));
       }
     }

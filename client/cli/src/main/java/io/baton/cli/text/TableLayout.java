@@ -21,9 +21,9 @@ final class TableLayout {
   /**
    * The minimum width of a wrapped message column.
    */
-  private static final int LEAST_MESSAGE = 30;
+  private static final int MIN_MESSAGE_WIDTH = 30;
 
-  private static final int LEAST_NAME = 12;
+  private static final int MIN_NAME_WIDTH = 12;
   private static final Pattern INSTANT = Pattern.compile("^([0-9-]{10})T([0-9:]{8})\\.[0-9]{3}Z$");
 
   private static final Pattern TIME = Pattern.compile("[0-9-]{10}[T ][0-9:]{8}.*");
@@ -68,32 +68,32 @@ final class TableLayout {
   private final List<Column> columns;
   private final int rows;
   private final Display display;
-  private final int leastMessage;
+  private final int minMessageWidth;
   private final int[] widths;
 
   /**
    * The number of columns that are printed side by side. It excludes the message column if that is moved below them.
    */
-  private final int aside;
+  private final int inlineColumns;
 
   TableLayout(List<Column> columns, int rows, Display display) {
     this.columns = new ArrayList<>(columns);
     this.rows = rows;
     this.display = display;
-    this.leastMessage =
-        hasMessage() ? Math.max(LEAST_MESSAGE, columns.get(columns.size() - 1).longestWord()) : 0;
+    this.minMessageWidth =
+        hasMessage() ? Math.max(MIN_MESSAGE_WIDTH, columns.get(columns.size() - 1).longestWord()) : 0;
     dropOptional();
-    if (display.isNarrowerThan(least())) {
+    if (display.isNarrowerThan(minimumWidth())) {
       this.columns.replaceAll(Column::withTimesToTheSecond);
     }
     this.widths = this.columns.stream().mapToInt(Column::width).toArray();
     int last = widths.length - 1;
-    int room = display.columns() - taken(last) - GAP.length();
-    boolean tooLong = hasMessage() && display.columns() > 0 && widths[last] > room;
+    int availableWidth = display.columns() - widthOfFirst(last) - GAP.length();
+    boolean tooLong = hasMessage() && display.columns() > 0 && widths[last] > availableWidth;
     if (tooLong) {
-      widths[last] = room;
+      widths[last] = availableWidth;
     }
-    this.aside = tooLong && room < leastMessage ? last : last + 1;
+    this.inlineColumns = tooLong && availableWidth < minMessageWidth ? last : last + 1;
     shortenNames();
   }
 
@@ -103,7 +103,7 @@ final class TableLayout {
   }
 
   private void dropOptional() {
-    for (int i = columns.size() - 1; i > 0 && display.isNarrowerThan(least()); i--) {
+    for (int i = columns.size() - 1; i > 0 && display.isNarrowerThan(minimumWidth()); i--) {
       if (columns.get(i).kind().optional()) {
         columns.remove(i);
       }
@@ -113,11 +113,11 @@ final class TableLayout {
   /**
    * Returns the table's width if the message column is wrapped to its minimum width.
    */
-  private int least() {
+  private int minimumWidth() {
     int all = GAP.length() * (columns.size() - 1);
     for (Column column : columns) {
       int width = column.width();
-      all += column.kind().message() ? Math.min(leastMessage, width) : width;
+      all += column.kind().message() ? Math.min(minMessageWidth, width) : width;
     }
     return all;
   }
@@ -125,18 +125,18 @@ final class TableLayout {
   /**
    * Returns the width of the first {@code count} columns, including the gaps between them.
    */
-  private int taken(int count) {
+  private int widthOfFirst(int count) {
     return IntStream.range(0, count).map(i -> widths[i]).sum()
         + GAP.length() * Math.max(0, count - 1);
   }
 
   private void shortenNames() {
-    while (display.isNarrowerThan(taken(aside))) {
+    while (display.isNarrowerThan(widthOfFirst(inlineColumns))) {
       int widest = 0;
-      for (int i = 1; i < aside; i++) {
-        widest = room(i) > room(widest) ? i : widest;
+      for (int i = 1; i < inlineColumns; i++) {
+        widest = availableWidth(i) > availableWidth(widest) ? i : widest;
       }
-      if (room(widest) <= LEAST_NAME) {
+      if (availableWidth(widest) <= MIN_NAME_WIDTH) {
         return;
       }
       widths[widest]--;
@@ -146,9 +146,9 @@ final class TableLayout {
   /**
    * Returns a column's width if it may be shortened, and otherwise 0. A shortened time or number would be wrong.
    */
-  private int room(int column) {
-    Column it = columns.get(column);
-    return it.hasTimes() || it.kind().number() ? 0 : widths[column];
+  private int availableWidth(int column) {
+    Column candidate = columns.get(column);
+    return candidate.hasTimes() || candidate.kind().number() ? 0 : widths[column];
   }
 
   /**
@@ -170,8 +170,8 @@ final class TableLayout {
       lines.add(line(cells, display));
       return;
     }
-    boolean beneath = aside == last;
-    String indent = " ".repeat(beneath ? 2 * GAP.length() : taken(last) + GAP.length());
+    boolean beneath = inlineColumns == last;
+    String indent = " ".repeat(beneath ? 2 * GAP.length() : widthOfFirst(last) + GAP.length());
     List<String> message =
         WrappedText.words(
             cells.get(last), beneath ? display.columns() - indent.length() : widths[last]);
@@ -183,12 +183,12 @@ final class TableLayout {
 
   private String line(List<String> cells, Display painter) {
     StringBuilder line = new StringBuilder();
-    for (int i = 0; i < aside; i++) {
+    for (int i = 0; i < inlineColumns; i++) {
       Kind kind = columns.get(i).kind();
-      String text = kind.message() ? cells.get(i) : WrappedText.shortened(cells.get(i), widths[i]);
+      String text = kind.message() ? cells.get(i) : WrappedText.shorten(cells.get(i), widths[i]);
       String blanks = " ".repeat(Math.max(0, widths[i] - WrappedText.width(text)));
-      String seen = kind.message() ? text : painter.paint(text);
-      line.append(i == 0 ? "" : GAP).append(kind.number() ? blanks + seen : seen + blanks);
+      String painted = kind.message() ? text : painter.paint(text);
+      line.append(i == 0 ? "" : GAP).append(kind.number() ? blanks + painted : painted + blanks);
     }
     return line.toString().stripTrailing();
   }

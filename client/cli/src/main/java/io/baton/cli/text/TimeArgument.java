@@ -28,10 +28,10 @@ public final class TimeArgument {
    * @throws IllegalArgumentException if the text is invalid; the message is suitable for users
    */
   public static Instant parse(String text, Instant now) {
-    String words = text.strip();
+    String input = text.strip();
     LocalDate today = now.atOffset(ZoneOffset.UTC).toLocalDate();
     try {
-      switch (words.toLowerCase(Locale.ROOT)) {
+      switch (input.toLowerCase(Locale.ROOT)) {
         case "now" -> {
           return now;
         }
@@ -43,27 +43,27 @@ public final class TimeArgument {
         }
         default -> {}
       }
-      if (words.matches("[0-9]{1,2}:[0-9]{2}(:.*)?")) {
-        Instant moment = start(today, LocalTime.parse(padded(words)));
+      if (input.matches("[0-9]{1,2}:[0-9]{2}(:.*)?")) {
+        Instant moment = start(today, LocalTime.parse(padded(input)));
         return moment.isAfter(now) ? moment.minus(Duration.ofDays(1)) : moment;
       }
-      if (words.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
-        return start(LocalDate.parse(words));
+      if (input.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
+        return start(LocalDate.parse(input));
       }
-      if (words.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ].*")) {
-        return dateAndTime(words);
+      if (input.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ].*")) {
+        return dateAndTime(input);
       }
-      return now.minus(Quantities.duration(words));
-    } catch (DateTimeException | IllegalArgumentException wrong) {
+      return now.minus(Quantities.duration(input));
+    } catch (DateTimeException | IllegalArgumentException invalid) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a valid time; use 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",
-          wrong);
+          invalid);
     }
   }
 
-  private static Instant dateAndTime(String words) {
-    LocalDate date = LocalDate.parse(words.substring(0, 10));
-    String time = words.substring(11).strip();
+  private static Instant dateAndTime(String input) {
+    LocalDate date = LocalDate.parse(input.substring(0, 10));
+    String time = input.substring(11).strip();
     return time.matches(".*([Zz]|[-+][0-9:]+)")
         ? OffsetDateTime.parse(date + "T" + padded(time)).toInstant()
         : start(date, LocalTime.parse(padded(time)));

@@ -19,26 +19,26 @@ public final class TopText {
 
   /**
    * Returns the text, with a trailing line break.
-   * @param answering the API addresses at which a coordinator responded to this client
+   * @param responding the API addresses at which a coordinator responded to this client
    */
-  public static String render(GetStatusResponse status, Set<String> answering, Display display) {
+  public static String render(GetStatusResponse status, Set<String> responding, Display display) {
     List<String> parts = new ArrayList<>();
-    parts.add(StatusText.clusterLine(status, answering));
+    parts.add(StatusText.clusterLine(status, responding));
     if (status.hasPaused()) {
-      parts.add("PAUSED" + by(status.getPaused()));
+      parts.add("PAUSED" + actorSuffix(status.getPaused()));
     }
     if (status.getDrainedHostsCount() > 0) {
       parts.add("DRAINED HOSTS   " + String.join(", ", status.getDrainedHostsList()));
     }
     parts.add("");
     parts.add(groups(status, display));
-    List<UnfilledSlots> held =
+    List<UnfilledSlots> unfilled =
         status.getGroupsList().stream().flatMap(g -> UnfilledSlots.of(status, g).stream()).toList();
-    if (!held.isEmpty() && !HealthStatus.isUnknown(status)) {
+    if (!unfilled.isEmpty() && !HealthStatus.isUnknown(status)) {
       parts.add("\nSlots without an active member:");
-      parts.add(UnfilledSlots.tableOfAll(held, display));
+      parts.add(UnfilledSlots.tableOfAll(unfilled, display));
     }
-    parts.add("\n" + StatusText.problems(status, answering));
+    parts.add("\n" + StatusText.problems(status, responding));
     return String.join("\n", parts);
   }
 
@@ -73,7 +73,7 @@ public final class TopText {
       notes.add("releasing: " + ListTables.actives(releasing));
     }
     if (group.hasPaused()) {
-      notes.add("paused" + by(group.getPaused()));
+      notes.add("paused" + actorSuffix(group.getPaused()));
     }
     if (group.getFlappingSinceRevision() != 0) {
       notes.add("flapping: needs an operator");
@@ -92,7 +92,7 @@ public final class TopText {
     return String.join("; ", notes);
   }
 
-  static String by(Noted noted) {
+  static String actorSuffix(Noted noted) {
     Actor actor = noted.getActor();
     String reason = actor.getReason().isEmpty() ? "" : " (" + actor.getReason() + ")";
     return (actor.getName().isEmpty() ? "" : " by " + actor.getName()) + reason;

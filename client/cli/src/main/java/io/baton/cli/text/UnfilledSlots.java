@@ -23,7 +23,7 @@ record UnfilledSlots(
     String rule,
     String previous,
     Cause cause,
-    String next) {
+    String advice) {
 
   private record Reason(String rule, String previous, Cause cause) {}
 
@@ -43,29 +43,29 @@ record UnfilledSlots(
                     reason.rule(),
                     reason.previous(),
                     reason.cause(),
-                    next(status, group, slots, reason.rule()))));
-    SortedSet<Integer> others = ActiveSummary.withoutRule(group);
+                    advice(status, group, slots, reason.rule()))));
+    SortedSet<Integer> others = ActiveSummary.freeSlotsNotHeldBack(group);
     if (!others.isEmpty()) {
       all.add(
           new UnfilledSlots(
-              group.getName(), others, "", "", Cause.CAUSE_UNSPECIFIED, nobody(group, others)));
+              group.getName(), others, "", "", Cause.CAUSE_UNSPECIFIED, noCandidateAdvice(group, others)));
     }
     return all;
   }
 
-  private static String nobody(Group group, SortedSet<Integer> slots) {
+  private static String noCandidateAdvice(Group group, SortedSet<Integer> slots) {
     if (group.getMembersPresent() == 0) {
       return "no member is present";
     }
     return (group.getMembersReady() == 0 ? "no member is ready" : "no candidate")
         + ". Try: baton explain "
-        + name(group, slots);
+        + slotArguments(group, slots);
   }
 
   /**
    * Describes what the rule is waiting for. The rules are documented in docs/concepts/failover.md.
    */
-  private static String next(
+  private static String advice(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {
     return switch (rule) {
       case "OLD_COPY" -> "the coordinators' data was rolled back to an older copy";
@@ -76,12 +76,12 @@ record UnfilledSlots(
           group.hasPaused() || !status.hasPaused()
               ? "the group is paused. Try: baton resume " + group.getName()
               : "the cluster is paused. Try: baton resume --cluster";
-      case "MANUAL", "OBSERVE" -> "failover is manual. Try: baton failover " + name(group, slots);
-      default -> "Try: baton explain " + name(group, slots);
+      case "MANUAL", "OBSERVE" -> "failover is manual. Try: baton failover " + slotArguments(group, slots);
+      default -> "Try: baton explain " + slotArguments(group, slots);
     };
   }
 
-  private static String name(Group group, SortedSet<Integer> slots) {
+  private static String slotArguments(Group group, SortedSet<Integer> slots) {
     return group.getSpec().getSlots() > 1
         ? group.getName() + " --slot " + slots.first()
         : group.getName();
@@ -94,7 +94,7 @@ record UnfilledSlots(
   /**
    * Returns the previous holder and the cause, such as {@code sched-a (SESSION_EXPIRED)}.
    */
-  String last() {
+  String lastHolder() {
     String why = EnumNames.of(cause);
     return previous.isEmpty() || why.isEmpty() ? previous : previous + " (" + why + ")";
   }
@@ -117,8 +117,8 @@ record UnfilledSlots(
     return table
         .text("SLOTS", UnfilledSlots::ranges)
         .text("RULE", UnfilledSlots::rule)
-        .text("LAST HELD BY", UnfilledSlots::last)
+        .text("LAST HELD BY", UnfilledSlots::lastHolder)
         .optional()
-        .message("WHY", UnfilledSlots::next);
+        .message("WHY", UnfilledSlots::advice);
   }
 }

@@ -18,7 +18,7 @@ public final class WrappedText {
 
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]+m");
   private static final Pattern BREAK = Pattern.compile(" +");
-  private static final int HANGING = 2;
+  private static final int HANGING_INDENT = 2;
 
   private WrappedText() {}
 
@@ -26,8 +26,8 @@ public final class WrappedText {
    * Returns the number of terminal columns that the text occupies, ignoring color codes.
    */
   static int width(String text) {
-    String seen = text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
-    return seen.codePoints().map(WrappedText::width).sum();
+    String visible = text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
+    return visible.codePoints().map(WrappedText::width).sum();
   }
 
   /**
@@ -59,24 +59,24 @@ public final class WrappedText {
     return columns <= 0 || (text.length() <= columns && text.indexOf('\n') < 0)
         ? text
         : text.lines()
-                .map(line -> String.join("\n", broken(line, columns)))
+                .map(line -> String.join("\n", wrapLine(line, columns)))
                 .collect(Collectors.joining("\n"))
             + (text.endsWith("\n") ? "\n" : "");
   }
 
-  private static List<String> broken(String line, int columns) {
+  private static List<String> wrapLine(String line, int columns) {
     int indent = line.length() - line.stripLeading().length();
     List<String> lines = new ArrayList<>();
-    String left = line;
-    while (width(left) > columns) {
-      int at = lastBreak(left, columns, lines.isEmpty() ? indent : indent + HANGING);
+    String rest = line;
+    while (width(rest) > columns) {
+      int at = lastBreak(rest, columns, lines.isEmpty() ? indent : indent + HANGING_INDENT);
       if (at < 0) {
         break;
       }
-      lines.add(left.substring(0, at).stripTrailing());
-      left = " ".repeat(indent + HANGING) + left.substring(at).strip();
+      lines.add(rest.substring(0, at).stripTrailing());
+      rest = " ".repeat(indent + HANGING_INDENT) + rest.substring(at).strip();
     }
-    lines.add(left);
+    lines.add(rest);
     return lines;
   }
 
@@ -111,7 +111,7 @@ public final class WrappedText {
   /**
    * Shortens text that is too long by replacing its middle with {@code ..}.
    */
-  static String shortened(String text, int columns) {
+  static String shorten(String text, int columns) {
     if (width(text) <= columns) {
       return text;
     }

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 /**
  * A list of holder changes, in which slots that moved between the same members at about the same time are merged into one entry.
  */
-record ChangeList(List<Joint> joints) {
+record ChangeList(List<MergedChange> entries) {
   /**
    * Changes that were merged, such as those of a crash or a rebalance that moves many slots.
    */
-  record Joint(ActiveChange first, TreeSet<Integer> slots, long freeMillis) {
+  record MergedChange(ActiveChange first, TreeSet<Integer> slots, long freeMillis) {
     String ranges() {
       return SlotRanges.of(slots);
     }
@@ -20,47 +20,47 @@ record ChangeList(List<Joint> joints) {
 
   /**
    * Merges the changes, which must be in chronological order.
-   * @param togetherMillis the time window within which changes are merged
+   * @param windowMillis the time window within which changes are merged
    */
-  static ChangeList of(List<ActiveChange> changes, long togetherMillis) {
-    List<Joint> joints = new ArrayList<>();
+  static ChangeList of(List<ActiveChange> changes, long windowMillis) {
+    List<MergedChange> entries = new ArrayList<>();
     for (ActiveChange change : changes) {
-      int with = joint(joints, change, togetherMillis);
-      if (with < 0) {
+      int mergeIndex = entry(entries, change, windowMillis);
+      if (mergeIndex < 0) {
         TreeSet<Integer> slots = new TreeSet<>(List.of(change.slot()));
-        joints.add(new Joint(change, slots, change.freeMillis()));
+        entries.add(new MergedChange(change, slots, change.freeMillis()));
       } else {
-        Joint old = joints.get(with);
+        MergedChange old = entries.get(mergeIndex);
         old.slots().add(change.slot());
         long free = Math.max(old.freeMillis(), change.freeMillis());
-        joints.set(with, new Joint(old.first(), old.slots(), free));
+        entries.set(mergeIndex, new MergedChange(old.first(), old.slots(), free));
       }
     }
-    return new ChangeList(joints);
+    return new ChangeList(entries);
   }
 
   /**
    * Returns the index of the entry that the change can be merged into, or -1 if there is none.
    */
-  private static int joint(List<Joint> joints, ActiveChange change, long togetherMillis) {
-    for (int place = joints.size() - 1; place >= 0; place--) {
-      Joint joint = joints.get(place);
-      if (change.atMillis() - joint.first().atMillis() >= togetherMillis) {
+  private static int entry(List<MergedChange> entries, ActiveChange change, long windowMillis) {
+    for (int index = entries.size() - 1; index >= 0; index--) {
+      MergedChange entry = entries.get(index);
+      if (change.atMillis() - entry.first().atMillis() >= windowMillis) {
         return -1;
       }
-      if (goesWith(joint, change)) {
-        return place;
+      if (canMerge(entry, change)) {
+        return index;
       }
     }
     return -1;
   }
 
-  private static boolean goesWith(Joint joint, ActiveChange change) {
-    ActiveChange first = joint.first();
+  private static boolean canMerge(MergedChange entry, ActiveChange change) {
+    ActiveChange first = entry.first();
     return first.from().equals(change.from())
         && first.to().equals(change.to())
         && first.cause() == change.cause()
         && first.stop() == change.stop()
-        && !joint.slots().contains(change.slot());
+        && !entry.slots().contains(change.slot());
   }
 }

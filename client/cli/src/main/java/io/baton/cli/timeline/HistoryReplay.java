@@ -26,20 +26,20 @@ final class HistoryReplay {
     private String holder = "";
     private String last = "";
     private long freedMillis = -1;
-    private Cause why = Cause.CAUSE_UNSPECIFIED;
+    private Cause endCause = Cause.CAUSE_UNSPECIFIED;
     private StopKind stop = StopKind.STOP_KIND_UNSPECIFIED;
   }
 
   private final String group;
   private final Map<String, String> hosts;
-  private final MemberState before;
+  private final MemberState initialState;
   private final Map<String, MemberTrack> members = new TreeMap<>();
   private final Map<Integer, SlotTrack> slots = new TreeMap<>();
   private final Map<Long, Cause> revocations = new HashMap<>();
   private final List<ActiveChange> changes = new ArrayList<>();
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> drainedHosts = new HashSet<>();
-  private final Set<Long> known;
+  private final Set<Long> epochsWithEvents;
   private final long compacted;
   private final long begin;
   private long now;
@@ -47,14 +47,14 @@ final class HistoryReplay {
   HistoryReplay(Timeline.History history) {
     this.group = history.group();
     this.hosts = history.hosts();
-    this.before = history.complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
+    this.initialState = history.isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     this.begin = history.begin();
     this.now = begin;
     this.compacted = history.compactedRevision();
-    this.known =
+    this.epochsWithEvents =
         history
             .ofGroup()
-            .filter(HistoryReplay::isOfLease)
+            .filter(HistoryReplay::isLeaseEvent)
             .map(Event::getEpoch)
             .collect(Collectors.toSet());
     Set<Long> granted =
@@ -65,13 +65,13 @@ final class HistoryReplay {
             .collect(Collectors.toSet());
     history
         .ofGroup()
-        .filter(e -> isOfLease(e) && !granted.contains(e.getEpoch()))
-        .forEach(this::inherit);
+        .filter(e -> isLeaseEvent(e) && !granted.contains(e.getEpoch()))
+        .forEach(this::inferHolder);
     for (Event event : history.events()) {
       if (event.getGroup().isEmpty() || event.getGroup().equals(group)) {
         now = Math.max(now, event.getAtMillis());
-        take(event);
-        members.values().forEach(member -> member.settle(now));
+        apply(event);
+        members.values().forEach(member -> member.updateSpan(now));
       }
     }
   }
@@ -79,7 +79,7 @@ final class HistoryReplay {
   /**
    * Returns whether the event describes a change to an existing lease.
    */
-  private static boolean isOfLease(Event event) {
+  private static boolean isLeaseEvent(Event event) {
     return switch (event.getType()) {
       case "LEASE_STARTED",
           "LEASE_RELEASE_REQUESTED",
@@ -94,19 +94,19 @@ final class HistoryReplay {
   /**
    * Returns whether the grant is the only event of its lease that survived compaction. Such a lease was for a shared slot, and may have ended long ago.
    */
-  private boolean lastsAlone(Event grant) {
-    return grant.getRevision() <= compacted && !known.contains(grant.getRevision());
+  private boolean isOrphanedGrant(Event grant) {
+    return grant.getRevision() <= compacted && !epochsWithEvents.contains(grant.getRevision());
   }
 
   /**
    * Records the holder of a lease whose grant event has been compacted.
    */
-  private void inherit(Event event) {
+  private void inferHolder(Event event) {
     SlotTrack slot = slot(event);
     if (slot.holder.isEmpty()) {
       slot.holder = event.getMember();
-      member(event.getMember()).holds(event.getSlot(), phaseBefore(event));
-      member(event.getMember()).settle(begin);
+      member(event.getMember()).addLease(event.getSlot(), phaseBefore(event));
+      member(event.getMember()).updateSpan(begin);
     }
   }
 
@@ -114,15 +114,15 @@ final class HistoryReplay {
     return event.getType().equals("LEASE_STARTED") ? MemberState.STARTING : MemberState.ACTIVE;
   }
 
-  private void take(Event event) {
+  private void apply(Event event) {
     switch (event.getType()) {
       case "MEMBER_JOINED", "READINESS_CHANGED" ->
           member(event.getMember())
-              .is(
+              .setPresence(
                   event.getRevision() > compacted
                       ? readiness(event.getDetailsOrDefault("readiness", ""))
                       : MemberState.UNKNOWN);
-      case "MEMBER_GONE" -> member(event.getMember()).is(MemberState.GONE);
+      case "MEMBER_GONE" -> member(event.getMember()).setPresence(MemberState.GONE);
       case "MEMBER_DRAINED" -> drainedMembers.add(event.getMember());
       case "MEMBER_UNDRAINED" -> drainedMembers.remove(event.getMember());
       case "HOST_DRAINED" -> drainedHosts.add(event.getDetailsOrDefault("host", ""));
@@ -134,8 +134,8 @@ final class HistoryReplay {
       case "LEASE_RELEASE_REQUESTED" ->
           member(event.getMember()).advance(event.getSlot(), MemberState.RELEASING);
       case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event.getCause());
-      case "LEASE_ENDED" -> ended(event);
-      case "CLUSTER_RESTORED" -> restored();
+      case "LEASE_ENDED" -> onLeaseEnded(event);
+      case "CLUSTER_RESTORED" -> onClusterRestored();
       default -> {}
     }
     members.forEach((id, member) -> member.drained(isDrained(id)));
@@ -162,36 +162,36 @@ final class HistoryReplay {
             now, event.getSlot(), from, event.getMember(), event.getCause(), slot.stop, free));
     slot.stop = StopKind.STOP_KIND_UNSPECIFIED;
     slot.freedMillis = -1;
-    if (!lastsAlone(event)) {
+    if (!isOrphanedGrant(event)) {
       slot.holder = event.getMember();
-      member(event.getMember()).holds(event.getSlot(), MemberState.STARTING);
+      member(event.getMember()).addLease(event.getSlot(), MemberState.STARTING);
     }
   }
 
-  private void ended(Event event) {
+  private void onLeaseEnded(Event event) {
     SlotTrack slot = slot(event);
     Cause revoked = revocations.remove(event.getEpoch());
     slot.holder = "";
     slot.last = event.getMember();
     slot.freedMillis = now;
-    slot.why = revoked == null ? event.getCause() : revoked;
+    slot.endCause = revoked == null ? event.getCause() : revoked;
     slot.stop = StopEvents.kind(event);
-    member(event.getMember()).gaveUp(event.getSlot());
+    member(event.getMember()).removeLease(event.getSlot());
   }
 
   /**
    * Handles a cluster restore, which drops all leases and members without an event for each.
    */
-  private void restored() {
+  private void onClusterRestored() {
     slots.forEach(
         (index, slot) -> {
           if (!slot.holder.isEmpty()) {
-            member(slot.holder).gaveUp(index);
+            member(slot.holder).removeLease(index);
             slot.last = slot.holder;
             slot.holder = "";
           }
         });
-    members.values().forEach(member -> member.is(MemberState.GONE));
+    members.values().forEach(member -> member.setPresence(MemberState.GONE));
   }
 
   private SlotTrack slot(Event event) {
@@ -199,7 +199,7 @@ final class HistoryReplay {
   }
 
   private MemberTrack member(String id) {
-    return members.computeIfAbsent(id, name -> new MemberTrack(before, begin));
+    return members.computeIfAbsent(id, name -> new MemberTrack(initialState, begin));
   }
 
   /**
@@ -212,7 +212,7 @@ final class HistoryReplay {
   SortedMap<String, Timeline.Track> rows(long until) {
     SortedMap<String, Timeline.Track> rows = new TreeMap<>();
     members.forEach(
-        (id, member) -> rows.put(id, new Timeline.Track(member.until(until), member.slotsHeld())));
+        (id, member) -> rows.put(id, new Timeline.Track(member.finish(until), member.slotsHeld())));
     return rows;
   }
 
@@ -227,7 +227,7 @@ final class HistoryReplay {
             long free = until - slot.freedMillis;
             all.add(
                 new ActiveChange(
-                    slot.freedMillis, index, slot.last, "", slot.why, slot.stop, free));
+                    slot.freedMillis, index, slot.last, "", slot.endCause, slot.stop, free));
           }
         });
     all.sort(Comparator.comparingLong(ActiveChange::atMillis));

@@ -41,7 +41,7 @@ enum MemberState {
     this.block = block;
   }
 
-  char sign(boolean blocks) {
+  char symbol(boolean blocks) {
     return blocks ? block : plain;
   }
 }

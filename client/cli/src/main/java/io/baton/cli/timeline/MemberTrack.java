@@ -19,16 +19,16 @@ final class MemberTrack {
   /**
    * Creates a track that starts in the given state at the given time.
    */
-  MemberTrack(MemberState before, long since) {
-    this.presence = before;
-    this.shown = before;
+  MemberTrack(MemberState initialState, long since) {
+    this.presence = initialState;
+    this.shown = initialState;
     this.since = since;
   }
 
   /**
    * Sets the member's presence or readiness.
    */
-  void is(MemberState next) {
+  void setPresence(MemberState next) {
     presence = next;
   }
 
@@ -37,7 +37,7 @@ final class MemberTrack {
   }
 
   /** Records a lease as ACTIVE, STARTING or RELEASING. */
-  void holds(int slot, MemberState phase) {
+  void addLease(int slot, MemberState phase) {
     slots.put(slot, phase);
   }
 
@@ -46,7 +46,7 @@ final class MemberTrack {
     slots.replace(slot, phase);
   }
 
-  void gaveUp(int slot) {
+  void removeLease(int slot) {
     slots.remove(slot);
   }
 
@@ -57,7 +57,7 @@ final class MemberTrack {
   /**
    * Closes the current span if the displayed state has changed.
    */
-  void settle(long now) {
+  void updateSpan(long now) {
     MemberState next = state();
     if (next != shown) {
       close(now);
@@ -68,7 +68,7 @@ final class MemberTrack {
   /**
    * Closes the current span at the given time, and returns all spans.
    */
-  List<StateSpan> until(long now) {
+  List<StateSpan> finish(long now) {
     close(now);
     return List.copyOf(spans);
   }

@@ -7,7 +7,7 @@ record StateSpan(long fromMillis, long toMillis, MemberState state) {
   /**
    * Returns how many milliseconds of this span overlap the given period.
    */
-  long within(long from, long to) {
+  long overlapMillis(long from, long to) {
     return Math.max(0, Math.min(to, toMillis) - Math.max(from, fromMillis));
   }
 }

@@ -9,7 +9,7 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
-  private static final long[] ROUND = {
+  private static final long[] ROUND_STEPS = {
     1,
     2,
     5,
@@ -49,7 +49,7 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
   }
 
   private static long step(long length, int atMost) {
-    for (long step : ROUND) {
+    for (long step : ROUND_STEPS) {
       if (length <= step * atMost) {
         return step;
       }
@@ -68,7 +68,7 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
   /**
    * Returns the index of the step that contains the time, or -1 if the time is outside the scale.
    */
-  int of(long atMillis) {
+  int indexOf(long atMillis) {
     boolean within = atMillis >= fromMillis && atMillis <= begin(count);
     return within ? (int) Math.min(count - 1, (atMillis - fromMillis) / stepMillis) : -1;
   }
@@ -76,7 +76,7 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
   /**
    * Returns whether the scale is longer than a day, so that labels need a date.
    */
-  boolean needDate() {
+  boolean needsDate() {
     return begin(count) - fromMillis > DAY;
   }
 }

@@ -38,7 +38,7 @@ public record Timeline(
     /**
      * Returns whether none of the group's events are missing.
      */
-    boolean complete() {
+    boolean isComplete() {
       return compactedRevision == 0
           || ofGroup().anyMatch(event -> event.getType().equals("GROUP_CREATED"));
     }
@@ -46,14 +46,14 @@ public record Timeline(
     /**
      * Returns whether the group has retained events from the compacted part of the history.
      */
-    boolean lasts() {
+    boolean hasRetainedEvents() {
       return ofGroup().anyMatch(event -> event.getRevision() <= compactedRevision);
     }
 
     /**
      * Returns whether any event belongs to the group.
      */
-    public boolean knowsGroup() {
+    public boolean containsGroup() {
       return ofGroup().findAny().isPresent();
     }
 
@@ -79,28 +79,28 @@ public record Timeline(
     /**
      * Returns whether the member was in the group at any time during the given period.
      */
-    boolean wasThere(long from, long to) {
+    boolean wasPresent(long from, long to) {
       return spans.stream()
           .filter(span -> span.state() != MemberState.GONE && span.state() != MemberState.ABSENT)
-          .anyMatch(span -> span.within(from, to) > 0);
+          .anyMatch(span -> span.overlapMillis(from, to) > 0);
     }
 
     /**
      * Returns the state that covers most of the given period, or the later state in a tie.
      */
-    MemberState mostly(long from, long to, MemberState outside) {
+    MemberState dominantState(long from, long to, MemberState fallback) {
       Map<MemberState, Long> parts = new EnumMap<>(MemberState.class);
-      spans.forEach(span -> parts.merge(span.state(), span.within(from, to), Long::sum));
-      MemberState most = outside;
+      spans.forEach(span -> parts.merge(span.state(), span.overlapMillis(from, to), Long::sum));
+      MemberState dominant = fallback;
       long longest = 0;
       for (StateSpan span : spans) {
         long part = parts.getOrDefault(span.state(), 0L);
-        if (span.within(from, to) > 0 && part >= longest) {
+        if (span.overlapMillis(from, to) > 0 && part >= longest) {
           longest = part;
-          most = span.state();
+          dominant = span.state();
         }
       }
-      return most;
+      return dominant;
     }
   }
 

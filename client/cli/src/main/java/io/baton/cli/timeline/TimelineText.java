@@ -20,7 +20,7 @@ public final class TimelineText {
   /**
    * The maximum number of changes to list. {@code baton history} shows all of them.
    */
-  private static final int CHANGES_SHOWN = 30;
+  private static final int MAX_CHANGES = 30;
 
   /**
    * The characters that a terminal must support for a diagram with block symbols.
@@ -33,7 +33,7 @@ public final class TimelineText {
   private static final Set<MemberState> TRANSITIONS =
       Set.of(MemberState.STARTING, MemberState.RELEASING);
 
-  private static final int LEAST_COLUMNS = 10;
+  private static final int MIN_COLUMNS = 10;
   private static final String CHANGES = "changes";
 
   private final Timeline timeline;
@@ -48,7 +48,7 @@ public final class TimelineText {
       Timeline timeline, long fromMillis, int width, boolean blocks, Display display) {
     this.timeline = timeline;
     this.rows = new TreeMap<>(timeline.rows());
-    rows.values().removeIf(row -> !row.wasThere(fromMillis, timeline.toMillis()));
+    rows.values().removeIf(row -> !row.wasPresent(fromMillis, timeline.toMillis()));
     this.blocks = blocks;
     this.display = display;
     this.nameWidth =
@@ -58,10 +58,10 @@ public final class TimelineText {
                 .orElse(0)
             + 2;
     int held = timeline.severalSlots() ? "  16384 slots".length() : 0;
-    int room = Math.max(LEAST_COLUMNS, width - nameWidth - held);
+    int room = Math.max(MIN_COLUMNS, width - nameWidth - held);
     this.steps = TimeScale.between(fromMillis, timeline.toMillis(), room);
     this.changes =
-        timeline.changes().stream().filter(change -> steps.of(change.atMillis()) >= 0).toList();
+        timeline.changes().stream().filter(change -> steps.indexOf(change.atMillis()) >= 0).toList();
   }
 
   /**
@@ -77,13 +77,13 @@ public final class TimelineText {
 
   private String text() {
     return Stream.of(
-                fitted(head()),
+                wrap(header()),
                 List.of(""),
                 axis(),
                 rows.entrySet().stream().map(this::row).toList(),
                 List.of(line(CHANGES, counts()), ""),
-                fitted(legend()),
-                reach().stream().flatMap(line -> fitted(line).stream()).toList(),
+                wrap(legend()),
+                compactionNotes().stream().flatMap(line -> wrap(line).stream()).toList(),
                 List.of(""),
                 list())
             .flatMap(List::stream)
@@ -92,11 +92,11 @@ public final class TimelineText {
         + "\n";
   }
 
-  private List<String> fitted(String line) {
+  private List<String> wrap(String line) {
     return WrappedText.fit(line, display.columns()).lines().toList();
   }
 
-  private String head() {
+  private String header() {
     return "GROUP "
         + timeline.history().group()
         + "   from "
@@ -108,12 +108,12 @@ public final class TimelineText {
   }
 
   private List<String> axis() {
-    int tick = steps.needDate() ? 12 : 10;
+    int tick = steps.needsDate() ? 12 : 10;
     StringBuilder labels = new StringBuilder();
     StringBuilder marks = new StringBuilder();
     for (int column = 0; column < steps.count(); column += tick) {
       String label =
-          steps.needDate()
+          steps.needsDate()
               ? TimeFormats.day(steps.begin(column))
               : TimeFormats.second(steps.begin(column));
       boolean fits = column == 0 || column + label.length() <= steps.count();
@@ -126,7 +126,7 @@ public final class TimelineText {
   private String row(Map.Entry<String, Timeline.Track> member) {
     Timeline.Track row = member.getValue();
     StringBuilder cells = new StringBuilder();
-    states(row).forEach(state -> cells.append(state.sign(blocks)));
+    states(row).forEach(state -> cells.append(state.symbol(blocks)));
     if (timeline.severalSlots() && row.slotsHeld() > 0) {
       cells.append("  ").append(row.slotsHeld()).append(row.slotsHeld() == 1 ? " slot" : " slots");
     }
@@ -137,9 +137,9 @@ public final class TimelineText {
    * Returns the member's state in each column.
    */
   private List<MemberState> states(Timeline.Track row) {
-    MemberState outside = timeline.history().complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
+    MemberState fallback = timeline.history().isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     return IntStream.range(0, steps.count())
-        .mapToObj(column -> row.mostly(steps.begin(column), steps.begin(column + 1), outside))
+        .mapToObj(column -> row.dominantState(steps.begin(column), steps.begin(column + 1), fallback))
         .toList();
   }
 
@@ -149,7 +149,7 @@ public final class TimelineText {
 
   private String counts() {
     int[] counts = new int[steps.count()];
-    changes.forEach(change -> counts[steps.of(change.atMillis())]++);
+    changes.forEach(change -> counts[steps.indexOf(change.atMillis())]++);
     StringBuilder cells = new StringBuilder();
     for (int count : counts) {
       cells.append(count == 0 ? ' ' : count > 9 ? '+' : (char) ('0' + count));
@@ -161,7 +161,7 @@ public final class TimelineText {
     return Stream.of(MemberState.values())
         .filter(state -> state != MemberState.ABSENT && state != MemberState.UNKNOWN)
         .filter(state -> !TRANSITIONS.contains(state) || isDrawn(state))
-        .map(state -> state.sign(blocks) + " " + state)
+        .map(state -> state.symbol(blocks) + " " + state)
         .collect(Collectors.joining("   "));
   }
 
@@ -172,13 +172,13 @@ public final class TimelineText {
   /**
    * Returns notes about the information that compaction has removed.
    */
-  private List<String> reach() {
+  private List<String> compactionNotes() {
     Timeline.History history = timeline.history();
-    if (history.lasts()) {
+    if (history.hasRetainedEvents()) {
       return List.of(
           "Up to revision " + history.compactedRevision() + ", the history shows which member was active, but not the members' health.");
     }
-    if (history.complete()) {
+    if (history.isComplete()) {
       return List.of();
     }
     return List.of(
@@ -187,32 +187,32 @@ public final class TimelineText {
   }
 
   private List<String> list() {
-    List<ChangeList.Joint> joints = ChangeList.of(changes, steps.stepMillis()).joints();
-    if (joints.isEmpty()) {
+    List<ChangeList.MergedChange> entries = ChangeList.of(changes, steps.stepMillis()).entries();
+    if (entries.isEmpty()) {
       return List.of("The active member did not change.");
     }
     List<String> lines = new ArrayList<>();
-    int omitted = Math.max(0, joints.size() - CHANGES_SHOWN);
+    int omitted = Math.max(0, entries.size() - MAX_CHANGES);
     if (omitted > 0) {
       lines.add(omitted + " earlier changes: baton history " + timeline.history().group());
     }
     lines.add(
         ChangeTable.table(
-            joints.subList(omitted, joints.size()).stream().map(this::shown).toList(),
+            entries.subList(omitted, entries.size()).stream().map(this::toRow).toList(),
             timeline.severalSlots(),
             display));
     return lines;
   }
 
-  private ChangeTable.Row shown(ChangeList.Joint joint) {
-    ActiveChange first = joint.first();
+  private ChangeTable.Row toRow(ChangeList.MergedChange entry) {
+    ActiveChange first = entry.first();
     return new ChangeTable.Row(
         first.atMillis(),
-        joint.ranges(),
+        entry.ranges(),
         first.from(),
         first.to(),
         first.cause(),
         first.stop(),
-        joint.freeMillis());
+        entry.freeMillis());
   }
 }

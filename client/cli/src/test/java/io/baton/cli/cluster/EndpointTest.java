@@ -28,13 +28,13 @@ class EndpointTest {
     "[fe80::1%eth0]:5, [fe80::1%eth0]:5",
     "http://n1:7010/, n1:7010",
   })
-  void anAddressOpensAChannel(String text, String read) {
+  void anAddressOpensAChannel(String text, String expected) {
     Endpoint endpoint = Endpoint.parse(text);
 
-    assertThat(endpoint).hasToString(read);
+    assertThat(endpoint).hasToString(expected);
     try (ChannelPool channels = new ChannelPool(Credentials.NONE)) {
-      ManagedChannel channel = channels.to(endpoint);
-      assertThat(channel.authority()).isEqualTo(read);
+      ManagedChannel channel = channels.channelTo(endpoint);
+      assertThat(channel.authority()).isEqualTo(expected);
     }
   }
 
@@ -68,7 +68,7 @@ class EndpointTest {
         "a_b:1",
         "a_b.local"
       })
-  void whatIsNoAddressIsNamed(String text) {
+  void theErrorQuotesAnInvalidAddress(String text) {
     assertThatThrownBy(() -> Endpoint.parse(text))
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("'" + text + "'");

@@ -13,14 +13,14 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 class BatonCommandTest {
   @Test
-  void theVerbsThatArgumentsNameAreThereWhateverElseIsCalledSo() {
-    assertThat(verbs("--endpoints", "status", "members")).containsExactly("status", "members");
+  void loadsEverySubcommandWhoseNameIsAmongTheArguments() {
+    assertThat(subcommands("--endpoints", "status", "members")).containsExactly("status", "members");
   }
 
   @Test
-  void whoNamesNoVerbOrAsksForHelpIsOfferedAll() {
-    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(33);
-    assertThat(verbs("--help", "status")).hasSize(33);
+  void loadsAllSubcommandsForHelpOrAnUnknownName() {
+    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(33);
+    assertThat(subcommands("--help", "status")).hasSize(33);
   }
 
   @Test
@@ -40,20 +40,20 @@ class BatonCommandTest {
   }
 
   @Test
-  void whatOthersCallAVerbLeadsToOurs() {
-    assertThat(ArgumentAliases.translated("help", "drain")).containsExactly("drain", "--help");
-    assertThat(ArgumentAliases.translated("--version")).containsExactly("version");
-    assertThat(BatonCommand.noVerb("stauts")).endsWith("'stauts' (did you mean 'baton status'?)");
-    assertThat(BatonCommand.noVerb("ls")).endsWith("(did you mean 'baton status'?)");
-    assertThat(BatonCommand.noVerb("uncordon")).endsWith("(did you mean 'baton undrain'?)");
-    assertThat(BatonCommand.noVerb("sing")).isEqualTo("unknown subcommand 'sing'");
-    assertThat(ArgumentAliases.joinedHyphens("status", "\u2013check"))
+  void translatesAliasesAndSuggestsCorrections() {
+    assertThat(ArgumentAliases.translate("help", "drain")).containsExactly("drain", "--help");
+    assertThat(ArgumentAliases.translate("--version")).containsExactly("version");
+    assertThat(BatonCommand.unknownSubcommandMessage("stauts")).endsWith("'stauts' (did you mean 'baton status'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("ls")).endsWith("(did you mean 'baton status'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("uncordon")).endsWith("(did you mean 'baton undrain'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("sing")).isEqualTo("unknown subcommand 'sing'");
+    assertThat(ArgumentAliases.findTypographicDash("status", "\u2013check"))
         .contains("'\u2013check' starts with a dash instead of two hyphens; use --check");
-    assertThat(ArgumentAliases.joinedHyphens("ack", "g", "--reason", "\u2013x")).isEmpty();
-    assertThat(ArgumentAliases.joinedHyphens("run", "g", "--", "x", "\u2013y")).isEmpty();
+    assertThat(ArgumentAliases.findTypographicDash("ack", "g", "--reason", "\u2013x")).isEmpty();
+    assertThat(ArgumentAliases.findTypographicDash("run", "g", "--", "x", "\u2013y")).isEmpty();
   }
 
-  private static Set<String> verbs(String... arguments) {
+  private static Set<String> subcommands(String... arguments) {
     return BatonCommand.commandLine(ProcessStreams.ofThisProcess(), arguments)
         .getSubcommands()
         .keySet();

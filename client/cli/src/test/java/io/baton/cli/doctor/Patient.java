@@ -42,7 +42,7 @@ final class Patient {
           .setMaxTtlMillis(60_000)
           .setFeatureLevel(2)
           .setLatestLevel(2);
-  final Map<String, ExamineResponse.Builder> told = new TreeMap<>();
+  final Map<String, ExamineResponse.Builder> examineResponse = new TreeMap<>();
   final Map<String, ContactFailure> unexamined = new TreeMap<>();
   final Map<String, String> versions = new TreeMap<>();
   final Map<String, List<ClockReading>> clocks = new TreeMap<>();
@@ -54,7 +54,7 @@ final class Patient {
 
   final List<String> endpoints = new ArrayList<>();
   List<Long> roundMicros = List.of(2_000L, 3_000L, 2_500L);
-  boolean standing = true;
+  boolean endpointsFromEnvironment = true;
 
   Patient() {
     this(3);
@@ -72,14 +72,14 @@ final class Patient {
               .setMatchIndex(9_000)
               .setRaftRole(id.equals("n1") ? "LEADER" : "FOLLOWER"));
       endpoints.add(id + ":7000");
-      told.put(id, healthy(id, ids));
+      examineResponse.put(id, healthy(id, ids));
       clocks.put(id, clock(0, 1, 1));
     }
     status.addGroups(group("web", 5_000));
   }
 
   private static ExamineResponse.Builder healthy(String id, List<String> ids) {
-    ExamineResponse.Builder told =
+    ExamineResponse.Builder examineResponse =
         ExamineResponse.newBuilder()
             .setCoordinatorId(id)
             .setElectionMinMillis(300)
@@ -93,13 +93,13 @@ final class Patient {
         .filter(other -> !other.equals(id))
         .forEach(
             other ->
-                told.addWays(
+                examineResponse.addWays(
                     WayExamination.newBuilder()
                         .setCoordinatorId(other)
                         .setApiAddress(other + ":7000")
                         .setRaftAddress(other + ":7002")
                         .setRoundTripMicros(500)));
-    return told;
+    return examineResponse;
   }
 
   /** Returns a group with an active member and a standby. */
@@ -137,39 +137,39 @@ final class Patient {
     return status.getCoordinatorsBuilder(number - 1);
   }
 
-  ExamineResponse.Builder told(String id) {
-    return Objects.requireNonNull(told.get(id));
+  ExamineResponse.Builder examineResponse(String id) {
+    return Objects.requireNonNull(examineResponse.get(id));
   }
 
   /** Applies a change to the link from every other coordinator to the given one. */
-  void waysTo(String id, Consumer<WayExamination.Builder> change) {
-    told.values().stream()
+  void changeLinksTo(String id, Consumer<WayExamination.Builder> change) {
+    examineResponse.values().stream()
         .flatMap(each -> each.getWaysBuilderList().stream())
-        .filter(way -> way.getCoordinatorId().equals(id))
+        .filter(link -> link.getCoordinatorId().equals(id))
         .forEach(change);
   }
 
   /** Makes the CLI's attempt to contact the address fail in the given way. */
-  void meets(String address, ContactFailure.Kind kind, Optional<ContactResult.Shown> shown) {
-    ContactFailure obstacle = new ContactFailure(kind, "test failure");
+  void failContact(String address, ContactFailure.Kind kind, Optional<ContactResult.PresentedCertificate> shown) {
+    ContactFailure failure = new ContactFailure(kind, "test failure");
     contacts.put(
         address,
         new ContactResult(
-            address, Optional.empty(), Optional.empty(), Optional.of(obstacle), shown));
+            address, Optional.empty(), Optional.empty(), Optional.of(failure), shown));
   }
 
-  void meets(String address, ContactFailure.Kind kind) {
-    meets(address, kind, Optional.empty());
+  void failContact(String address, ContactFailure.Kind kind) {
+    failContact(address, kind, Optional.empty());
   }
 
   void kill(int number) {
     String id = "n" + number;
-    meets(id + ":7000", ContactFailure.Kind.CLOSED);
-    waysTo(id, way -> way.setApiFailure("refused").setRaftFailure("refused"));
+    failContact(id + ":7000", ContactFailure.Kind.CLOSED);
+    changeLinksTo(id, link -> link.setApiFailure("refused").setRaftFailure("refused"));
     coordinator(number).setRaftRole("UNREACHABLE").setLastContactMillis(12_000);
   }
 
-  static ContactResult answer(String address, String id, GetStatusResponse status) {
+  static ContactResult successfulContact(String address, String id, GetStatusResponse status) {
     HelloResponse hello =
         HelloResponse.newBuilder().setCoordinatorId(id).setClusterId(status.getClusterId()).build();
     return new ContactResult(
@@ -178,15 +178,15 @@ final class Patient {
 
   Assessment assessment() {
     Map<String, ContactResult> all = new LinkedHashMap<>();
-    told.keySet().forEach(id -> all.put(id + ":7000", answer(id + ":7000", id, status.build())));
+    examineResponse.keySet().forEach(id -> all.put(id + ":7000", successfulContact(id + ":7000", id, status.build())));
     all.putAll(contacts);
     ClusterRoster roster = ClusterRoster.of(List.copyOf(all.values()));
     return Assessment.of(
         new ClusterFacts(
             NOW,
-            new ClientFacts("0.2.0", endpoints, standing, certificates.getOrDefault("", List.of())),
+            new ClientFacts("0.2.0", endpoints, endpointsFromEnvironment, certificates.getOrDefault("", List.of())),
             roster,
-            roster.answering().stream().map(contact -> examination(contact.id())).toList(),
+            roster.responding().stream().map(contact -> examination(contact.id())).toList(),
             roundMicros));
   }
 
@@ -194,7 +194,7 @@ final class Patient {
     return new CoordinatorFacts(
         id,
         versions.getOrDefault(id, "0.2.0"),
-        unexamined.containsKey(id) ? Optional.empty() : Optional.of(told(id).build()),
+        unexamined.containsKey(id) ? Optional.empty() : Optional.of(examineResponse(id).build()),
         Optional.ofNullable(unexamined.get(id)),
         certificates.getOrDefault(id, List.of()),
         clocks.getOrDefault(id, List.of()),
@@ -206,12 +206,12 @@ final class Patient {
   }
 
   /** Returns each finding as its id followed by the name of the thing that it concerns. */
-  List<String> found() {
+  List<String> findingIds() {
     return findings().stream().map(each -> (each.id() + " " + each.about()).strip()).toList();
   }
 
   /** Asserts that there is exactly one finding, and returns its text and advice. */
-  String said() {
+  String onlyFindingText() {
     assertThat(findings()).hasSize(1);
     return findings().get(0).text() + ". Try: " + findings().get(0).advice();
   }

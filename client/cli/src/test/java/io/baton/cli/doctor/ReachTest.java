@@ -11,91 +11,91 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the doctor's findings about reachable and unreachable coordinators. */
 final class ReachTest {
-  private final Patient patient = new Patient();
+  private final Patient cluster = new Patient();
 
   @Test
   void aHealthyClusterGivesNoFinding() {
-    assertThat(patient.found()).isEmpty();
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.OK);
-    assertThat(new Patient(1).found()).isEmpty();
-    assertThat(new Patient(5).found()).isEmpty();
+    assertThat(cluster.findingIds()).isEmpty();
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.OK);
+    assertThat(new Patient(1).findingIds()).isEmpty();
+    assertThat(new Patient(5).findingIds()).isEmpty();
   }
 
   @Test
   void aDeadCoordinatorIsOneFindingAndNotOneForEachPort() {
-    patient.kill(3);
+    cluster.kill(3);
 
-    assertThat(patient.said())
+    assertThat(cluster.onlyFindingText())
         .contains(
             "n3 does not respond at n3:7000",
             "one more failure would lose the quorum",
             "restart it");
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.WARNING);
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.WARNING);
   }
 
   @Test
   void withoutAMajorityThereIsNoQuorum() {
-    patient.kill(2);
-    patient.kill(3);
-    patient.roundMicros = List.of();
+    cluster.kill(2);
+    cluster.kill(3);
+    cluster.roundMicros = List.of();
 
-    assertThat(patient.found())
+    assertThat(cluster.findingIds())
         .containsExactly("no-quorum", "coordinator-down n2", "coordinator-down n3");
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.NO_LEADER);
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.NO_LEADER);
   }
 
   @Test
-  void allMayRunWithoutALeader() {
-    patient.roundMicros = List.of();
+  void reportsAMissingLeaderEvenIfAllCoordinatorsRun() {
+    cluster.roundMicros = List.of();
 
-    assertThat(patient.found()).containsExactly("no-leader");
+    assertThat(cluster.findingIds()).containsExactly("no-leader");
   }
 
   @Test
-  void whoIsReachedByOthersIsNotDeadThoughThisMachineHearsNothing() {
-    patient.meets("n1:7000", ContactFailure.Kind.SILENT);
-    patient.meets("n3:7000", ContactFailure.Kind.UNKNOWN_HOST);
-    patient.coordinator(3).setRaftRole("UNKNOWN");
-    patient.roundMicros = List.of();
+  void aCoordinatorThatItsPeersCanReachIsUnreachableNotDown() {
+    cluster.failContact("n1:7000", ContactFailure.Kind.SILENT);
+    cluster.failContact("n3:7000", ContactFailure.Kind.UNKNOWN_HOST);
+    cluster.coordinator(3).setRaftRole("UNKNOWN");
+    cluster.roundMicros = List.of();
 
-    assertThat(patient.found())
+    assertThat(cluster.findingIds())
         .containsExactly("api-unreachable n1", "api-unreachable n3", "leader-unreachable n1");
-    assertThat(patient.findings().get(0).advice()).contains("firewall");
-    assertThat(patient.findings().get(1).advice()).contains("can resolve it");
+    assertThat(cluster.findings().get(0).advice()).contains("firewall");
+    assertThat(cluster.findings().get(1).advice()).contains("can resolve it");
   }
 
   @Test
-  void whereNobodyAnswersEachEndpointHasItsReason() {
-    patient.endpoints.forEach(address -> patient.meets(address, ContactFailure.Kind.CLOSED));
-    patient.roundMicros = List.of();
+  void reportsEachEndpointIfNoneResponds() {
+    cluster.endpoints.forEach(address -> cluster.failContact(address, ContactFailure.Kind.CLOSED));
+    cluster.roundMicros = List.of();
 
-    assertThat(patient.found()).startsWith("nobody-answers", "api-unreachable n1:7000").hasSize(4);
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.UNREACHABLE);
+    assertThat(cluster.findingIds()).startsWith("nobody-answers", "api-unreachable n1:7000").hasSize(4);
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.UNREACHABLE);
   }
 
   @Test
-  void aShutRaftPortIsNamedOnceWithAllWhoMissIt() {
-    patient.waysTo("n2", way -> way.setRaftFailure("refused"));
+  void aClosedRaftPortIsOneFindingThatListsAllAffectedPeers() {
+    cluster.changeLinksTo("n2", way -> way.setRaftFailure("refused"));
 
-    assertThat(patient.said()).contains("Raft port of n2", "n2:7002: refused (n1, n3)");
+    assertThat(cluster.onlyFindingText()).contains("Raft port of n2", "n2:7002: refused (n1, n3)");
   }
 
   @Test
   void aCoordinatorThatIsStartingHasNoRaftPortYet() {
-    patient.meets("n2:7000", ContactFailure.Kind.STARTING);
-    patient.waysTo("n2", way -> way.setRaftFailure("refused"));
+    cluster.failContact("n2:7000", ContactFailure.Kind.STARTING);
+    cluster.changeLinksTo("n2", way -> way.setRaftFailure("refused"));
 
-    assertThat(patient.found()).containsExactly("coordinator-starting n2");
+    assertThat(cluster.findingIds()).containsExactly("coordinator-starting n2");
   }
 
   @Test
-  void followersThatRunMayStillNotFollow() {
+  void reportsRunningFollowersThatAreOutOfContactLaggingOrNotVoting() {
     Patient five = new Patient(5);
     five.coordinator(2).setRaftRole("UNREACHABLE");
     five.coordinator(3).setMatchIndex(10);
     five.coordinator(4).setVoter(false);
 
-    assertThat(five.found())
+    assertThat(five.findingIds())
         .containsExactly(
             "coordinator-unheard n2",
             "coordinator-behind n3",
@@ -104,73 +104,73 @@ final class ReachTest {
   }
 
   @Test
-  void anEvenNumberSurvivesNoMoreThanOneFewer() {
-    assertThat(new Patient(4).said()).contains("the loss of 1, the same as 3 voters");
-    assertThat(new Patient(2).said()).contains("the loss of none").doesNotContain("remove");
+  void reportsThatAnEvenNumberOfVotersAddsNoFaultTolerance() {
+    assertThat(new Patient(4).onlyFindingText()).contains("the loss of 1, the same as 3 voters");
+    assertThat(new Patient(2).onlyFindingText()).contains("the loss of none").doesNotContain("remove");
   }
 
   @Test
   void endpointsThatAreGoneRemovedOrForeignAreStale() {
-    patient.endpoints.addAll(List.of("gone:1", "removed:1", "foreign:1", "alias:1"));
-    GetStatusResponse ours = patient.status.build();
+    cluster.endpoints.addAll(List.of("gone:1", "removed:1", "foreign:1", "alias:1"));
+    GetStatusResponse ours = cluster.status.build();
     GetStatusResponse theirs = ours.toBuilder().setClusterId("c-2").setRevision(99).build();
-    patient.meets("gone:1", ContactFailure.Kind.CLOSED);
-    patient.contacts.put("removed:1", Patient.answer("removed:1", "n0", ours));
-    patient.contacts.put("foreign:1", Patient.answer("foreign:1", "n1", theirs));
-    patient.contacts.put("alias:1", Patient.answer("alias:1", "n1", ours));
+    cluster.failContact("gone:1", ContactFailure.Kind.CLOSED);
+    cluster.contacts.put("removed:1", Patient.successfulContact("removed:1", "n0", ours));
+    cluster.contacts.put("foreign:1", Patient.successfulContact("foreign:1", "n1", theirs));
+    cluster.contacts.put("alias:1", Patient.successfulContact("alias:1", "n1", ours));
 
-    assertThat(patient.found())
+    assertThat(cluster.findingIds())
         .containsExactly(
             "endpoint-stale gone:1", "endpoint-stale removed:1", "endpoint-foreign foreign:1");
-    assertThat(patient.findings())
+    assertThat(cluster.findings())
         .allMatch(each -> each.advice().contains("BATON_ENDPOINTS=n1:7000,n2:7000,n3:7000 "));
   }
 
   @Test
-  void tooFewEndpointsAreANoteUnlessTheyAreOneCalls() {
-    patient.endpoints.remove("n3:7000");
-    assertThat(patient.said()).contains("BATON_ENDPOINTS does not include n3");
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.OK);
+  void missingEndpointsAreANoteUnlessTheyWereGivenOnTheCommandLine() {
+    cluster.endpoints.remove("n3:7000");
+    assertThat(cluster.onlyFindingText()).contains("BATON_ENDPOINTS does not include n3");
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.OK);
 
-    patient.standing = false;
-    assertThat(patient.found()).isEmpty();
+    cluster.endpointsFromEnvironment = false;
+    assertThat(cluster.findingIds()).isEmpty();
   }
 
   @Test
-  void anAddressMayLeadToAnotherCoordinator() {
-    patient.contacts.put("n3:7000", Patient.answer("n3:7000", "n2", patient.status.build()));
+  void reportsAnAddressThatReachesTheWrongCoordinator() {
+    cluster.contacts.put("n3:7000", Patient.successfulContact("n3:7000", "n2", cluster.status.build()));
 
-    assertThat(patient.said()).contains("the address of n3, but the response came from n2");
+    assertThat(cluster.onlyFindingText()).contains("the address of n3, but the response came from n2");
   }
 
   @Test
-  void oneRefusalByAllIsOneFinding() {
-    patient.endpoints.forEach(address -> patient.meets(address, ContactFailure.Kind.UNPROVEN));
-    patient.roundMicros = List.of();
+  void theSameRejectionByAllCoordinatorsIsOneFinding() {
+    cluster.endpoints.forEach(address -> cluster.failContact(address, ContactFailure.Kind.UNPROVEN));
+    cluster.roundMicros = List.of();
 
-    assertThat(patient.said())
+    assertThat(cluster.onlyFindingText())
         .contains("n1:7000, n2:7000, n3:7000: test failure", "BATON_CREDENTIALS");
-    assertThat(patient.assessment().code()).isEqualTo(ExitCode.PERMISSION);
+    assertThat(cluster.assessment().code()).isEqualTo(ExitCode.PERMISSION);
   }
 
   @Test
-  void aCertificateThatIsNotAcceptedIsBlamedForItsTimeItsAuthorityOrItsHost() {
+  void distinguishesAnExpiredAnUntrustedAndAWrongHostCertificate() {
     Duration year = Duration.ofDays(365);
     CertificateFacts valid = Patient.certificate("coordinator-n3", year, year);
     CertificateFacts expired = Patient.certificate("coordinator-n3", year, Duration.ofHours(-1));
 
-    shows(expired, false);
-    assertThat(patient.found()).containsExactly("certificate-expired coordinator-n3");
-    shows(valid, false);
-    assertThat(patient.found()).containsExactly("certificate-untrusted n3");
-    shows(valid, true);
-    assertThat(patient.said()).contains("for n2, not for n3", "issue coordinator-n3 --host n2,n3");
+    presentCertificate(expired, false);
+    assertThat(cluster.findingIds()).containsExactly("certificate-expired coordinator-n3");
+    presentCertificate(valid, false);
+    assertThat(cluster.findingIds()).containsExactly("certificate-untrusted n3");
+    presentCertificate(valid, true);
+    assertThat(cluster.onlyFindingText()).contains("for n2, not for n3", "issue coordinator-n3 --host n2,n3");
   }
 
-  private void shows(CertificateFacts certificate, boolean trusted) {
-    patient.meets(
+  private void presentCertificate(CertificateFacts certificate, boolean trusted) {
+    cluster.failContact(
         "n3:7000",
         ContactFailure.Kind.DISTRUSTED,
-        Optional.of(new ContactResult.Shown(certificate, trusted)));
+        Optional.of(new ContactResult.PresentedCertificate(certificate, trusted)));
   }
 }

@@ -25,27 +25,27 @@ final class ManualGeneratorTest {
   private static final Map<String, String> FILES = ManualGenerator.files("1.2.3", DAY, SERVER_HELP);
 
   @Test
-  void everyVerbHasAPageWithItsOptions() {
+  void everySubcommandHasAPageWithItsOptions() {
     requirePages(BatonCommand.commandLine(ProcessStreams.ofThisProcess()));
 
     assertThat(FILES).containsKeys("man/man1/baton.1", "man/man1/baton-group-create.1");
   }
 
-  private static void requirePages(CommandLine verb) {
-    String name = verb.getCommandSpec().qualifiedName("-");
+  private static void requirePages(CommandLine command) {
+    String name = command.getCommandSpec().qualifiedName("-");
     if (name.equals("baton-server")) {
       return;
     }
     String page = FILES.getOrDefault("man/man1/" + name + ".1", "").replace("\\-", "-");
-    for (OptionSpec option : verb.getCommandSpec().options()) {
+    for (OptionSpec option : command.getCommandSpec().options()) {
       assertThat(page).as(name).contains(String.join(", ", option.names()) + "\\fR");
     }
     assertThat(page).as(name).doesNotContain("${", "%n");
-    verb.getSubcommands().values().forEach(ManualGeneratorTest::requirePages);
+    command.getSubcommands().values().forEach(ManualGeneratorTest::requirePages);
   }
 
   @Test
-  void theServerIsDescribedAndCompletedByItsOwnHelp() {
+  void theServersPageAndCompletionComeFromItsOwnHelp() {
     String completion = FILES.getOrDefault("bash-completion/completions/baton", "");
     int begin = completion.indexOf("function _picocli_baton_server()");
 
@@ -58,18 +58,18 @@ final class ManualGeneratorTest {
   }
 
   @Test
-  void whatMeansSomethingToRoffIsShownAsItIs() {
-    CommandSpec verb = CommandSpec.create().name("odd");
-    verb.usageMessage().description("Is odd.", ".hidden 'a' C:\\ 100%% …%nnext");
-    verb.addOption(
+  void escapesRoffSpecialCharacters() {
+    CommandSpec command = CommandSpec.create().name("odd");
+    command.usageMessage().description("Is odd.", ".hidden 'a' C:\\ 100%% …%nnext");
+    command.addOption(
         OptionSpec.builder("-n", "--number")
             .paramLabel("N")
             .type(int.class)
             .description("How many.")
             .build());
-    verb.addOption(OptionSpec.builder("--secret").hidden(true).build());
+    command.addOption(OptionSpec.builder("--secret").hidden(true).build());
 
-    assertThat(ManPage.of(new CommandLine(verb).getCommandSpec(), "1.2.3", DAY))
+    assertThat(ManPage.of(new CommandLine(command).getCommandSpec(), "1.2.3", DAY))
         .isEqualTo(
             """
             .TH ODD 1 2026-01-02 "Baton 1.2.3" "Baton Manual"

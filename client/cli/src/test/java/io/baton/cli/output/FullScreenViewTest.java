@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class FullScreenViewTest {
   @Test
-  void aScreenIsGivenBackOnceAndThenLeftAlone() {
+  void restoresTheTerminalOnceAndDrawsNothingAfterClose() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     FullScreenView screen = new FullScreenView(new PrintStream(out, true, StandardCharsets.UTF_8));
 

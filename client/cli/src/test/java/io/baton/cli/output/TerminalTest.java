@@ -11,22 +11,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TerminalTest {
   @Test
-  void theSizeIsWhatItSays() {
+  void parsesRowsAndColumns() {
     assertThat(Terminal.parse("50 132\n")).contains(new Size(50, 132));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "50", "0 0", "50 132 1", "stty: no", "-1 5", "5 999999"})
-  void whatIsNoSizeIsNone(String said) {
-    assertThat(Terminal.parse(said)).isEmpty();
+  void ignoresAnInvalidSize(String output) {
+    assertThat(Terminal.parse(output)).isEmpty();
   }
 
   @Test
-  void itsSizeIsAskedForOnceASecond() {
+  void cachesTheSizeForOneSecond() {
     AtomicLong now = new AtomicLong();
-    AtomicInteger asked = new AtomicInteger();
-    Terminal.Remembered size =
-        new Terminal.Remembered(() -> new Size(24, asked.incrementAndGet()), now::get);
+    AtomicInteger queries = new AtomicInteger();
+    Terminal.CachedSize size =
+        new Terminal.CachedSize(() -> new Size(24, queries.incrementAndGet()), now::get);
 
     assertThat(size.get()).isEqualTo(size.get());
     now.addAndGet(1_100_000_000);

@@ -26,54 +26,54 @@ final class BadSpecsTest {
    * Ends an expected message that is only a prefix, because the full message grows with every new
    * setting.
    */
-  private static final String GOES_ON = " ...";
+  private static final String ELLIPSIS = " ...";
 
   @TestFactory
-  Stream<DynamicTest> oneMistakeIsNamedWithItsPlaceAndWhatIsAllowed() throws IOException {
+  Stream<DynamicTest> reportsEachErrorWithItsPositionAndTheAllowedValues() throws IOException {
     return cases().stream()
-        .map(each -> DynamicTest.dynamicTest(each.what(), () -> assertSaid(each)));
+        .map(each -> DynamicTest.dynamicTest(each.description(), () -> assertError(each)));
   }
 
   @Test
-  void thereAreFiftyOfThem() throws IOException {
+  void thereAreAtLeastFiftyCases() throws IOException {
     assertThat(cases()).hasSizeGreaterThanOrEqualTo(50);
   }
 
   @Test
-  void whatIsNestedTooDeeplyIsAMistakeLikeAnyOther() {
+  void excessiveNestingIsAnOrdinaryError() {
     for (String open : List.of("[", "{a: ", "- ")) {
-      InvalidSettingsException said =
+      InvalidSettingsException error =
           catchThrowableOfType(
               InvalidSettingsException.class,
               () -> SpecFile.read(FILE, open.repeat(100_000), Map.of()));
 
-      assertThat(said).as(open).isNotNull();
-      assertThat(said.mistakes()).hasSize(1);
-      assertThat(said.mistakes().get(0)).contains("is nested more than 100 levels deep");
+      assertThat(error).as(open).isNotNull();
+      assertThat(error.mistakes()).hasSize(1);
+      assertThat(error.mistakes().get(0)).contains("is nested more than 100 levels deep");
     }
   }
 
-  private static void assertSaid(Case mistake) {
-    InvalidSettingsException said =
+  private static void assertError(Case testCase) {
+    InvalidSettingsException error =
         catchThrowableOfType(
-            InvalidSettingsException.class, () -> SpecFile.read(FILE, mistake.yaml(), Map.of()));
+            InvalidSettingsException.class, () -> SpecFile.read(FILE, testCase.yaml(), Map.of()));
 
-    assertThat(said).as(mistake.yaml()).isNotNull();
-    assertThat(said.mistakes()).hasSize(1);
-    if (mistake.said().endsWith(GOES_ON)) {
-      assertThat(said.mistakes().get(0)).startsWith(mistake.said().replace(GOES_ON, ""));
+    assertThat(error).as(testCase.yaml()).isNotNull();
+    assertThat(error.mistakes()).hasSize(1);
+    if (testCase.expected().endsWith(ELLIPSIS)) {
+      assertThat(error.mistakes().get(0)).startsWith(testCase.expected().replace(ELLIPSIS, ""));
     } else {
-      assertThat(said.mistakes().get(0)).isEqualTo(mistake.said());
+      assertThat(error.mistakes().get(0)).isEqualTo(testCase.expected());
     }
-    assertThat(said.mistakes().get(0)).startsWith(FILE + ":");
+    assertThat(error.mistakes().get(0)).startsWith(FILE + ":");
   }
 
   /**
    * An invalid file and its expected error.
    *
-   * @param what a description of the error
+   * @param description a description of the error
    */
-  private record Case(String what, String yaml, String said) {
+  private record Case(String description, String yaml, String expected) {
     static Case of(String block) {
       List<String> lines = block.strip().lines().toList();
       int last = lines.size() - 1;

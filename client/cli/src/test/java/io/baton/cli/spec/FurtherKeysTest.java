@@ -30,14 +30,14 @@ final class FurtherKeysTest {
   }
 
   @Test
-  void whatItMayBeIsSaid() {
+  void anErrorListsTheAllowedValues() {
     assertThatThrownBy(() -> read("spread: planet\n"))
         .hasMessageContaining("spread: 'planet' is not one of none, host, zone");
     assertThatThrownBy(() -> read("history: soon\n")).hasMessageContaining("history");
   }
 
   @Test
-  void itIsWrittenWhereTheClusterSaysIt() {
+  void aSettingIsWrittenOnlyIfTheSpecHasIt() {
     GroupSpec spec =
         GroupSpec.newBuilder()
             .setMode(Mode.MODE_SHARDED)
@@ -51,12 +51,12 @@ final class FurtherKeysTest {
   }
 
   @Test
-  void theClustersRefusalStandsAtItsPlaceInTheFile() throws InvalidSettingsException {
+  void aRejectionByTheClusterPointsToItsPositionInTheFile() throws InvalidSettingsException {
     GroupFile file = SpecFile.read("g.yaml", "group: orders\nhistory: 5s\n", Map.of()).get(0);
 
-    assertThat(file.refused(refusal("requires feature level 2")))
+    assertThat(file.formatRejection(refusal("requires feature level 2")))
         .isEqualTo("g.yaml:2:10: history: requires feature level 2");
-    assertThat(file.refused(refusal("5000 is not between 3600000 and 86400000")))
+    assertThat(file.formatRejection(refusal("5000 is not between 3600000 and 86400000")))
         .isEqualTo("g.yaml:2:10: history: 5s is not between 1h and 24h");
   }
 

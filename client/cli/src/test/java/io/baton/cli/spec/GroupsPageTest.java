@@ -23,12 +23,12 @@ final class GroupsPageTest {
   private static final String CHOICE = " is not one of ";
 
   @Test
-  void itIsReadAsTheFileOfAnApply() throws IOException, InvalidSettingsException {
+  void thePageIsAValidGroupFile() throws IOException, InvalidSettingsException {
     assertThat(SpecFile.read("groups.yaml", Files.readString(PAGE), Map.of())).isNotEmpty();
   }
 
   @Test
-  void everySettingStandsInIt() throws IOException {
+  void thePageShowsEverySetting() throws IOException {
     String settings = Files.readString(PAGE).replaceAll("#.*", "");
     List<String> keys = new ArrayList<>(SpecReader.known());
     keys.addAll(PreferenceReader.MEMBER_KEYS);
@@ -40,7 +40,7 @@ final class GroupsPageTest {
   }
 
   @Test
-  void everyWordOfAChoiceStandsInIt() throws IOException {
+  void thePageShowsEveryEnumeratedValue() throws IOException {
     List<String> words = List.of(Files.readString(PAGE).split("[^a-z-]+"));
 
     assertThat(SpecKey.ALL.stream().flatMap(key -> choices(key).stream()).toList())
@@ -57,9 +57,9 @@ final class GroupsPageTest {
       key.wire().read(GroupSpec.newBuilder(), "?");
       return List.of();
     } catch (IllegalArgumentException refusal) {
-      String said = String.valueOf(refusal.getMessage());
-      int at = said.indexOf(CHOICE);
-      return at < 0 ? List.of() : List.of(said.substring(at + CHOICE.length()).split(", "));
+      String message = String.valueOf(refusal.getMessage());
+      int at = message.indexOf(CHOICE);
+      return at < 0 ? List.of() : List.of(message.substring(at + CHOICE.length()).split(", "));
     }
   }
 }

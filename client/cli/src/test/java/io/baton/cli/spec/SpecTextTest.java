@@ -51,7 +51,7 @@ final class SpecTextTest {
           .build();
 
   @Test
-  void aCheckIsWrittenWithoutWhatItLeavesToItsDefaults() {
+  void aCheckIsWrittenWithoutItsDefaultValues() {
     Check.Builder check = Check.newBuilder().setFall(2);
     check.getTcpBuilder().setAddress("db:5432");
 
@@ -59,7 +59,7 @@ final class SpecTextTest {
   }
 
   @Test
-  void everyKeyIsWrittenThatMeansSomethingInItsMode() {
+  void writesEveryKeyThatAppliesToTheMode() {
     assertThat(SpecText.of("payments", STORED))
         .isEqualTo(
             """
@@ -86,7 +86,7 @@ final class SpecTextTest {
   }
 
   @Example
-  void whatLooksLikeAVariableStaysAsItIs() throws InvalidSettingsException {
+  void textThatLooksLikeAVariableIsNotExpanded() throws InvalidSettingsException {
     GroupSpec spec =
         STORED.toBuilder().setPreference(Preference.newBuilder().addZones("${a}")).build();
 
@@ -95,7 +95,7 @@ final class SpecTextTest {
   }
 
   @Property(tries = 500)
-  void whatWasWrittenIsReadAsTheSame(@ForAll("specs") GroupSpec spec)
+  void aSpecSurvivesARoundTrip(@ForAll("specs") GroupSpec spec)
       throws InvalidSettingsException {
     List<GroupFile> read = SpecFile.read("f", SpecText.of("g", spec), Map.of());
 
@@ -160,19 +160,19 @@ final class SpecTextTest {
   }
 
   private static Check check(
-      String name, Check.KindCase kind, List<String> words, long bytes, long millis, int looks) {
+      String name, Check.KindCase kind, List<String> words, long bytes, long millis, int threshold) {
     Check.Builder check =
         Check.newBuilder()
             .setName(name)
             .setIntervalMillis(millis)
             .setTimeoutMillis(millis)
-            .setRise(looks)
-            .setFall(looks);
+            .setRise(threshold)
+            .setFall(threshold);
     String word = String.join(" ", words);
     switch (kind) {
-      case HTTP -> check.getHttpBuilder().setUrl("https://h:80/" + looks + "?a=%23,:&*!$");
-      case TCP -> check.getTcpBuilder().setAddress("[::1]:" + looks);
-      case GRPC -> check.getGrpcBuilder().setAddress("h.x:" + looks).setService(word);
+      case HTTP -> check.getHttpBuilder().setUrl("https://h:80/" + threshold + "?a=%23,:&*!$");
+      case TCP -> check.getTcpBuilder().setAddress("[::1]:" + threshold);
+      case GRPC -> check.getGrpcBuilder().setAddress("h.x:" + threshold).setService(word);
       case DISK ->
           check
               .getDiskBuilder()
@@ -195,16 +195,16 @@ final class SpecTextTest {
             times,
             Arbitraries.integers().between(0, 1_000))
         .as(
-            (kind, failback, one, other, budget) ->
+            (kind, failback, firstMillis, secondMillis, budget) ->
                 FailoverPolicy.newBuilder()
                     .setKind(kind)
                     .setFailback(failback)
                     .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED)
-                    .setDisconnectGraceMillis(one)
-                    .setLockDelayMillis(other)
-                    .setCoolDownMillis(one)
+                    .setDisconnectGraceMillis(firstMillis)
+                    .setLockDelayMillis(secondMillis)
+                    .setCoolDownMillis(firstMillis)
                     .setFlapBudget(budget)
-                    .setFlapWindowMillis(other)
+                    .setFlapWindowMillis(secondMillis)
                     .build());
   }
 
@@ -234,7 +234,7 @@ final class SpecTextTest {
   }
 
   @Test
-  void aDiffNamesWhatIsGoneAndWhatIsNewInTheOrderOfAFile() {
+  void aDiffListsRemovedAndAddedLinesInFileOrder() {
     GroupSpec next =
         STORED.toBuilder()
             .setTtlMillis(3_000)
@@ -257,7 +257,7 @@ final class SpecTextTest {
   }
 
   @Test
-  void theWorstCaseIsAFormulaWithItsNumbersPutIn() {
+  void theWorstCaseShowsItsFormulaAndValues() {
     GroupSpec spec =
         STORED.toBuilder()
             .setFailover(STORED.getFailover().toBuilder().setLockDelayMillis(2_000))
@@ -275,7 +275,7 @@ final class SpecTextTest {
   }
 
   @Test
-  void whoIsNextMayHavePromisedTheLastActiveToWait() {
+  void theWorstCaseIncludesThePeerPromise() {
     GroupSpec peers =
         STORED.toBuilder()
             .setFailover(
@@ -290,7 +290,7 @@ final class SpecTextTest {
   }
 
   @Test
-  void whereAnOperatorDecidesThereIsNoWorstCase() {
+  void manualFailoverHasNoUpperBound() {
     GroupSpec manual =
         STORED.toBuilder()
             .setFailover(
@@ -305,7 +305,7 @@ final class SpecTextTest {
   @EnumSource(
       value = FailoverKind.class,
       names = {"FAILOVER_KIND_AUTOMATIC", "FAILOVER_KIND_MANUAL", "FAILOVER_KIND_OBSERVE"})
-  void whereEveryMemberIsActiveNobodyFollowsAndNobodyIsOrderedTo(FailoverKind kind) {
+  void anAllActiveGroupHasNoFailoverUnderAnyPolicy(FailoverKind kind) {
     GroupSpec all =
         STORED.toBuilder()
             .setMode(Mode.MODE_ALL_ACTIVE)

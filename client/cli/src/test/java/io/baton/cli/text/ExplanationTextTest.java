@@ -19,16 +19,16 @@ final class ExplanationTextTest {
           .build();
 
   @Test
-  void whyNotNamesThoseThatARuleExcludes() {
-    assertThat(ExplanationText.whyNot("", NOW)).isEqualTo("b SYNCING, e DRAINED");
-    assertThat(ExplanationText.whyNot("b", NOW))
+  void listsTheMembersThatARuleExcludes() {
+    assertThat(ExplanationText.exclusionReasons("", NOW)).isEqualTo("b SYNCING, e DRAINED");
+    assertThat(ExplanationText.exclusionReasons("b", NOW))
         .isEqualTo("SYNCING, it is still syncing its data, or it resigned recently");
   }
 
   @Test
-  void noRuleIsAgainstACandidateThatIsCountedOnElsewhere() {
-    assertThat(ExplanationText.whyNot("c", NOW)).isEmpty();
-    assertThat(ExplanationText.whyNot("d", NOW)).isEmpty();
+  void givesNoReasonForAMemberThatIsACandidate() {
+    assertThat(ExplanationText.exclusionReasons("c", NOW)).isEmpty();
+    assertThat(ExplanationText.exclusionReasons("d", NOW)).isEmpty();
   }
 
   private static Candidate candidate(String member, String rule) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class HandoverTableTest {
   @Test
-  void aStepBackOfAnotherLeadersClockIsShownAsItWasMeasured() {
+  void showsNegativeDurationsIfTheNextLeadersClockIsBehind() {
     Handover handover =
         Handover.newBuilder()
             .setCause(Cause.CAUSE_SESSION_EXPIRED)

@@ -20,7 +20,7 @@ class MemberTextTest {
   }
 
   @Test
-  void thatAMemberCouldNotBeStartedIsSaidOnceWithItsReasonWhereItHasOne() {
+  void reportsAFailedStartOnceWithItsReason() {
     assertThat(MemberText.note(notStarted(""))).isEqualTo("could not be started");
     assertThat(MemberText.note(notStarted("could not be started: port 80 is taken")))
         .isEqualTo("could not be started: port 80 is taken");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProblemFinderTest {
   @Test
-  void leasesThatWaitForTheTurnOfTheirHostsDrainAreOneLineAGroupThatIsOnItsWay() {
+  void leasesWaitingInAHostDrainAreSummarizedPerGroupInProgress() {
     GetStatusResponse status =
         GetStatusResponse.newBuilder()
             .addGroups(group("mail", ""))
@@ -53,7 +53,7 @@ class ProblemFinderTest {
     "SHARDED,        2, 1, , true",
     "ALL_ACTIVE,     2, 2, , false",
   })
-  void aGroupWhereNobodyCouldTakeOverLacksAStandBy(
+  void reportsAMissingStandbyIfNoMemberCouldTakeOver(
       String mode, int leases, int ready, @Nullable Integer candidates, boolean lacks) {
     Group.Builder group =
         Group.newBuilder()
@@ -85,24 +85,24 @@ class ProblemFinderTest {
   }
 
   @Test
-  void aGroupWithoutActiveWhoseReadyMembersAreNoCandidatesSaysSo() {
+  void reportsThatAGroupIsDownBecauseNoReadyMemberIsACandidate() {
     Group lagging =
         Group.newBuilder().setName("db").setMembersPresent(2).setMembersReady(1).build();
 
-    assertThat(noActive(lagging.toBuilder().setCandidates(0)))
+    assertThat(firstProblem(lagging.toBuilder().setCandidates(0)))
         .isEqualTo("db has no active member: no member is a candidate. Try: baton members db");
-    assertThat(noActive(lagging.toBuilder().setCandidates(1)))
+    assertThat(firstProblem(lagging.toBuilder().setCandidates(1)))
         .isEqualTo("db has no active member: a handover is in progress. Try: baton members db");
-    assertThat(noActive(lagging.toBuilder()))
+    assertThat(firstProblem(lagging.toBuilder()))
         .isEqualTo("db has no active member: a handover is in progress. Try: baton members db");
   }
 
-  private static String noActive(Group.Builder group) {
+  private static String firstProblem(Group.Builder group) {
     return ProblemFinder.ofGroup(GetStatusResponse.getDefaultInstance(), group.build()).get(0);
   }
 
   @Test
-  void whoIsNoCandidateIsNotWantedWhereAllAreActive() {
+  void anAllActiveGroupDoesNotExpectExcludedMembersToBeActive() {
     Group group =
         Group.newBuilder()
             .setName("web")

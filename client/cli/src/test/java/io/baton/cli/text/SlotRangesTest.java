@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class SlotRangesTest {
   @Test
-  void neighboursAreOneRange() {
+  void mergesConsecutiveSlotsIntoARange() {
     assertThat(ranges()).isEmpty();
     assertThat(ranges(0)).isEqualTo("0");
     assertThat(ranges(0, 1, 2, 5, 7, 8)).isEqualTo("0-2,5,7-8");
   }
 
   @Test
-  void manyRangesAreCounted() {
+  void abbreviatesManyRangesWithACount() {
     assertThat(ranges(0, 2, 4, 6, 8, 9)).isEqualTo("0,2,4,6,... (6 slots)");
   }
 

@@ -57,13 +57,13 @@ final class StatusPageAgreesTest {
 
   @ParameterizedTest
   @EnumSource(names = "MODE_(?!UNSPECIFIED).*", mode = EnumSource.Mode.MATCH_ALL)
-  void inEveryStateOfAGroup(Mode mode) {
+  void bothReportTheSameHealthInEveryGroupState(Mode mode) {
     Set<HealthStatus> seen = EnumSet.noneOf(HealthStatus.class);
     for (Consumer<Group.Builder> state : STATES) {
       for (int held = 0; held <= 2; held++) {
-        for (int standBys = 0; standBys <= 2; standBys++) {
-          seen.add(compare(mode, state, held, standBys, false));
-          seen.add(compare(mode, state, held, standBys, true));
+        for (int standbys = 0; standbys <= 2; standbys++) {
+          seen.add(compare(mode, state, held, standbys, false));
+          seen.add(compare(mode, state, held, standbys, true));
         }
       }
     }
@@ -73,9 +73,9 @@ final class StatusPageAgreesTest {
   }
 
   private static HealthStatus compare(
-      Mode mode, Consumer<Group.Builder> state, int held, int standBys, boolean oneUnhealthy) {
+      Mode mode, Consumer<Group.Builder> state, int held, int standbys, boolean oneUnhealthy) {
     List<Member> members = new ArrayList<>();
-    for (int i = 0; i < held + standBys; i++) {
+    for (int i = 0; i < held + standbys; i++) {
       members.add(member("m" + i).setReadiness(Readiness.READINESS_READY).build());
     }
     if (oneUnhealthy) {
@@ -86,7 +86,7 @@ final class StatusPageAgreesTest {
             .setName("g")
             .setSpec(GroupSpec.newBuilder().setMode(mode).setSlots(2).setPromoteMillis(30_000))
             .setMembersPresent(members.size())
-            .setCandidates(standBys + (mode == Mode.MODE_SHARDED ? held : 0));
+            .setCandidates(standbys + (mode == Mode.MODE_SHARDED ? held : 0));
     for (int slot = 0; slot < held; slot++) {
       group.addLeases(Lease.newBuilder().setSlot(slot).setMember("m" + slot).setStarted(true));
     }
@@ -95,11 +95,11 @@ final class StatusPageAgreesTest {
         GetStatusResponse.newBuilder().setAtMillis(NOW_MILLIS).addAllMembers(members).build();
 
     HealthStatus health = HealthStatus.of(status, group.build());
-    List<Problem> concerns = GroupProblems.of(group.build(), members, NOW_MILLIS);
-    assertThat(concerns.stream().anyMatch(Problem::down))
+    List<Problem> problems = GroupProblems.of(group.build(), members, NOW_MILLIS);
+    assertThat(problems.stream().anyMatch(Problem::down))
         .as("%s", group)
         .isEqualTo(health == HealthStatus.DOWN);
-    assertThat(concerns.isEmpty())
+    assertThat(problems.isEmpty())
         .as("%s", group)
         .isEqualTo(health == HealthStatus.OK || health == HealthStatus.DELETING);
     return health;

@@ -27,13 +27,13 @@ class TableTest {
         .text("ADDRESS", Row::address)
         .optional()
         .text("NEVER", row -> "")
-        .ifAny()
+        .omitIfEmpty()
         .message("NOTE", Row::note)
         .render(ROWS, new Display(columns, false));
   }
 
   @Test
-  void ofAnyWidthItHasAllAndTheMessageLast() {
+  void anUnlimitedWidthShowsAllColumnsWithTheMessageLast() {
     assertThat(table(0))
         .isEqualTo(
             """
@@ -44,7 +44,7 @@ class TableTest {
   }
 
   @Test
-  void itGoesWithoutWhatIsOptionalAndBreaksTheMessage() {
+  void dropsOptionalColumnsAndWrapsTheMessage() {
     assertThat(table(90))
         .isEqualTo(
             """
@@ -56,7 +56,7 @@ class TableTest {
   }
 
   @Test
-  void theMessageStandsBeneathWhereThereIsNoRoomAndNamesLoseTheirMiddle() {
+  void aNarrowTableMovesTheMessageBelowTheRowAndAbbreviatesNames() {
     assertThat(table(40))
         .isEqualTo(
             """
@@ -69,7 +69,7 @@ class TableTest {
   }
 
   @Test
-  void aTimeLosesNothingButItsMilliseconds() {
+  void aTimestampIsShortenedOnlyByItsMilliseconds() {
     String table =
         new Table<Row>()
             .text("AT", row -> "2026-11-21T08:06:57.980Z")
@@ -82,7 +82,7 @@ class TableTest {
   }
 
   @Test
-  void aNumberLosesNothing() {
+  void aNumberIsNeverShortened() {
     String table =
         new Table<Row>()
             .text("NAME", Row::name)
@@ -95,7 +95,7 @@ class TableTest {
   }
 
   @Test
-  void statesHaveTheirColourAndStandInLine() {
+  void colouredStatesStayAligned() {
     String painted =
         new Table<String>()
             .text("ROLE", role -> role)

@@ -28,13 +28,13 @@ class TimeArgumentTest {
     "2026-11-18T00:15:30.250Z, 2026-11-18T00:15:30.250Z",
     "2026-11-18 01:15+01:00, 2026-11-18T00:15:00Z"
   })
-  void aMomentIsReadAsPeopleNameIt(String text, Instant moment) {
+  void parsesRelativeAndAbsoluteTimes(String text, Instant moment) {
     assertThat(TimeArgument.parse(text, NOW)).isEqualTo(moment);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "noon", "25:00", "2026-13-01", "2026-11-18 25:00", "5", "21.11.2026"})
-  void whatIsNoneIsRefused(String text) {
+  void rejectsAnInvalidTime(String text) {
     assertThatThrownBy(() -> TimeArgument.parse(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimesTest {
   @ParameterizedTest
   @CsvSource({"500,500ms", "3000,3s", "3500,3.5s", "10000,10s", "60000,1m", "90000,90s"})
-  void aSettingIsShort(long millis, String text) {
+  void formatsASettingCompactly(long millis, String text) {
     assertThat(TimeFormats.setting(millis)).isEqualTo(text);
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class WrappedTextTest {
   @Test
-  void aLongLineIsBrokenWhereItHasAGapAndGoesOnFurtherIn() {
+  void wrapsALongLineAtAGapAndIndentsTheRest() {
     assertThat(
             WrappedText.fit(
                 "CLUSTER prod   quorum 2/3   leader n1 (term 7)   revision 1\nend\n", 40))
@@ -21,13 +21,13 @@ class WrappedTextTest {
   }
 
   @Test
-  void aSentenceIsBrokenBetweenWords() {
+  void wrapsASentenceBetweenWords() {
     assertThat(WrappedText.fit("  the loss of one more coordinator stops all decisions", 30))
         .isEqualTo("  the loss of one more\n    coordinator stops all\n    decisions");
   }
 
   @Test
-  void whatFitsAndWhatHasNoEndStaysAsItIs() {
+  void doesNotSplitShortLinesUnlimitedLinesOrLongWords() {
     assertThat(WrappedText.fit("one  two", 8)).isEqualTo("one  two");
     assertThat(WrappedText.fit("one two three", 0)).isEqualTo("one two three");
     assertThat(WrappedText.fit("https://a.very.long.address/that/nobody/could/copy x", 20))
@@ -35,7 +35,7 @@ class WrappedTextTest {
   }
 
   @Test
-  void coloursTakeNoRoomAndWideLettersTwice() {
+  void coloursHaveNoWidthAndWideCharactersCountTwice() {
     assertThat(WrappedText.width(WrappedText.GREEN + "OK" + WrappedText.PLAIN)).isEqualTo(2);
     assertThat(WrappedText.width("\u6771\u4eac e\u0301")).isEqualTo(6);
   }

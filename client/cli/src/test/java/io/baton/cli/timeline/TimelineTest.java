@@ -48,12 +48,12 @@ class TimelineTest {
     at(50).revoked("sched-a", Cause.CAUSE_REVOKED, 0);
     at(51).ended("sched-a", Cause.CAUSE_STOPPED, 0);
 
-    assertGolden("timeline.txt", picture(60, 60, 80, false));
-    assertGolden("timeline-blocks.txt", picture(60, 60, 80, true));
+    assertGolden("timeline.txt", diagram(60, 60, 80, false));
+    assertGolden("timeline-blocks.txt", diagram(60, 60, 80, true));
   }
 
   @Test
-  void theWindowCutsAndLeavesOutWhoWasGoneAllTheTime() {
+  void omitsMembersThatWereGoneForTheWholePeriod() {
     created();
     joined("old", "READY").joined("new", "READY");
     at(5).gone("old");
@@ -77,7 +77,7 @@ class TimelineTest {
     granted("b", "a", Cause.CAUSE_SWITCHOVER, 0);
 
     assertThat(row("a", cells(new long[] {0, 10, 20, 30, 40, 50, 60}))).isEqualTo("<#>#>-");
-    assertThat(picture(60, 60, 80, false))
+    assertThat(diagram(60, 60, 80, false))
         .contains("< STARTING   > RELEASING")
         .containsPattern("a +b +SWITCHOVER +FORCED");
   }
@@ -98,7 +98,7 @@ class TimelineTest {
   }
 
   @Test
-  void aColumnShowsWhatWasForMostOfItsTime() {
+  void aColumnShowsTheStateThatLastedLongest() {
     created();
     joined("a", "READY");
     at(8).readiness("a", "UNHEALTHY");
@@ -109,7 +109,7 @@ class TimelineTest {
   }
 
   @Test
-  void aSharedOutGroupTellsHowManySlotsAndMovesThemTogether() throws IOException {
+  void aShardedGroupShowsSlotCountsAndCombinesSimultaneousMoves() throws IOException {
     created();
     joined("orders-a", "READY").joined("orders-b", "READY");
     IntStream.range(0, 8).forEach(slot -> granted("orders-a", "", Cause.CAUSE_FREE_SLOT, slot));
@@ -123,32 +123,32 @@ class TimelineTest {
       ended("orders-a", Cause.CAUSE_SESSION_EXPIRED, slot);
     }
 
-    assertGolden("timeline-sharded.txt", picture(60, 60, 80, false));
+    assertGolden("timeline-sharded.txt", diagram(60, 60, 80, false));
   }
 
   @Test
-  void whatHistoryNoLongerTellsIsSaid() throws IOException {
+  void notesThatTheHistoryWasCompacted() throws IOException {
     compacted = 70;
     at(10).readiness("other", "READY");
     at(20);
     lease("LEASE_ENDED", "sched-a", Cause.CAUSE_SESSION_EXPIRED, 0, 7).gone("sched-a");
     granted("sched-b", "sched-a", Cause.CAUSE_SESSION_EXPIRED, 0);
 
-    assertGolden("timeline-compacted.txt", picture(60, 30, 80, false));
+    assertGolden("timeline-compacted.txt", diagram(60, 30, 80, false));
   }
 
   @Test
-  void whereTheGroupBeganLaterThanHistoryNothingIsMissing() {
+  void nothingIsMissingIfTheGroupWasCreatedAfterTheCompaction() {
     compacted = 70;
     at(10);
     created();
     joined("a", "READY");
 
-    assertThat(picture(60, 20, 80, false)).doesNotContain("history starts at").doesNotContain("?");
+    assertThat(diagram(60, 20, 80, false)).doesNotContain("history starts at").doesNotContain("?");
   }
 
   @Test
-  void aSharedSlotsGrantThatLastsAloneSaysNothingOfThePresent() {
+  void aRetainedGrantWithoutItsStartLeavesTheStateUnknown() {
     created();
     joined("a", "READY").joined("b", "READY");
     at(10).grantedOnly("b", "a", Cause.CAUSE_SESSION_EXPIRED, 0);
@@ -175,7 +175,7 @@ class TimelineTest {
   }
 
   @Test
-  void othersGroupsDoNotCount() {
+  void ignoresOtherGroups() {
     created();
     joined("a", "READY");
     events.add(event("MEMBER_GONE", "a").setGroup("another").build());
@@ -184,7 +184,7 @@ class TimelineTest {
   }
 
   @Test
-  void aClockThatGoesBackMakesNothingShorterThanNothing() {
+  void aClockThatStepsBackCausesNoNegativeDuration() {
     created();
     joined("a", "READY").joined("b", "READY").granted("a", "", Cause.CAUSE_FREE_SLOT, 0);
     at(20).ended("a", Cause.CAUSE_STOPPED, 0);
@@ -202,7 +202,7 @@ class TimelineTest {
     "10080, 60, 3h,    56",
     "99999, 60, 48h,   35",
   })
-  void aColumnIsARoundTime(long minutes, int atMost, String step, int columns) {
+  void aColumnSpansARoundDuration(long minutes, int atMost, String step, int columns) {
     TimeScale steps = TimeScale.between(START, START + minutes * MINUTE, atMost);
 
     assertThat(TimeFormats.setting(steps.stepMillis())).isEqualTo(step);
@@ -213,11 +213,11 @@ class TimelineTest {
 
   @ParameterizedTest
   @ValueSource(ints = {50, 80, 200})
-  void noLineOfThePictureIsWiderThanAsked(int width) {
+  void noLineOfTheDiagramExceedsTheRequestedWidth(int width) {
     created();
     joined("a-rather-long-name-of-a-member", "READY");
 
-    assertThat(picture(3_000, 3_000, width, false).lines())
+    assertThat(diagram(3_000, 3_000, width, false).lines())
         .filteredOn(line -> line.startsWith("a-rather") || line.strip().startsWith("|"))
         .allMatch(line -> line.length() <= width);
   }
@@ -305,7 +305,7 @@ class TimelineTest {
         new Timeline.History("scheduler", events, compacted, hosts), START + now * MINUTE);
   }
 
-  private String picture(long minutes, long now, int width, boolean blocks) {
+  private String diagram(long minutes, long now, int width, boolean blocks) {
     return TimelineText.render(
         timeline(now),
         START + (now - minutes) * MINUTE,
@@ -340,7 +340,7 @@ class TimelineTest {
     for (int i = 1; i < edges.length; i++) {
       long from = START + edges[i - 1] * MINUTE;
       long to = START + edges[i] * MINUTE;
-      cells.append(row.mostly(from, to, MemberState.ABSENT).sign(false));
+      cells.append(row.dominantState(from, to, MemberState.ABSENT).symbol(false));
     }
     return cells.toString();
   }
@@ -350,9 +350,9 @@ class TimelineTest {
    * where it can be copied if the change is intended.
    */
   private static void assertGolden(String name, String printed) throws IOException {
-    Path left = Path.of("target", "golden", name);
-    Files.createDirectories(left.getParent());
-    Files.writeString(left, printed);
+    Path actualFile = Path.of("target", "golden", name);
+    Files.createDirectories(actualFile.getParent());
+    Files.writeString(actualFile, printed);
     try (InputStream file = TimelineTest.class.getResourceAsStream("/golden/" + name)) {
       assertThat(file).as("golden/" + name).isNotNull();
       assertThat(printed).isEqualTo(new String(file.readAllBytes(), StandardCharsets.UTF_8));

@@ -40,16 +40,16 @@ public final class EpochFilter implements Filter {
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    HttpServletResponse answer = (HttpServletResponse) response;
+    HttpServletResponse httpResponse = (HttpServletResponse) response;
     OptionalLong epoch;
     try {
       epoch = epoch((HttpServletRequest) request);
     } catch (IllegalArgumentException e) {
-      answer.sendError(HttpServletResponse.SC_BAD_REQUEST, e.getMessage());
+      httpResponse.sendError(HttpServletResponse.SC_BAD_REQUEST, e.getMessage());
       return;
     }
     if (epoch.isEmpty()) {
-      answer.sendError(
+      httpResponse.sendError(
           PRECONDITION_REQUIRED, "the " + EpochHeader.NAME + " header must contain the epoch of " + gate.resource());
       return;
     }
@@ -62,7 +62,7 @@ public final class EpochFilter implements Filter {
                 return true;
               });
     } catch (FencedException e) {
-      answer.sendError(HttpServletResponse.SC_PRECONDITION_FAILED, e.getMessage());
+      httpResponse.sendError(HttpServletResponse.SC_PRECONDITION_FAILED, e.getMessage());
     } catch (IOException | ServletException | RuntimeException e) {
       throw e;
     } catch (Exception e) {

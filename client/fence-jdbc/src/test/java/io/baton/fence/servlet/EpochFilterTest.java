@@ -15,28 +15,28 @@ import org.junit.jupiter.api.Test;
 
 final class EpochFilterTest {
   private final EpochFilter filter = new EpochFilter(EpochGate.inMemory("scheduler"));
-  private final List<String> told = new ArrayList<>();
+  private final List<String> responses = new ArrayList<>();
 
   @Test
   void theNewestEpochIsServed() throws Exception {
-    ask(EpochHeader.of("scheduler", 17));
-    ask("other=99, scheduler=23");
+    sendRequest(EpochHeader.of("scheduler", 17));
+    sendRequest("other=99, scheduler=23");
 
-    assertThat(told).containsExactly("served", "served");
+    assertThat(responses).containsExactly("served", "served");
   }
 
   @Test
-  void othersLearnWhyTheyAreNot() throws Exception {
-    ask(EpochHeader.of("scheduler", 23));
-    told.clear();
+  void rejectsSupersededMalformedAndMissingEpochsWithAReason() throws Exception {
+    sendRequest(EpochHeader.of("scheduler", 23));
+    responses.clear();
 
-    ask(EpochHeader.of("scheduler", 17));
-    ask("scheduler=soon");
-    ask("scheduler=-1");
-    ask("other=23");
-    ask();
+    sendRequest(EpochHeader.of("scheduler", 17));
+    sendRequest("scheduler=soon");
+    sendRequest("scheduler=-1");
+    sendRequest("other=23");
+    sendRequest();
 
-    assertThat(told)
+    assertThat(responses)
         .containsExactly(
             "412 epoch 17 of scheduler was superseded by epoch 23",
             "400 Baton-Epoch: 'soon' is not a valid epoch",
@@ -47,16 +47,16 @@ final class EpochFilterTest {
 
   @Test
   void anImpossibleEpochInAHeaderDoesNotLockOutLaterActives() throws Exception {
-    ask(EpochHeader.of("scheduler", Long.MAX_VALUE));
-    ask(EpochHeader.of("scheduler", 23));
+    sendRequest(EpochHeader.of("scheduler", Long.MAX_VALUE));
+    sendRequest(EpochHeader.of("scheduler", 23));
 
-    assertThat(told)
+    assertThat(responses)
         .containsExactly(
             "412 epoch " + Long.MAX_VALUE + " of scheduler is higher than any cluster can grant",
             "served");
   }
 
-  private void ask(String... headers) throws Exception {
+  private void sendRequest(String... headers) throws Exception {
     filter.doFilter(
         fake(
             HttpServletRequest.class,
@@ -64,10 +64,10 @@ final class EpochFilterTest {
         fake(
             HttpServletResponse.class,
             (proxy, method, arguments) -> {
-              told.add(arguments[0] + " " + arguments[1]);
+              responses.add(arguments[0] + " " + arguments[1]);
               return null;
             }),
-        (request, response) -> told.add("served"));
+        (request, response) -> responses.add("served"));
   }
 
   private static <T> T fake(Class<T> type, InvocationHandler handler) {

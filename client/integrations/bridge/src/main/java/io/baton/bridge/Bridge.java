@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Agent#leases()} and the methods that take a slot consider only Baton's lease, so they report the member as active while an old instance still leads. Use the methods without a slot.
  */
 public final class Bridge {
-  private static final long LOOK_MILLIS = 20;
+  private static final long POLL_MILLIS = 20;
 
   private final OldElection election;
 
@@ -42,9 +42,9 @@ public final class Bridge {
    * @return the started agent, which the caller must close
    */
   public Agent start(AgentBuilder builder, RoleListener listener) {
-    Both both = new Both(listener);
-    Agent agent = builder.listener(both).start();
-    both.agent.complete(agent);
+    BridgeListener bridged = new BridgeListener(listener);
+    Agent agent = builder.listener(bridged).start();
+    bridged.agent.complete(agent);
     return agent;
   }
 
@@ -67,14 +67,14 @@ public final class Bridge {
   /**
    * Wraps the service's listener so that the member must win both elections. It needs no lock, because the agent calls {@code onActive} and {@code onPassive} sequentially and in pairs.
    */
-  private final class Both implements RoleListener {
+  private final class BridgeListener implements RoleListener {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
     private final RoleListener service;
     private @Nullable Candidacy candidacy;
-    private @Nullable BridgedLease given;
-    private @Nullable Thread watch;
+    private @Nullable BridgedLease activeLease;
+    private @Nullable Thread lossWatcher;
 
-    Both(RoleListener service) {
+    BridgeListener(RoleListener service) {
       this.service = service;
     }
 
@@ -84,25 +84,25 @@ public final class Bridge {
       candidacy = entered;
       while (!entered.leads()) {
         lease.assertHeld();
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       }
-      BridgedLease both = new BridgedLease(lease, entered);
-      given = both;
-      watch = new Thread(() -> failWhenLost(lease, both), "baton-bridge");
-      watch.setDaemon(true);
-      watch.start();
-      service.onActive(both);
+      BridgedLease bridged = new BridgedLease(lease, entered);
+      activeLease = bridged;
+      lossWatcher = new Thread(() -> failWhenLost(lease, bridged), "baton-bridge");
+      lossWatcher.setDaemon(true);
+      lossWatcher.start();
+      service.onActive(bridged);
     }
 
     /**
      * Waits until the old election is lost, and then fails the lease. Resigning would be unsafe, because it keeps the lease valid for running tasks while an old instance leads.
      */
-    private void failWhenLost(Lease lease, BridgedLease both) {
+    private void failWhenLost(Lease lease, BridgedLease bridged) {
       try {
-        while (both.leads()) {
-          TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        while (bridged.isLeader()) {
+          TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
-      } catch (InterruptedException ended) {
+      } catch (InterruptedException interrupted) {
         return;
       }
       agent.join().fail(lease.group(), "lost the old election");
@@ -111,26 +111,26 @@ public final class Bridge {
     @Override
     public void onPassive(Cause cause) throws Exception {
       try {
-        if (given != null) {
+        if (activeLease != null) {
           // The service itself did not fail, so report a lost election to it as a resignation.
           service.onPassive(
-              given, cause == Cause.FAILED && !given.leads() ? Cause.RESIGNED : cause);
+              activeLease, cause == Cause.FAILED && !activeLease.isLeader() ? Cause.RESIGNED : cause);
         }
       } finally {
-        given = null;
+        activeLease = null;
         withdraw();
       }
     }
 
     private void withdraw() throws Exception {
-      Thread watching = watch;
+      Thread watcher = lossWatcher;
       Candidacy entered = candidacy;
-      watch = null;
+      lossWatcher = null;
       candidacy = null;
       try {
-        if (watching != null) {
-          watching.interrupt();
-          watching.join();
+        if (watcher != null) {
+          watcher.interrupt();
+          watcher.join();
         }
       } finally {
         if (entered != null) {

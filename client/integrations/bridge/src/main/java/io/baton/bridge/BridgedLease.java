@@ -18,15 +18,15 @@ final class BridgedLease implements Lease {
     this.candidacy = candidacy;
   }
 
-  boolean leads() {
+  boolean isLeader() {
     if (!candidacy.leads()) {
       lost = true;
     }
     return !lost;
   }
 
-  private void assertLeads() {
-    if (!leads()) {
+  private void assertLeader() {
+    if (!isLeader()) {
       throw new NotActiveException(group(), slot(), epoch());
     }
   }
@@ -48,39 +48,39 @@ final class BridgedLease implements Lease {
 
   @Override
   public void assertActive() {
-    assertLeads();
+    assertLeader();
     lease.assertActive();
   }
 
   @Override
   public void assertHeld() {
-    assertLeads();
+    assertLeader();
     lease.assertHeld();
   }
 
   @Override
   public boolean isActive() {
-    return leads() && lease.isActive();
+    return isLeader() && lease.isActive();
   }
 
   @Override
   public boolean isHeld() {
-    return leads() && lease.isHeld();
+    return isLeader() && lease.isHeld();
   }
 
   @Override
   public Duration remaining() {
-    return leads() ? lease.remaining() : Duration.ZERO;
+    return isLeader() ? lease.remaining() : Duration.ZERO;
   }
 
   @Override
   public boolean isReleaseRequested() {
-    return !leads() || lease.isReleaseRequested();
+    return !isLeader() || lease.isReleaseRequested();
   }
 
   @Override
   public Duration remainingToStop() {
-    return leads() ? lease.remainingToStop() : Duration.ZERO;
+    return isLeader() ? lease.remainingToStop() : Duration.ZERO;
   }
 
   @Override

@@ -42,19 +42,19 @@ public final class KubernetesElection implements OldElection {
 
   @Override
   public Candidacy enter() {
-    return RenewedCandidacy.start(new Holding(), term);
+    return RenewedCandidacy.start(new LeaseRecord(), term);
   }
 
   /**
    * Acquires and renews the Lease. Each update carries the resource version that was read, so only one of two concurrent updates succeeds.
    */
-  private final class Holding implements RenewedCandidacy.Seat {
+  private final class LeaseRecord implements RenewedCandidacy.LeaderRecord {
     private final LeaseLock lock = new LeaseLock(namespace, name, id);
     private @Nullable LeaderElectionRecord seen;
     private long seenNanos;
 
     @Override
-    public boolean hold() {
+    public boolean tryAcquire() {
       LeaderElectionRecord found = lock.get(client);
       ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
       if (found == null) {
@@ -79,7 +79,7 @@ public final class KubernetesElection implements OldElection {
     }
 
     @Override
-    public void leave() {
+    public void release() {
       LeaderElectionRecord found = lock.get(client);
       if (found != null && id.equals(found.getHolderIdentity())) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);

@@ -13,40 +13,40 @@ import org.slf4j.LoggerFactory;
  */
 final class RenewedCandidacy implements Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(RenewedCandidacy.class);
-  private static final int TRIES_A_TERM = 6;
+  private static final int ATTEMPTS_PER_TERM = 6;
 
   /**
    * The shared record that the leader holds. Only one thread at a time calls it.
    */
-  interface Seat {
+  interface LeaderRecord {
     /**
      * Acquires or renews the record. Returns false if another instance holds it.
      */
-    boolean hold();
+    boolean tryAcquire();
 
     /**
      * Releases the record if this instance holds it.
      */
-    void leave();
+    void release();
   }
 
-  private final Seat seat;
+  private final LeaderRecord leaderRecord;
   private final long leadNanos;
   private final ScheduledExecutorService renewals =
       Executors.newSingleThreadScheduledExecutor(RenewedCandidacy::thread);
-  private volatile long untilNanos = System.nanoTime();
+  private volatile long leaderUntilNanos = System.nanoTime();
   private volatile boolean withdrawn;
 
-  private RenewedCandidacy(Seat seat, Duration term) {
-    this.seat = seat;
+  private RenewedCandidacy(LeaderRecord leaderRecord, Duration term) {
+    this.leaderRecord = leaderRecord;
     this.leadNanos = term.toNanos() / 3 * 2;
   }
 
-  static Candidacy start(Seat seat, Duration term) {
-    RenewedCandidacy candidacy = new RenewedCandidacy(seat, term);
+  static Candidacy start(LeaderRecord leaderRecord, Duration term) {
+    RenewedCandidacy candidacy = new RenewedCandidacy(leaderRecord, term);
     var unused =
         candidacy.renewals.scheduleWithFixedDelay(
-            candidacy::renew, 0, term.toNanos() / TRIES_A_TERM, TimeUnit.NANOSECONDS);
+            candidacy::renew, 0, term.toNanos() / ATTEMPTS_PER_TERM, TimeUnit.NANOSECONDS);
     return candidacy;
   }
 
@@ -57,9 +57,9 @@ final class RenewedCandidacy implements Candidacy {
   }
 
   private synchronized void renew() {
-    long asked = System.nanoTime();
+    long sentNanos = System.nanoTime();
     try {
-      untilNanos = !withdrawn && seat.hold() ? asked + leadNanos : asked;
+      leaderUntilNanos = !withdrawn && leaderRecord.tryAcquire() ? sentNanos + leadNanos : sentNanos;
     } catch (RuntimeException e) {
       LOG.warn("failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
     }
@@ -67,7 +67,7 @@ final class RenewedCandidacy implements Candidacy {
 
   @Override
   public boolean leads() {
-    return !withdrawn && untilNanos - System.nanoTime() > 0;
+    return !withdrawn && leaderUntilNanos - System.nanoTime() > 0;
   }
 
   @Override
@@ -75,7 +75,7 @@ final class RenewedCandidacy implements Candidacy {
     withdrawn = true;
     renewals.shutdown();
     synchronized (this) {
-      seat.leave();
+      leaderRecord.release();
     }
   }
 }

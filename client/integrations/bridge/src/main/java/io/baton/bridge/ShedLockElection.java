@@ -36,33 +36,33 @@ public final class ShedLockElection implements OldElection {
 
   @Override
   public Candidacy enter() {
-    return RenewedCandidacy.start(new Rows(), term);
+    return RenewedCandidacy.start(new LockSet(), term);
   }
 
-  private final class Rows implements RenewedCandidacy.Seat {
+  private final class LockSet implements RenewedCandidacy.LeaderRecord {
     private final Map<String, SimpleLock> held = new HashMap<>();
-    private boolean led;
+    private boolean hasLed;
 
     /**
      * Acquires or extends every lock. A lock that could not be extended is not acquired again until the next call, so that the caller notices the loss.
      */
     @Override
-    public boolean hold() {
+    public boolean tryAcquire() {
       for (String name : names) {
-        SimpleLock before = held.get(name);
-        Optional<SimpleLock> now =
-            before == null
+        SimpleLock previous = held.get(name);
+        Optional<SimpleLock> current =
+            previous == null
                 ? provider.lock(
                     new LockConfiguration(ClockProvider.now(), name, term, Duration.ZERO))
-                : before.extend(term, Duration.ZERO);
-        now.ifPresentOrElse(lock -> held.put(name, lock), () -> held.remove(name));
+                : previous.extend(term, Duration.ZERO);
+        current.ifPresentOrElse(lock -> held.put(name, lock), () -> held.remove(name));
       }
       boolean all = held.size() == names.size();
-      led |= all;
-      if (!led) {
+      hasLed |= all;
+      if (!hasLed) {
         // Release the partial set, so that old instances keep running these jobs until this
         // instance can acquire all of the locks.
-        leave();
+        release();
       }
       return all;
     }
@@ -71,7 +71,7 @@ public final class ShedLockElection implements OldElection {
      * Releases only the locks that can still be extended, because some providers unlock a lock regardless of who holds it.
      */
     @Override
-    public void leave() {
+    public void release() {
       List<SimpleLock> all = List.copyOf(held.values());
       held.clear();
       all.forEach(lock -> lock.extend(term, Duration.ZERO).ifPresent(SimpleLock::unlock));

@@ -1,6 +1,6 @@
 package io.baton.bridge;
 
-import static io.baton.bridge.Work.PATIENCE;
+import static io.baton.bridge.Work.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(60)
 final class BridgeTest implements OldElection.Candidacy, RoleListener {
   private final List<String> steps = new CopyOnWriteArrayList<>();
-  private final CompletableFuture<Lease> given = new CompletableFuture<>();
+  private final CompletableFuture<Lease> grantedLease = new CompletableFuture<>();
   private volatile boolean leads;
 
-  private Agent waiting(TestCluster cluster) {
+  private Agent startAndAwaitCandidacy(TestCluster cluster) {
     cluster.createGroup("reports");
     OldElection election =
         () -> {
@@ -34,27 +34,27 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
           return this;
         };
     Agent agent = new Bridge(election).start(cluster.agent("reports", "a"), this);
-    await().atMost(PATIENCE).until(() -> steps.contains("enters"));
+    await().atMost(TIMEOUT).until(() -> steps.contains("enters"));
     return agent;
   }
 
   @Test
-  void itIsActiveOnlyWhileItLeadsThereToo(TestCluster cluster) throws Exception {
-    Agent agent = waiting(cluster);
+  void isActiveOnlyWhileItAlsoLeadsTheOldElection(TestCluster cluster) throws Exception {
+    Agent agent = startAndAwaitCandidacy(cluster);
     assertThat(agent.role()).isEqualTo(Role.PASSIVE);
 
     leads = true;
     cluster.awaitActive("reports", "a");
     leads = false;
 
-    assertThat(given.get().isActive()).isFalse();
-    await().atMost(PATIENCE).until(() -> steps.contains("withdraws"));
+    assertThat(grantedLease.get().isActive()).isFalse();
+    await().atMost(TIMEOUT).until(() -> steps.contains("withdraws"));
     assertThat(steps).startsWith("enters", "active", "passive", "withdraws");
   }
 
   @Test
   void losingTheOldElectionEndsTheLeaseOfARunningTask(TestCluster cluster) {
-    Agent agent = waiting(cluster);
+    Agent agent = startAndAwaitCandidacy(cluster);
     leads = true;
     cluster.awaitActive("reports", "a");
 
@@ -66,12 +66,12 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
             });
 
     assertThat(ran).isTrue();
-    assertThat(given.join().remainingToStop()).isZero();
+    assertThat(grantedLease.join().remainingToStop()).isZero();
   }
 
   @Test
-  void whoNeverLedIsNotCalledAndWithdraws(TestCluster cluster) {
-    waiting(cluster).close();
+  void aMemberThatNeverLedGetsNoCallbacksAndWithdrawsOnClose(TestCluster cluster) {
+    startAndAwaitCandidacy(cluster).close();
 
     assertThat(steps).containsExactly("enters", "withdraws");
   }
@@ -89,7 +89,7 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
   @Override
   public void onActive(Lease lease) {
     steps.add("active");
-    given.complete(lease);
+    grantedLease.complete(lease);
   }
 
   @Override

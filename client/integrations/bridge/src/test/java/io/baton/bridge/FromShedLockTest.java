@@ -83,12 +83,12 @@ final class FromShedLockTest extends MigrationTrial {
   }
 
   @Test
-  void aBridgeThatWaitsForOneLockKeepsNoOther() throws Exception {
+  void aBridgeThatWaitsForOneLockReleasesTheOthers() throws Exception {
     Duration hour = Duration.ofHours(1);
     LockProvider old = provider("old");
     assertThat(old.lock(new LockConfiguration(Instant.now(), "busy", hour, hour))).isPresent();
 
-    var entered = new ShedLockElection(provider("new"), List.of(NAME, "busy"), hour).enter();
+    var candidacy = new ShedLockElection(provider("new"), List.of(NAME, "busy"), hour).enter();
 
     try {
       await()
@@ -98,9 +98,9 @@ final class FromShedLockTest extends MigrationTrial {
           .atMost(Duration.ofSeconds(30))
           .until(
               () -> old.lock(new LockConfiguration(Instant.now(), NAME, hour, hour)).isPresent());
-      assertThat(entered.leads()).isFalse();
+      assertThat(candidacy.leads()).isFalse();
     } finally {
-      entered.withdraw();
+      candidacy.withdraw();
     }
   }
 }

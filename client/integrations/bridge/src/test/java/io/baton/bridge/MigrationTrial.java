@@ -40,33 +40,33 @@ abstract class MigrationTrial {
   abstract OldElection election(String id);
 
   @Test
-  void twoAreNeverActive(TestCluster cluster) throws Exception {
+  void twoInstancesAreNeverActiveAtTheSameTime(TestCluster cluster) throws Exception {
     Duration hour = Duration.ofHours(1);
     cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(hour, Duration.ofSeconds(30)));
     Map<String, AutoCloseable> instances = new TreeMap<>();
     try {
       for (int i = 1; i <= 3; i++) {
         instances.put("old-" + i, startOld("old-" + i));
-        work.awaitAtWork(id -> true);
+        work.awaitWorker(id -> true);
       }
       // Instance 1 started first, so it is usually the leader. Replace a standby first.
       for (int i : new int[] {3, 1, 2}) {
         String id = "bridged-" + i;
         requireNonNull(instances.remove("old-" + i)).close();
         instances.put(
-            id, new Bridge(noted(election(id))).start(cluster.agent(GROUP, id), working(id)));
+            id, new Bridge(signalOnEntry(election(id))).start(cluster.agent(GROUP, id), recordingListener(id)));
         cluster.awaitReady(GROUP, id);
         entered.await();
-        work.awaitAtWork(instances::containsKey);
+        work.awaitWorker(instances::containsKey);
       }
-      work.awaitAtWork(id -> id.startsWith("bridged"));
+      work.awaitWorker(id -> id.startsWith("bridged"));
       for (int i : new int[] {3, 1, 2}) {
         String id = "new-" + i;
         requireNonNull(instances.remove("bridged-" + i)).close();
-        Agent agent = cluster.agent(GROUP, id).listener(working(id)).start();
+        Agent agent = cluster.agent(GROUP, id).listener(recordingListener(id)).start();
         instances.put(id, agent);
         cluster.awaitReady(GROUP, id);
-        work.awaitAtWork(instances::containsKey);
+        work.awaitWorker(instances::containsKey);
       }
     } finally {
       for (AutoCloseable instance : instances.values()) {
@@ -81,7 +81,7 @@ abstract class MigrationTrial {
    * Wraps an election so that the test can wait until a bridge has entered it. This ensures that
    * the first bridge competes while an old instance is still working.
    */
-  private OldElection noted(OldElection election) {
+  private OldElection signalOnEntry(OldElection election) {
     return () -> {
       OldElection.Candidacy candidacy = election.enter();
       entered.countDown();
@@ -89,7 +89,7 @@ abstract class MigrationTrial {
     };
   }
 
-  private RoleListener working(String id) {
+  private RoleListener recordingListener(String id) {
     return new RoleListener() {
       @Override
       public void onActive(Lease lease) {

@@ -11,38 +11,38 @@ import java.util.function.Predicate;
 
 /** Models work that only one instance may do at a time, and records every overlap. Thread-safe. */
 final class Work {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final Set<String> atWork = new TreeSet<>();
+  private final Set<String> workers = new TreeSet<>();
   private final List<String> overlaps = new ArrayList<>();
 
   synchronized void begin(String instance) {
-    atWork.add(instance);
-    if (atWork.size() > 1) {
-      overlaps.add(atWork.toString());
+    workers.add(instance);
+    if (workers.size() > 1) {
+      overlaps.add(workers.toString());
     }
   }
 
   synchronized void end(String instance) {
-    atWork.remove(instance);
+    workers.remove(instance);
   }
 
   synchronized List<String> overlaps() {
     return List.copyOf(overlaps);
   }
 
-  synchronized List<String> atWork() {
-    return List.copyOf(atWork);
+  synchronized List<String> workers() {
+    return List.copyOf(workers);
   }
 
   /**
    * Waits until an instance that matches the predicate is working, and returns the first working
    * instance.
    */
-  String awaitAtWork(Predicate<String> wanted) {
+  String awaitWorker(Predicate<String> matcher) {
     return await()
-        .atMost(PATIENCE)
-        .until(this::atWork, now -> now.stream().anyMatch(wanted))
+        .atMost(TIMEOUT)
+        .until(this::workers, current -> current.stream().anyMatch(matcher))
         .get(0);
   }
 }

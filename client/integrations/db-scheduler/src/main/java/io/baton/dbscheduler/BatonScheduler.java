@@ -72,14 +72,14 @@ public final class BatonScheduler {
           new NodeName(
               locks, Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new));
       schedulerName = name;
-      CompletableFuture<DeadNodeMonitor> lookout = new CompletableFuture<>();
-      startTasks.add(new Start(lookout));
+      CompletableFuture<DeadNodeMonitor> monitor = new CompletableFuture<>();
+      startTasks.add(new MonitorStarter(monitor));
       Scheduler scheduler = super.build();
-      lookout.complete(new DeadNodeMonitor(scheduler, name, locks, picked()));
+      monitor.complete(new DeadNodeMonitor(scheduler, name, locks, createPickedExecutions()));
       return scheduler;
     }
 
-    private PickedExecutions picked() {
+    private PickedExecutions createPickedExecutions() {
       SchedulerListeners listeners = new SchedulerListeners(schedulerListeners);
       // Pass no listeners, because the scheduler already notifies them of unknown tasks.
       TaskResolver tasks = new TaskResolver(new SchedulerListeners(), clock, knownTasks);
@@ -100,10 +100,10 @@ public final class BatonScheduler {
     }
   }
 
-  private record Start(CompletableFuture<DeadNodeMonitor> lookout) implements OnStartup {
+  private record MonitorStarter(CompletableFuture<DeadNodeMonitor> monitor) implements OnStartup {
     @Override
     public void onStartup(SchedulerClient client, Clock clock) {
-      lookout.join().start();
+      monitor.join().start();
     }
   }
 }

@@ -19,30 +19,30 @@ final class DeadNodeDetector {
   /**
    * The delay before an execution that its handler left unchanged is passed to the handler again. It is also the maximum retry delay.
    */
-  private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long MAX_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /**
    * The retry delay after a handler's first failure. It doubles with each further failure.
    */
-  private static final long SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long INITIAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private record Pause(long sinceNanos, long nanos) {
-    static final Pause NONE = new Pause(0, 0);
+  private record Backoff(long sinceNanos, long nanos) {
+    static final Backoff NONE = new Backoff(0, 0);
 
-    boolean isOver() {
+    boolean hasElapsed() {
       return nanos == 0 || System.nanoTime() - sinceNanos >= nanos;
     }
 
-    Pause next(boolean failed) {
-      long doubled = Math.min(Math.max(SOON_NANOS, 2 * nanos), AGAIN_NANOS);
-      return new Pause(System.nanoTime(), failed ? doubled : AGAIN_NANOS);
+    Backoff next(boolean failed) {
+      long doubled = Math.min(Math.max(INITIAL_DELAY_NANOS, 2 * nanos), MAX_DELAY_NANOS);
+      return new Backoff(System.nanoTime(), failed ? doubled : MAX_DELAY_NANOS);
     }
   }
 
   private final Scheduler scheduler;
   private final Locks locks;
   private final PickedExecutions picked;
-  private final Map<String, Pause> pauses = new HashMap<>();
+  private final Map<String, Backoff> backoffs = new HashMap<>();
 
   DeadNodeDetector(Scheduler scheduler, Locks locks, PickedExecutions picked) {
     this.scheduler = scheduler;
@@ -50,26 +50,26 @@ final class DeadNodeDetector {
     this.picked = picked;
   }
 
-  void lookAtAllBut(String own) {
+  void checkAllExcept(String ownName) {
     Set<String> owners = picked.owners();
-    pauses.keySet().retainAll(owners);
+    backoffs.keySet().retainAll(owners);
     for (String owner : owners) {
-      if (NodeName.isOfALock(owner) && !owner.equals(own) && pause(owner).isOver()) {
-        locks.tryLock(owner).ifPresent(this::succeed);
+      if (NodeName.isLockName(owner) && !owner.equals(ownName) && backoffOf(owner).hasElapsed()) {
+        locks.tryLock(owner).ifPresent(this::recover);
       }
     }
   }
 
-  private Pause pause(String owner) {
-    return pauses.getOrDefault(owner, Pause.NONE);
+  private Backoff backoffOf(String owner) {
+    return backoffs.getOrDefault(owner, Backoff.NONE);
   }
 
-  private void succeed(HeldLock ofTheDead) {
-    try (ofTheDead) {
-      String owner = ofTheDead.name();
+  private void recover(HeldLock deadNodeLock) {
+    try (deadNodeLock) {
+      String owner = deadNodeLock.name();
       LOG.info("node {} no longer holds its lock; treating its executions as dead", owner);
-      boolean all = picked.buryThoseOf(owner);
-      pauses.put(owner, pause(owner).next(!all));
+      boolean allHandled = picked.handleDeadExecutionsOf(owner);
+      backoffs.put(owner, backoffOf(owner).next(!allHandled));
     }
     scheduler.triggerCheckForDueExecutions();
   }

@@ -15,36 +15,36 @@ import org.slf4j.LoggerFactory;
  */
 final class DeadNodeMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeMonitor.class);
-  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
   private static final long WATCH_MILLIS = 50;
   private static final long REPEAT_MILLIS = 200;
 
   private final Scheduler scheduler;
   private final NodeName name;
   private final PickedExecutions picked;
-  private final DeadNodeDetector dead;
-  private final List<HeldLock> former = new CopyOnWriteArrayList<>();
-  private volatile long quietUntilNanos = System.nanoTime();
-  private volatile boolean ended;
+  private final DeadNodeDetector detector;
+  private final List<HeldLock> formerLocks = new CopyOnWriteArrayList<>();
+  private volatile long nextLogNanos = System.nanoTime();
+  private volatile boolean stopped;
 
   DeadNodeMonitor(Scheduler scheduler, NodeName name, Locks locks, PickedExecutions picked) {
     this.scheduler = scheduler;
     this.name = name;
     this.picked = picked;
-    this.dead = new DeadNodeDetector(scheduler, locks, picked);
+    this.detector = new DeadNodeDetector(scheduler, locks, picked);
   }
 
   /**
    * Starts both threads. It first tries to lock a name, and blocks for the result, so that the node's first executions are picked under that name.
    */
   void start() {
-    attempt(name::renew);
+    attempt(name::acquireIfAbsent);
     spawn(this::run, "baton-db-scheduler");
-    spawn(this::watch, "baton-db-scheduler-watch");
+    spawn(this::watchForExpiry, "baton-db-scheduler-watch");
   }
 
-  private static void spawn(Runnable work, String as) {
-    Thread thread = new Thread(work, as);
+  private static void spawn(Runnable work, String threadName) {
+    Thread thread = new Thread(work, threadName);
     thread.setDaemon(true);
     thread.start();
   }
@@ -52,31 +52,31 @@ final class DeadNodeMonitor {
   private void run() {
     try {
       while (!scheduler.getSchedulerState().isShuttingDown()) {
-        attempt(this::tendOwnName);
-        attempt(() -> dead.lookAtAllBut(name.getName()));
+        attempt(this::maintainOwnName);
+        attempt(() -> detector.checkAllExcept(name.getName()));
         TimeUnit.SECONDS.sleep(1);
       }
       retire();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      ended = true;
-      former.forEach(HeldLock::close);
+      stopped = true;
+      formerLocks.forEach(HeldLock::close);
     }
   }
 
   /**
    * Moves executions to the plain name as soon as their lock expires. A lock expires locally a tenth of the TTL before another node can acquire it, which leaves time for the update.
    */
-  private void watch() {
+  private void watchForExpiry() {
     try {
-      while (!ended) {
-        List<HeldLock> lapsed =
-            Stream.concat(name.lock().stream(), former.stream())
+      while (!stopped) {
+        List<HeldLock> expired =
+            Stream.concat(name.lock().stream(), formerLocks.stream())
                 .filter(lock -> !lock.isHeld())
                 .toList();
-        attempt(() -> lapsed.forEach(this::disown));
-        TimeUnit.MILLISECONDS.sleep(lapsed.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
+        attempt(() -> expired.forEach(this::moveToPlainName));
+        TimeUnit.MILLISECONDS.sleep(expired.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -86,15 +86,15 @@ final class DeadNodeMonitor {
   /**
    * Replaces this node's name if its lock is about to be lost. Executions are moved off the old name twice before its lock is released, because a pick that has already read the name may still be in flight.
    */
-  private void tendOwnName() {
-    disown();
-    former.forEach(HeldLock::close);
-    former.clear();
+  private void maintainOwnName() {
+    moveToPlainName();
+    formerLocks.forEach(HeldLock::close);
+    formerLocks.clear();
     if (name.isFailing()) {
-      name.giveUp().ifPresent(former::add);
-      disown();
+      name.giveUp().ifPresent(formerLocks::add);
+      moveToPlainName();
     } else {
-      name.renew();
+      name.acquireIfAbsent();
     }
   }
 
@@ -102,21 +102,21 @@ final class DeadNodeMonitor {
    * Gives up this node's name at shutdown. The lock stays held while a job still runs under the name.
    */
   private void retire() throws InterruptedException {
-    name.giveUp().ifPresent(former::add);
-    attempt(this::disown);
+    name.giveUp().ifPresent(formerLocks::add);
+    attempt(this::moveToPlainName);
     do {
       TimeUnit.SECONDS.sleep(1);
-    } while (!attempt(this::disown) && !scheduler.getCurrentlyExecuting().isEmpty());
+    } while (!attempt(this::moveToPlainName) && !scheduler.getCurrentlyExecuting().isEmpty());
   }
 
   /**
    * Moves the executions of all former names to the plain name. They keep running, and only their heartbeats show that this node is alive.
    */
-  private void disown() {
-    former.forEach(this::disown);
+  private void moveToPlainName() {
+    formerLocks.forEach(this::moveToPlainName);
   }
 
-  private void disown(HeldLock lock) {
+  private void moveToPlainName(HeldLock lock) {
     picked.rename(lock.name(), name.plain());
   }
 
@@ -128,8 +128,8 @@ final class DeadNodeMonitor {
       step.run();
       return true;
     } catch (RuntimeException e) {
-      if (System.nanoTime() - quietUntilNanos >= 0) {
-        quietUntilNanos = System.nanoTime() + QUIET_NANOS;
+      if (System.nanoTime() - nextLogNanos >= 0) {
+        nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
         LOG.warn("dead node detection through Baton failed; relying on heartbeats until it recovers: {}", e.toString());
       }
       return false;

@@ -51,12 +51,12 @@ record PickedExecutions(
   /**
    * Changes the owner of executions. The row versions are unchanged, so the node that runs them is not affected.
    */
-  void rename(String owner, String to) {
+  void rename(String owner, String newOwner) {
     try (Connection connection = database.getConnection();
         PreparedStatement update =
             connection.prepareStatement(
                 "update " + tableName + " set picked_by = ? where picked_by = ?")) {
-      update.setString(1, to);
+      update.setString(1, newOwner);
       update.setString(2, owner);
       update.executeUpdate();
       if (!connection.getAutoCommit()) {
@@ -71,12 +71,12 @@ record PickedExecutions(
    * Passes the owner's executions to their tasks' dead execution handlers. Rows are versioned, so if two nodes do this concurrently, only one of them changes a row.
    * @return true if no handler failed
    */
-  boolean buryThoseOf(String owner) {
+  boolean handleDeadExecutionsOf(String owner) {
     boolean all = true;
     for (Execution row : all()) {
       if (owner.equals(row.pickedBy)) {
         try {
-          tasks.resolve(row).ifPresent(task -> bury(row, (Task<?>) task));
+          tasks.resolve(row).ifPresent(task -> handleDeadExecution(row, (Task<?>) task));
         } catch (RuntimeException e) {
           LOG.warn("failed to handle dead execution {}; will retry", row, e);
           all = false;
@@ -86,7 +86,7 @@ record PickedExecutions(
     return all;
   }
 
-  private <T> void bury(Execution row, Task<T> task) {
+  private <T> void handleDeadExecution(Execution row, Task<T> task) {
     Instant now = clock.now();
     listeners.onSchedulerEvent(SchedulerEventType.DEAD_EXECUTION);
     listeners.onExecutionDead(row);

@@ -39,24 +39,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(BatonExtension.class)
 @Tag("long")
 final class BatonSchedulerTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final String GONE = "jdbc:h2:mem:gone;IFEXISTS=TRUE";
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String UNAVAILABLE_DATABASE_URL = "jdbc:h2:mem:gone;IFEXISTS=TRUE";
   private static final TaskInstanceId JOB = TaskInstanceId.of("job", "1");
 
   private final JdbcDataSource database = new JdbcDataSource();
-  private final List<String> begun = new CopyOnWriteArrayList<>();
-  private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+  private final List<String> startedOn = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Boolean> mayFinish = new CompletableFuture<>();
   private final List<Scheduler> schedulers = new ArrayList<>();
   private final List<Agent> agents = new ArrayList<>();
-  private final AtomicInteger refusals = new AtomicInteger();
-  private final AtomicInteger failuresToCome = new AtomicInteger();
-  private final CompletableFuture<Boolean> waitsForAnAnswer = new CompletableFuture<>();
-  private volatile boolean unanswered;
+  private final AtomicInteger failedLockAttempts = new AtomicInteger();
+  private final AtomicInteger remainingFailures = new AtomicInteger();
+  private final CompletableFuture<Boolean> lockCallBlocked = new CompletableFuture<>();
+  private volatile boolean blockLockCalls;
   private TestCluster cluster;
 
   @BeforeEach
-  void prepare(TestCluster given) throws SQLException {
-    cluster = given;
+  void prepare(TestCluster testCluster) throws SQLException {
+    cluster = testCluster;
     cluster.createGroup("jobs", TestGroup.allActive());
     database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     try (Connection connection = database.getConnection();
@@ -74,31 +74,31 @@ final class BatonSchedulerTest {
 
   @AfterEach
   void stop() {
-    mayEnd.complete(true);
+    mayFinish.complete(true);
     schedulers.forEach(Scheduler::stop);
   }
 
-  private Scheduler node(String member, JdbcDataSource way) {
-    Agent agent = cluster.agent("jobs", member).closeTimeout(PATIENCE).start();
+  private Scheduler startNode(String member, JdbcDataSource dataSource) {
+    Agent agent = cluster.agent("jobs", member).closeTimeout(TIMEOUT).start();
     agents.add(agent);
-    Locks locks = counted(member, agent.locks());
+    Locks locks = instrument(member, agent.locks());
     cluster.awaitActive("jobs", member);
     var task =
         Tasks.oneTime("job")
             .onDeadExecution(
                 (execution, operations) -> {
-                  if (failuresToCome.getAndDecrement() > 0) {
+                  if (remainingFailures.getAndDecrement() > 0) {
                     throw new IllegalStateException("injected failure");
                   }
                   operations.reschedule(execution, Instant.now());
                 })
             .execute(
                 (instance, context) -> {
-                  begun.add(member);
-                  mayEnd.join();
+                  startedOn.add(member);
+                  mayFinish.join();
                 });
     Scheduler scheduler =
-        BatonScheduler.create(locks, way, task)
+        BatonScheduler.create(locks, dataSource, task)
             .tableName("jobs")
             .schedulerName(() -> member + "-with-a-name-that-is-longer-than-the-table-takes")
             .pollingInterval(Duration.ofHours(1))
@@ -109,113 +109,113 @@ final class BatonSchedulerTest {
     return scheduler;
   }
 
-  private JdbcDataSource anotherWay() {
-    JdbcDataSource way = new JdbcDataSource();
-    way.setURL(database.getURL());
-    return way;
+  private JdbcDataSource newDataSource() {
+    JdbcDataSource dataSource = new JdbcDataSource();
+    dataSource.setURL(database.getURL());
+    return dataSource;
   }
 
-  private String owner(Scheduler by) {
-    return by.getScheduledExecution(JOB).orElseThrow().getPickedBy();
+  private String owner(Scheduler observer) {
+    return observer.getScheduledExecution(JOB).orElseThrow().getPickedBy();
   }
 
   /**
    * Wraps the locks to count how often the member fails to acquire another node's lock, which means
    * that it found that node alive. Calls block if the test simulates unreachable coordinators.
    */
-  private Locks counted(String member, Locks locks) {
+  private Locks instrument(String member, Locks locks) {
     return (Locks)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Locks.class},
             (any, method, arguments) -> {
-              if (unanswered) {
-                waitsForAnAnswer.complete(true);
-                mayEnd.join();
+              if (blockLockCalls) {
+                lockCallBlocked.complete(true);
+                mayFinish.join();
               }
               Optional<HeldLock> result = locks.tryLock((String) arguments[0]);
               if (result.isEmpty() && !arguments[0].toString().startsWith(member)) {
-                refusals.incrementAndGet();
+                failedLockAttempts.incrementAndGet();
               }
               return result;
             });
   }
 
   @Test
-  void theJobOfADeadNodeGoesOnElsewhereThoughItsHandlerFailsOnce() {
-    failuresToCome.set(1);
-    JdbcDataSource ofA = anotherWay();
-    node("a", ofA);
-    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
-    Scheduler b = node("b", database);
-    await().atMost(PATIENCE).until(() -> refusals.get() > 1);
-    assertThat(begun).containsExactly("a");
+  void recoversTheJobOfADeadNodeEvenIfItsHandlerFailsOnce() {
+    remainingFailures.set(1);
+    JdbcDataSource dataSourceOfA = newDataSource();
+    startNode("a", dataSourceOfA);
+    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
+    Scheduler b = startNode("b", database);
+    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 1);
+    assertThat(startedOn).containsExactly("a");
 
-    ofA.setURL(GONE);
+    dataSourceOfA.setURL(UNAVAILABLE_DATABASE_URL);
     cluster.partition("a");
     cluster.advanceTime(Duration.ofSeconds(70));
 
-    await().atMost(PATIENCE).until(() -> begun.size() > 1);
-    assertThat(begun).containsExactly("a", "b");
+    await().atMost(TIMEOUT).until(() -> startedOn.size() > 1);
+    assertThat(startedOn).containsExactly("a", "b");
     assertThat(owner(b)).matches("b-.*@baton-.{16}");
   }
 
   @Test
   void aNodeWhoseAgentClosesKeepsItsJobUntilItIsDone() {
-    Scheduler a = node("a", database);
-    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+    Scheduler a = startNode("a", database);
+    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
 
     agents.get(0).close();
 
     assertThat(owner(a)).startsWith("a-").doesNotContain("@baton");
-    mayEnd.complete(true);
-    await().atMost(PATIENCE).until(() -> a.getScheduledExecution(JOB).isEmpty());
+    mayFinish.complete(true);
+    await().atMost(TIMEOUT).until(() -> a.getScheduledExecution(JOB).isEmpty());
   }
 
   @Test
-  void aNodeThatStopsLeavesItsJobToTheHeartbeats() {
-    Scheduler a = node("a", database);
-    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+  void aStoppingNodeFallsBackToHeartbeatsForItsRunningJob() {
+    Scheduler a = startNode("a", database);
+    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(a::stop);
 
-    await().atMost(PATIENCE).until(() -> !owner(a).contains("@baton"));
-    mayEnd.complete(true);
+    await().atMost(TIMEOUT).until(() -> !owner(a).contains("@baton"));
+    mayFinish.complete(true);
     stopped.join();
     assertThat(a.getScheduledExecution(JOB)).isEmpty();
   }
 
   @Test
-  void aNodeThatIsCutOffDisownsItsNameWhileItWaitsForCoordinators() {
-    Scheduler a = node("a", database);
-    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
-    unanswered = true;
-    await().atMost(PATIENCE).until(waitsForAnAnswer::isDone);
+  void aPartitionedNodeSwitchesToItsPlainNameWhileALockCallIsBlocked() {
+    Scheduler a = startNode("a", database);
+    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
+    blockLockCalls = true;
+    await().atMost(TIMEOUT).until(lockCallBlocked::isDone);
     assertThat(owner(a)).contains("@baton");
 
     cluster.partition("a");
     cluster.advanceTime(Duration.ofSeconds(55));
 
-    await().atMost(PATIENCE).until(() -> !owner(a).contains("@baton"));
+    await().atMost(TIMEOUT).until(() -> !owner(a).contains("@baton"));
     cluster.heal("a");
   }
 
   @Test
   void aNodeThatStopsWithoutItsDatabaseKeepsItsLockWhileItsJobRuns() {
-    JdbcDataSource ofA = anotherWay();
-    Scheduler a = node("a", ofA);
-    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
-    Scheduler b = node("b", database);
-    ofA.setURL(GONE);
+    JdbcDataSource dataSourceOfA = newDataSource();
+    Scheduler a = startNode("a", dataSourceOfA);
+    await().atMost(TIMEOUT).until(() -> !startedOn.isEmpty());
+    Scheduler b = startNode("b", database);
+    dataSourceOfA.setURL(UNAVAILABLE_DATABASE_URL);
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(a::stop);
-    refusals.set(0);
+    failedLockAttempts.set(0);
 
-    await().atMost(PATIENCE).until(() -> refusals.get() > 3);
-    ofA.setURL(database.getURL());
-    await().atMost(PATIENCE).until(() -> !owner(b).contains("@baton"));
-    assertThat(begun).containsExactly("a");
-    mayEnd.complete(true);
+    await().atMost(TIMEOUT).until(() -> failedLockAttempts.get() > 3);
+    dataSourceOfA.setURL(database.getURL());
+    await().atMost(TIMEOUT).until(() -> !owner(b).contains("@baton"));
+    assertThat(startedOn).containsExactly("a");
+    mayFinish.complete(true);
     stopped.join();
   }
 }

@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
 final class ActiveResolver extends NameResolver {
   private final String group;
   private final int slot;
-  private final Function<GroupListener, GroupWatch> opening;
-  private final SynchronizationContext order;
+  private final Function<GroupListener, GroupWatch> watchFactory;
+  private final SynchronizationContext syncContext;
   private @Nullable GroupWatch watch;
-  private @Nullable Listener2 told;
+  private @Nullable Listener2 resultListener;
   private GroupSnapshot latest;
 
   /**
    * Creates a resolver, which opens its watch when it is started.
-   * @param opening opens a watch of the group
-   * @param order the context in which gRPC's listener must be called
+   * @param watchFactory opens a watch of the group
+   * @param syncContext the context in which gRPC's listener must be called
    */
   ActiveResolver(
       String group,
       int slot,
-      Function<GroupListener, GroupWatch> opening,
-      SynchronizationContext order) {
+      Function<GroupListener, GroupWatch> watchFactory,
+      SynchronizationContext syncContext) {
     this.group = group;
     this.slot = slot;
-    this.opening = opening;
-    this.order = order;
+    this.watchFactory = watchFactory;
+    this.syncContext = syncContext;
     this.latest = GroupSnapshot.unknown(group);
   }
 
@@ -51,11 +51,11 @@ final class ActiveResolver extends NameResolver {
 
   @Override
   public void start(Listener2 listener) {
-    told = listener;
-    watch = opening.apply(snapshot -> order.execute(() -> tell(listener, snapshot)));
+    resultListener = listener;
+    watch = watchFactory.apply(snapshot -> syncContext.execute(() -> publish(listener, snapshot)));
   }
 
-  private void tell(Listener2 listener, GroupSnapshot snapshot) {
+  private void publish(Listener2 listener, GroupSnapshot snapshot) {
     latest = snapshot;
     Status unused = listener.onResult2(result(snapshot));
   }
@@ -65,9 +65,9 @@ final class ActiveResolver extends NameResolver {
    */
   @Override
   public void refresh() {
-    Listener2 listener = told;
+    Listener2 listener = resultListener;
     if (listener != null && latest.revision() > 0) {
-      order.execute(() -> tell(listener, latest));
+      syncContext.execute(() -> publish(listener, latest));
     }
   }
 
@@ -78,21 +78,21 @@ final class ActiveResolver extends NameResolver {
   private StatusOr<List<EquivalentAddressGroup>> addresses(GroupSnapshot snapshot) {
     Optional<ActiveMember> active = snapshot.ownerOf(slot);
     if (active.isEmpty()) {
-      return nobody("no member is active in group " + group);
+      return unavailable("no member is active in group " + group);
     }
     Optional<InetSocketAddress> address = active.get().socketAddress();
     if (address.isEmpty()) {
-      return nobody("the active member " + active.get().member() + " does not advertise an address with a port");
+      return unavailable("the active member " + active.get().member() + " does not advertise an address with a port");
     }
-    InetSocketAddress found =
+    InetSocketAddress resolved =
         new InetSocketAddress(address.get().getHostString(), address.get().getPort());
-    return found.isUnresolved()
-        ? nobody("cannot resolve host " + found.getHostString())
-        : StatusOr.fromValue(List.of(new EquivalentAddressGroup(found)));
+    return resolved.isUnresolved()
+        ? unavailable("cannot resolve host " + resolved.getHostString())
+        : StatusOr.fromValue(List.of(new EquivalentAddressGroup(resolved)));
   }
 
-  private static StatusOr<List<EquivalentAddressGroup>> nobody(String why) {
-    return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(why));
+  private static StatusOr<List<EquivalentAddressGroup>> unavailable(String description) {
+    return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(description));
   }
 
   @Override

@@ -28,8 +28,8 @@ final class EpochCheck implements ServerInterceptor {
     OptionalLong epoch;
     try {
       epoch = epochIn(headers);
-    } catch (IllegalArgumentException wrong) {
-      return refuse(call, Status.INVALID_ARGUMENT.withDescription(wrong.getMessage()));
+    } catch (IllegalArgumentException malformed) {
+      return refuse(call, Status.INVALID_ARGUMENT.withDescription(malformed.getMessage()));
     }
     if (epoch.isEmpty()) {
       return refuse(
@@ -40,7 +40,7 @@ final class EpochCheck implements ServerInterceptor {
     try {
       ServerCall.Listener<Q> handler =
           gate.run(epoch.getAsLong(), () -> next.startCall(call, headers));
-      return new Gated<>(handler, call, epoch.getAsLong());
+      return new GatedListener<>(handler, call, epoch.getAsLong());
     } catch (FencedException fenced) {
       return refuse(call, Status.FAILED_PRECONDITION.withDescription(fenced.getMessage()));
     } catch (RuntimeException e) {
@@ -64,20 +64,20 @@ final class EpochCheck implements ServerInterceptor {
     return OptionalLong.empty();
   }
 
-  private static <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Status why) {
-    call.close(why, new Metadata());
+  private static <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, Status status) {
+    call.close(status, new Metadata());
     return new ServerCall.Listener<>() {};
   }
 
   /**
    * Runs the service's callbacks for each message and for the half-close inside the gate. A unary method does its work in the half-close callback.
    */
-  private final class Gated<Q, A> extends SimpleForwardingServerCallListener<Q> {
+  private final class GatedListener<Q, A> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, A> call;
     private final long epoch;
     private boolean refused;
 
-    Gated(ServerCall.Listener<Q> delegate, ServerCall<Q, A> call, long epoch) {
+    GatedListener(ServerCall.Listener<Q> delegate, ServerCall<Q, A> call, long epoch) {
       super(delegate);
       this.call = call;
       this.epoch = epoch;
@@ -85,15 +85,15 @@ final class EpochCheck implements ServerInterceptor {
 
     @Override
     public void onMessage(Q message) {
-      inside(() -> super.onMessage(message));
+      runInGate(() -> super.onMessage(message));
     }
 
     @Override
     public void onHalfClose() {
-      inside(super::onHalfClose);
+      runInGate(super::onHalfClose);
     }
 
-    private void inside(Runnable work) {
+    private void runInGate(Runnable work) {
       if (refused) {
         return;
       }

@@ -48,7 +48,7 @@ public final class Epochs {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
           @Override
           public void start(Listener<A> listener, Metadata headers) {
-            epoch.get().ifPresent(now -> headers.put(HEADER, EpochHeader.of(resource, now)));
+            epoch.get().ifPresent(current -> headers.put(HEADER, EpochHeader.of(resource, current)));
             super.start(listener, headers);
           }
         };

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class ActiveResolverTest {
-  private final List<StatusOr<List<EquivalentAddressGroup>>> heard = new ArrayList<>();
+  private final List<StatusOr<List<EquivalentAddressGroup>>> results = new ArrayList<>();
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -55,14 +55,14 @@ class ActiveResolverTest {
             slot,
             listener -> {
               group.set(listener);
-              return new Watch();
+              return new StubWatch();
             },
             new SynchronizationContext((thread, e) -> {}));
     resolver.start(
         new NameResolver.Listener2() {
           @Override
           public void onResult(ResolutionResult result) {
-            heard.add(result.getAddressesOrError());
+            results.add(result.getAddressesOrError());
           }
 
           @Override
@@ -77,7 +77,7 @@ class ActiveResolverTest {
     closed.set(false);
   }
 
-  private void change(ActiveMember... actives) {
+  private void publishActives(ActiveMember... actives) {
     TreeMap<Integer, ActiveMember> bySlot = new TreeMap<>();
     for (ActiveMember active : actives) {
       bySlot.put(active.slot(), active);
@@ -90,24 +90,24 @@ class ActiveResolverTest {
     return new ActiveMember(slot, 7, "m", address, Map.of(), started);
   }
 
-  private StatusOr<List<EquivalentAddressGroup>> last() {
-    return heard.get(heard.size() - 1);
+  private StatusOr<List<EquivalentAddressGroup>> lastResult() {
+    return results.get(results.size() - 1);
   }
 
   @Test
-  void itLeadsToTheSlotsOwnerOnceThatHasStarted() {
+  void resolvesToTheSlotOwnerOnceItHasStarted() {
     start(3);
-    change(active(0, "10.0.0.1:80", true), active(3, "10.0.0.2:80", false));
-    assertThat(last().getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    publishActives(active(0, "10.0.0.1:80", true), active(3, "10.0.0.2:80", false));
+    assertThat(lastResult().getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
 
-    change(active(0, "10.0.0.1:80", true), active(3, "[fd00::2]:80", true));
-    assertThat(last().getValue().get(0).getAddresses())
+    publishActives(active(0, "10.0.0.1:80", true), active(3, "[fd00::2]:80", true));
+    assertThat(lastResult().getValue().get(0).getAddresses())
         .containsExactly(new InetSocketAddress("fd00::2", 80));
   }
 
   @Test
   @Timeout(30)
-  void aReleaseRefusesNewCallsKeepsRunningOnesAndAnAbortResumes() throws Exception {
+  void aReleaseRejectsOnlyNewCallsAndAnAbortedHandoverResumesThem() throws Exception {
     HealthStatusManager health = new HealthStatusManager();
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -123,11 +123,11 @@ class ActiveResolverTest {
       HealthGrpc.HealthBlockingStub stub = HealthGrpc.newBlockingStub(channel);
       HealthCheckRequest request = HealthCheckRequest.getDefaultInstance();
       assertThat(channel.getState(true)).isNotNull();
-      change(holder);
+      publishActives(holder);
       Iterator<HealthCheckResponse> running = stub.watch(request);
       assertThat(running.next().getStatus()).isEqualTo(ServingStatus.SERVING);
 
-      change();
+      publishActives();
       CountDownLatch routedAway = new CountDownLatch(1);
       channel.notifyWhenStateChanged(ConnectivityState.READY, routedAway::countDown);
       routedAway.await();
@@ -136,7 +136,7 @@ class ActiveResolverTest {
       health.setStatus("", ServingStatus.NOT_SERVING);
       assertThat(running.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
 
-      change(holder);
+      publishActives(holder);
       assertThat(stub.withWaitForReady().check(request).getStatus())
           .isEqualTo(ServingStatus.NOT_SERVING);
     } finally {
@@ -147,16 +147,16 @@ class ActiveResolverTest {
   }
 
   @Test
-  void whoAdvertisesNoAddressIsNamed() {
+  void reportsAnActiveMemberWithoutAnAddress() {
     start(0);
-    change(active(0, "", true));
-    assertThat(last().getStatus().getDescription())
+    publishActives(active(0, "", true));
+    assertThat(lastResult().getStatus().getDescription())
         .contains("active member m ")
         .contains("does not advertise an address");
   }
 
   @Test
-  void grpcFindsIt() {
+  void registersTheProviderAndRejectsATargetWithoutAGroup() {
     assertThat(NameResolverRegistry.getDefaultRegistry().getProviderForScheme("baton"))
         .isInstanceOf(BatonNameResolverProvider.class);
     assertThatThrownBy(
@@ -190,7 +190,7 @@ class ActiveResolverTest {
           0,
           listener -> {
             group.set(listener);
-            return new Watch();
+            return new StubWatch();
           },
           args.getSynchronizationContext());
     }
@@ -211,7 +211,7 @@ class ActiveResolverTest {
     }
   }
 
-  private final class Watch implements GroupWatch {
+  private final class StubWatch implements GroupWatch {
     @Override
     public GroupSnapshot latest() {
       return GroupSnapshot.unknown("orders");

@@ -54,7 +54,7 @@ final class EpochsTest {
     server.shutdownNow();
   }
 
-  private Status.Code under(long number) {
+  private Status.Code callWithEpoch(long number) {
     epoch.set(number == 0 ? OptionalLong.empty() : OptionalLong.of(number));
     try {
       var unused =
@@ -67,14 +67,14 @@ final class EpochsTest {
 
   @Test
   void onlyTheNewestEpochIsServed() {
-    assertThat(under(7)).isEqualTo(Status.Code.OK);
-    assertThat(under(9)).isEqualTo(Status.Code.OK);
-    assertThat(under(7)).isEqualTo(Status.Code.FAILED_PRECONDITION);
-    assertThat(under(9)).isEqualTo(Status.Code.OK);
+    assertThat(callWithEpoch(7)).isEqualTo(Status.Code.OK);
+    assertThat(callWithEpoch(9)).isEqualTo(Status.Code.OK);
+    assertThat(callWithEpoch(7)).isEqualTo(Status.Code.FAILED_PRECONDITION);
+    assertThat(callWithEpoch(9)).isEqualTo(Status.Code.OK);
   }
 
   @Test
-  void whoNamesNoEpochIsRefused() {
-    assertThat(under(0)).isEqualTo(Status.Code.INVALID_ARGUMENT);
+  void rejectsACallWithoutAnEpoch() {
+    assertThat(callWithEpoch(0)).isEqualTo(Status.Code.INVALID_ARGUMENT);
   }
 }

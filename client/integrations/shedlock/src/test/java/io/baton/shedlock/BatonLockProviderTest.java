@@ -39,8 +39,8 @@ final class BatonLockProviderTest {
     cluster.awaitActive("jobs", "b");
   }
 
-  private static Optional<SimpleLock> lock(LockProvider by, Duration atMost, Duration atLeast) {
-    return by.lock(new LockConfiguration(Instant.now(), "Scheduler_report", atMost, atLeast));
+  private static Optional<SimpleLock> lock(LockProvider provider, Duration atMost, Duration atLeast) {
+    return provider.lock(new LockConfiguration(Instant.now(), "Scheduler_report", atMost, atLeast));
   }
 
   private void awaitFree() {
@@ -52,7 +52,7 @@ final class BatonLockProviderTest {
   }
 
   @Test
-  void theLockOfADeadInstanceIsFreeLongBeforeItsLongestTime(TestCluster cluster) {
+  void theLockOfADeadInstanceIsReleasedLongBeforeLockAtMostFor(TestCluster cluster) {
     SimpleLock lost = lock(a, DAY, Duration.ZERO).orElseThrow();
     assertThat(lock(b, DAY, Duration.ZERO)).isEmpty();
 
@@ -63,7 +63,7 @@ final class BatonLockProviderTest {
   }
 
   @Test
-  void theCurrentLockIsForgottenWhicheverThreadReleasesIt() {
+  void theCurrentLockIsClearedEvenIfAnotherThreadReleasesIt() {
     SimpleLock taken = lock(a, DAY, Duration.ZERO).orElseThrow();
     HeldLock current = BatonLockProvider.currentLock().orElseThrow();
     assertThat(current.isHeld()).isTrue();
@@ -75,7 +75,7 @@ final class BatonLockProviderTest {
   }
 
   @Test
-  void aShortTaskDoesNotRunAgainWithinItsShortestTime(TestCluster cluster) {
+  void aShortTaskDoesNotRunAgainWithinLockAtLeastFor(TestCluster cluster) {
     lock(a, DAY, Duration.ofMinutes(2)).orElseThrow().unlock();
     assertThat(lock(b, DAY, Duration.ZERO)).isEmpty();
 
@@ -85,7 +85,7 @@ final class BatonLockProviderTest {
   }
 
   @Test
-  void anExtensionCountsFromNow(TestCluster cluster) {
+  void anExtensionKeepsTheLockBeyondItsOriginalExpiry(TestCluster cluster) {
     SimpleLock first = lock(a, Duration.ofMinutes(2), Duration.ZERO).orElseThrow();
     SimpleLock longer = first.extend(DAY, Duration.ZERO).orElseThrow();
 
@@ -97,12 +97,12 @@ final class BatonLockProviderTest {
   }
 
   @Test
-  void anExtensionThatFailsFreesNothingUnderTheTask(TestCluster cluster) {
+  void aFailedExtensionDoesNotReleaseTheLockOfARunningTask(TestCluster cluster) {
     Locks locks = cluster.agent("jobs", "c").start().locks();
     cluster.awaitActive("jobs", "c");
     HeldLock held = locks.tryLock("Scheduler_report").orElseThrow();
     SimpleLock task =
-        lock(new BatonLockProvider(giving(doubted(held))), DAY, Duration.ZERO).orElseThrow();
+        lock(new BatonLockProvider(locksReturning(withFailingExtend(held))), DAY, Duration.ZERO).orElseThrow();
 
     assertThat(task.extend(DAY, Duration.ZERO)).isEmpty();
 
@@ -114,14 +114,14 @@ final class BatonLockProviderTest {
    * Wraps a lock so that it cannot be extended, as happens when the agent's deadline has passed but
    * the cluster still considers the lock held.
    */
-  private static HeldLock doubted(HeldLock held) {
+  private static HeldLock withFailingExtend(HeldLock held) {
     return stub(
         HeldLock.class,
         (any, method, arguments) ->
             method.getName().equals("extend") ? false : method.invoke(held, arguments));
   }
 
-  private static Locks giving(HeldLock held) {
+  private static Locks locksReturning(HeldLock held) {
     return stub(Locks.class, (any, method, arguments) -> Optional.of(held));
   }
 

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies a failed gRPC call: what went wrong, whether a retry is safe, and which error to show to the user. This record does no I/O.
- * @param by the endpoint that was called
+ * @param endpoint the endpoint that was called
  * @param status the gRPC status code
  * @param detail the coordinator's error detail, or the default instance if it sent none
  * @param text a one-line description of the gRPC status
- * @param handedOver whether the request was passed to a connection, so that a server may have received it
+ * @param sent whether the request was passed to a connection, so that a server may have received it
  */
 public record CallFailure(
-    Endpoint by, Status.Code status, ErrorDetail detail, String text, boolean handedOver) {
+    Endpoint endpoint, Status.Code status, ErrorDetail detail, String text, boolean sent) {
   private static final Metadata.Key<byte[]> TRAILER =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-  private static final Map<String, String> OPTIONS =
+  private static final Map<String, String> FLAG_BY_FIELD =
       Map.of(
           "spec.ttl_millis",
           "--ttl (in ms)",
@@ -48,14 +48,14 @@ public record CallFailure(
           "grant.name",
           "NAME");
 
-  public static CallFailure of(Endpoint by, StatusRuntimeException failure, boolean handedOver) {
-    return of(by, failure.getStatus(), failure.getTrailers(), handedOver);
+  public static CallFailure of(Endpoint endpoint, StatusRuntimeException failure, boolean sent) {
+    return of(endpoint, failure.getStatus(), failure.getTrailers(), sent);
   }
 
   static CallFailure of(
-      Endpoint by, Status status, @Nullable Metadata trailers, boolean handedOver) {
+      Endpoint endpoint, Status status, @Nullable Metadata trailers, boolean sent) {
     byte[] bytes = trailers == null ? null : trailers.get(TRAILER);
-    return new CallFailure(by, status.getCode(), parse(bytes), text(status), handedOver);
+    return new CallFailure(endpoint, status.getCode(), parse(bytes), text(status), sent);
   }
 
   /**
@@ -70,7 +70,7 @@ public record CallFailure(
   private static ErrorDetail parse(byte @Nullable [] bytes) {
     try {
       return bytes == null ? ErrorDetail.getDefaultInstance() : ErrorDetail.parseFrom(bytes);
-    } catch (InvalidProtocolBufferException foreign) {
+    } catch (InvalidProtocolBufferException malformed) {
       return ErrorDetail.getDefaultInstance();
     }
   }
@@ -99,33 +99,33 @@ public record CallFailure(
   /**
    * Returns whether the error came from a Baton coordinator, and not from the transport or another server.
    */
-  public boolean fromCoordinator() {
+  public boolean isFromCoordinator() {
     return detail.getCode() != ErrorCode.ERROR_CODE_UNSPECIFIED;
   }
 
-  public boolean notLeader() {
+  public boolean isNotLeader() {
     return detail.getCode() == ErrorCode.ERROR_CODE_NOT_LEADER;
   }
 
   /**
    * Returns whether the request was certainly not executed, and may succeed later or on another coordinator.
    */
-  boolean notTried() {
-    return notLeader()
+  boolean wasNotExecuted() {
+    return isNotLeader()
         || detail.getCode() == ErrorCode.ERROR_CODE_OVERLOADED
-        || (withoutAnswer() && !handedOver);
+        || (hasNoResponse() && !sent);
   }
 
   /**
    * Returns whether the request may have been executed, or may still be.
    */
-  boolean outcomeUnknown() {
+  boolean isOutcomeUnknown() {
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN
-        || (withoutAnswer() && handedOver);
+        || (hasNoResponse() && sent);
   }
 
-  private boolean withoutAnswer() {
-    return !fromCoordinator()
+  private boolean hasNoResponse() {
+    return !isFromCoordinator()
         && (status == Status.Code.UNAVAILABLE
             || status == Status.Code.UNKNOWN
             || status == Status.Code.DEADLINE_EXCEEDED
@@ -135,8 +135,8 @@ public record CallFailure(
   /**
    * Returns whether the request was sent, but timed out without a response.
    */
-  boolean silent() {
-    return !fromCoordinator() && handedOver && status == Status.Code.DEADLINE_EXCEEDED;
+  boolean timedOutAfterSend() {
+    return !isFromCoordinator() && sent && status == Status.Code.DEADLINE_EXCEEDED;
   }
 
   /**
@@ -144,22 +144,22 @@ public record CallFailure(
    */
   CommandFailure toFailure() {
     return switch (detail.getCode()) {
-      case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, inField(), refusal());
+      case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, messageWithField(), refusal());
       case ERROR_CODE_NOT_FOUND ->
-          new CommandFailure(ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listing());
+          new CommandFailure(ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listCommands());
       case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_PRECONDITION ->
           new CommandFailure(
               ExitCode.PRECONDITION, message() + "; for details, run: baton status", refusal());
       case ERROR_CODE_CONFLICT ->
-          new CommandFailure(ExitCode.PRECONDITION, message() + afterConflict(), refusal());
+          new CommandFailure(ExitCode.PRECONDITION, message() + conflictAdvice(), refusal());
       case ERROR_CODE_WRONG_CLUSTER ->
           new CommandFailure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
       case ERROR_CODE_OVERLOADED ->
           new CommandFailure(
-              ExitCode.FAILED, by + " is overloaded and did not execute the request; retry later");
+              ExitCode.FAILED, endpoint + " is overloaded and did not execute the request; retry later");
       case ERROR_CODE_NOT_LEADER ->
           new CommandFailure(
-              ExitCode.NO_LEADER, by + " has no known leader; for details, run: baton status --local");
+              ExitCode.NO_LEADER, endpoint + " has no known leader; for details, run: baton status --local");
       case ERROR_CODE_OUTCOME_UNKNOWN -> unknownOutcome();
       case ERROR_CODE_COMPACTED ->
           new CommandFailure(
@@ -171,35 +171,35 @@ public record CallFailure(
       case ERROR_CODE_READ_ONLY ->
           new CommandFailure(
               ExitCode.FAILED,
-              "the cluster is read-only because a disk is nearly full (" + by + "); free up disk space");
-      case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, inField());
+              "the cluster is read-only because a disk is nearly full (" + endpoint + "); free up disk space");
+      case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, messageWithField());
       case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
-          withoutDetail();
+          failureFromStatus();
     };
   }
 
-  private CommandFailure withoutDetail() {
+  private CommandFailure failureFromStatus() {
     return switch (status) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, UNKNOWN, CANCELLED -> unknownOutcome();
       case PERMISSION_DENIED ->
-          new CommandFailure(ExitCode.PERMISSION, "permission denied by " + by + ": " + message());
+          new CommandFailure(ExitCode.PERMISSION, "permission denied by " + endpoint + ": " + message());
       case UNAUTHENTICATED ->
-          new CommandFailure(ExitCode.PERMISSION, "authentication failed at " + by + ": " + message());
+          new CommandFailure(ExitCode.PERMISSION, "authentication failed at " + endpoint + ": " + message());
       case UNIMPLEMENTED ->
           CommandFailure.ofUnknownRequest(
-              by + " does not support this request; check that it is a coordinator of the same version as this client");
+              endpoint + " does not support this request; check that it is a coordinator of the same version as this client");
       case INVALID_ARGUMENT -> new CommandFailure(ExitCode.USAGE, message());
       case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
       case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
           new CommandFailure(ExitCode.PRECONDITION, message());
-      default -> new CommandFailure(ExitCode.FAILED, by + ": " + message() + " (" + status + ")");
+      default -> new CommandFailure(ExitCode.FAILED, endpoint + ": " + message() + " (" + status + ")");
     };
   }
 
   /**
    * Returns the subcommands that list the kind of object that was not found. Only coordinators are identified by a field named {@code id}.
    */
-  private String listing() {
+  private String listCommands() {
     if (detail.getField().equals("revoke")) {
       return "baton access list";
     }
@@ -211,7 +211,7 @@ public record CallFailure(
   /**
    * Returns advice for a revision conflict. The messages of other conflicts already include advice.
    */
-  private String afterConflict() {
+  private String conflictAdvice() {
     return detail.getField().equals("if_revision")
         ? "; read the group again (baton group describe) and retry with its current revision"
         : "";
@@ -223,13 +223,13 @@ public record CallFailure(
   CommandFailure unknownOutcome() {
     return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
-        "the request may have been executed (" + by + ": " + doubt() + "); before retrying, check: baton status, baton history");
+        "the request may have been executed (" + endpoint + ": " + unknownOutcomeReason() + "); before retrying, check: baton status, baton history");
   }
 
   /**
    * Returns why the outcome is unknown. The coordinator's own message is omitted, because its advice to retry with the same request id is meant for programs.
    */
-  private String doubt() {
+  private String unknownOutcomeReason() {
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN ? "outcome unknown" : message();
   }
 
@@ -237,9 +237,9 @@ public record CallFailure(
     return new CommandFailure.Refusal(detail.getField(), message());
   }
 
-  private String inField() {
+  private String messageWithField() {
     String field = detail.getField();
-    return field.isEmpty() ? message() : OPTIONS.getOrDefault(field, field) + ": " + message();
+    return field.isEmpty() ? message() : FLAG_BY_FIELD.getOrDefault(field, field) + ": " + message();
   }
 
   /**

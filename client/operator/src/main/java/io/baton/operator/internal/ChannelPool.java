@@ -15,7 +15,7 @@ public final class ChannelPool implements AutoCloseable {
   /**
    * The maximum response size. A status response can list a thousand members with 4 KB of metadata each.
    */
-  private static final int MAX_REPLY_BYTES = 64 << 20;
+  private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
   private final Map<Endpoint, ManagedChannel> channels = new HashMap<>();
   private final Credentials credentials;
@@ -30,7 +30,7 @@ public final class ChannelPool implements AutoCloseable {
   /**
    * Returns the channel to an endpoint without blocking. It resets the connect backoff, so that a connection that just failed is retried immediately.
    */
-  public synchronized ManagedChannel to(Endpoint endpoint) {
+  public synchronized ManagedChannel channelTo(Endpoint endpoint) {
     if (closed) {
       throw new CommandFailure(ExitCode.INTERRUPTED, "the client is closed");
     }
@@ -43,7 +43,7 @@ public final class ChannelPool implements AutoCloseable {
     return dialer.open(
         NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
             .proxyDetector(target -> null)
-            .maxInboundMessageSize(MAX_REPLY_BYTES));
+            .maxInboundMessageSize(MAX_RESPONSE_BYTES));
   }
 
   @Override

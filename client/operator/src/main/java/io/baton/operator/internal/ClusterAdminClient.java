@@ -64,14 +64,14 @@ final class ClusterAdminClient implements ClusterAdmin {
   public AddCoordinatorResponse addCoordinator(AddCoordinatorRequest request) {
     AddCoordinatorRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return clients.get().once(stub -> stub.addCoordinator(complete.build()));
+    return clients.get().sendWithoutRetry(stub -> stub.addCoordinator(complete.build()));
   }
 
   @Override
   public RemoveCoordinatorResponse removeCoordinator(RemoveCoordinatorRequest request) {
     RemoveCoordinatorRequest.Builder complete =
         request.toBuilder().setActor(withActorName.apply(request.getActor()));
-    return clients.get().once(stub -> stub.removeCoordinator(complete.build()));
+    return clients.get().sendWithoutRetry(stub -> stub.removeCoordinator(complete.build()));
   }
 
   @Override
@@ -81,7 +81,7 @@ final class ClusterAdminClient implements ClusterAdmin {
         request.getValidateOnly()
             ? request
             : request.toBuilder().setActor(withActorName.apply(request.getActor())).build();
-    return clients.get().once(stub -> stub.raiseLevel(complete));
+    return clients.get().sendWithoutRetry(stub -> stub.raiseLevel(complete));
   }
 
   @Override

@@ -37,16 +37,16 @@ public final class ClusterClient implements AutoCloseable {
    * The time limit for one attempt. A frozen coordinator still accepts connections, so the client
    * must move on to another one.
    */
-  private static final Duration ATTEMPT = Duration.ofMillis(1_500);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(1_500);
 
-  private static final Duration HELLO = CoordinatorProbe.PATIENCE;
-  private static final long PAUSE_MILLIS = 100;
+  private static final Duration PROBE_TIMEOUT = CoordinatorProbe.TIMEOUT;
+  private static final long BACKOFF_MILLIS = 100;
 
   /**
    * The minimum time that an attempt needs. A shorter attempt would probably time out, and turn an
    * earlier definite rejection into an unknown outcome.
    */
-  private static final Duration LEAST_ATTEMPT = Duration.ofMillis(200);
+  private static final Duration MIN_ATTEMPT_TIME = Duration.ofMillis(200);
 
   /** Determines where a request is sent, and whether it can be retried. */
   private enum Kind {
@@ -64,12 +64,12 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private final ChannelPool channels;
-  private final CoordinatorSelector route;
+  private final CoordinatorSelector selector;
   private final Duration timeout;
   private final Consumer<String> notices;
   private final String client = UUID.randomUUID().toString();
   private long sequence;
-  private @Nullable Deadline end;
+  private @Nullable Deadline overallDeadline;
 
   /** The last attempt of the current request whose outcome is unknown, or null if there is none. */
   private @Nullable CallFailure inDoubt;
@@ -101,7 +101,7 @@ public final class ClusterClient implements AutoCloseable {
   ClusterClient(
       List<Endpoint> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
     this.channels = channels;
-    this.route = new CoordinatorSelector(endpoints);
+    this.selector = new CoordinatorSelector(endpoints);
     this.timeout = timeout;
     this.notices = notices;
   }
@@ -118,19 +118,19 @@ public final class ClusterClient implements AutoCloseable {
    * Sets one deadline for all further requests. A request that starts near or after the deadline
    * still gets one second.
    */
-  public void endBy(Deadline all) {
-    end = all;
+  public void setOverallDeadline(Deadline all) {
+    overallDeadline = all;
   }
 
   private Deadline deadline() {
-    Duration left = end == null ? timeout : end.left();
-    Duration allowed = left.compareTo(HELLO) < 0 ? HELLO : left;
+    Duration left = overallDeadline == null ? timeout : overallDeadline.left();
+    Duration allowed = left.compareTo(PROBE_TIMEOUT) < 0 ? PROBE_TIMEOUT : left;
     return Deadline.in(allowed.compareTo(timeout) < 0 ? allowed : timeout);
   }
 
   /** Performs a read, which is linearizable unless {@code local} is true. */
   public <T> T read(boolean local, Function<AdminServiceBlockingStub, T> request) {
-    return ask(local ? Kind.LOCAL_READ : Kind.READ, request);
+    return execute(local ? Kind.LOCAL_READ : Kind.READ, request);
   }
 
   /**
@@ -145,7 +145,7 @@ public final class ClusterClient implements AutoCloseable {
   <T> T commands(int count, BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId.Builder id = nextId().toBuilder();
     sequence += count - 1;
-    return ask(
+    return execute(
         Kind.COMMAND,
         stub -> {
           try {
@@ -166,9 +166,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Sends a validate-only command. It changes nothing, so it is retried like a read. */
-  public <T> T trial(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
+  public <T> T dryRun(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId id = nextId();
-    return ask(Kind.READ, stub -> request.apply(stub, id));
+    return execute(Kind.READ, stub -> request.apply(stub, id));
   }
 
   private RequestId nextId() {
@@ -183,30 +183,30 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Sends a command that has no request id. It is not retried once it may have been executed. */
-  public <T> T once(Function<AdminServiceBlockingStub, T> request) {
+  public <T> T sendWithoutRetry(Function<AdminServiceBlockingStub, T> request) {
     hello();
-    return ask(Kind.ONCE, request);
+    return execute(Kind.ONCE, request);
   }
 
   /** Returns the Hello response of the first coordinator that responds. */
   public HelloResponse hello() {
-    return ask(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
+    return execute(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
   }
 
   /**
    * Returns those of the given addresses at which a coordinator responds. This blocks for little
    * more than one second at most.
    */
-  public List<String> answering(Collection<String> addresses) {
-    return List.copyOf(greetings(addresses).keySet());
+  public List<String> reachableAddresses(Collection<String> addresses) {
+    return List.copyOf(probe(addresses).keySet());
   }
 
   /**
    * Returns the Hello responses of the coordinators that respond at the given addresses, by
    * address.
    */
-  public SortedMap<String, HelloResponse> greetings(Collection<String> addresses) {
-    return new CoordinatorProbe(channels).at(addresses);
+  public SortedMap<String, HelloResponse> probe(Collection<String> addresses) {
+    return new CoordinatorProbe(channels).probe(addresses);
   }
 
   /**
@@ -214,7 +214,7 @@ public final class ClusterClient implements AutoCloseable {
    * respond within one second.
    */
   public long revisionAt(String address) {
-    return new CoordinatorProbe(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
+    return new CoordinatorProbe(channels).probe(address).map(HelloResponse::getRevision).orElse(-1L);
   }
 
   /**
@@ -222,13 +222,13 @@ public final class ClusterClient implements AutoCloseable {
    * exists or no leader responds. This blocks for up to one second for each unresponsive
    * coordinator.
    */
-  public boolean lacksGroup(String name) {
+  public boolean isGroupMissing(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
-    for (Endpoint endpoint : route.known()) {
+    for (Endpoint endpoint : selector.known()) {
       try {
         var unused =
-            AdminServiceGrpc.newBlockingStub(channels.to(endpoint))
-                .withDeadlineAfter(HELLO.toMillis(), TimeUnit.MILLISECONDS)
+            AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .getGroup(request);
         return false;
       } catch (StatusRuntimeException failure) {
@@ -243,12 +243,12 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns a new stream of the cluster's events. */
   public EventStream events() {
-    return new EventStream(route, channels, this::hello, this::oldestRevision, notices, timeout);
+    return new EventStream(selector, channels, this::hello, this::oldestRevision, notices, timeout);
   }
 
   /** Returns a new stream of a group's view and its changes. */
-  public GroupViewStream picture() {
-    return new GroupViewStream(route, channels, notices, timeout);
+  public GroupViewStream groupView() {
+    return new GroupViewStream(selector, channels, notices, timeout);
   }
 
   private long oldestRevision() {
@@ -256,51 +256,51 @@ public final class ClusterClient implements AutoCloseable {
     return read(true, stub -> stub.listEvents(request)).getCompactedRevision() + 1;
   }
 
-  private <T> T ask(Kind kind, Function<AdminServiceBlockingStub, T> request) {
+  private <T> T execute(Kind kind, Function<AdminServiceBlockingStub, T> request) {
     Deadline deadline = deadline();
     CallFailure last;
-    CallFailure lastWord = null;
+    CallFailure lastRejection = null;
     inDoubt = null;
     do {
-      Endpoint endpoint = kind == Kind.LOCAL_READ ? route.any() : route.leaderOrAny();
-      DeliveryTracker handedOver = new DeliveryTracker();
+      Endpoint endpoint = kind == Kind.LOCAL_READ ? selector.any() : selector.leaderOrAny();
+      DeliveryTracker delivery = new DeliveryTracker();
       try {
-        T answer = request.apply(stub(endpoint, kind, deadline).withInterceptors(handedOver));
-        route.answered();
-        return answer;
+        T response = request.apply(stub(endpoint, kind, deadline).withInterceptors(delivery));
+        selector.onSuccess();
+        return response;
       } catch (StatusRuntimeException failure) {
-        last = CallFailure.of(endpoint, failure, handedOver.happened());
+        last = CallFailure.of(endpoint, failure, delivery.wasSent());
       }
-      if (!mayRepeat(kind, last)) {
+      if (!canRetry(kind, last)) {
         throw last.toFailure();
       }
-      lastWord = last.fromCoordinator() ? last : lastWord;
-      inDoubt = last.outcomeUnknown() ? last : inDoubt;
+      lastRejection = last.isFromCoordinator() ? last : lastRejection;
+      inDoubt = last.isOutcomeUnknown() ? last : inDoubt;
       reroute(last);
-    } while (pause(deadline));
+    } while (backOff(deadline));
     if (kind == Kind.COMMAND && inDoubt != null) {
       throw inDoubt.unknownOutcome();
     }
-    throw outOfTime(last, lastWord);
+    throw timeoutFailure(last, lastRejection);
   }
 
   private AdminServiceBlockingStub stub(Endpoint endpoint, Kind kind, Deadline deadline) {
-    Duration limit = kind == Kind.ONCE ? deadline.left() : deadline.leftAtMost(ATTEMPT);
-    return AdminServiceGrpc.newBlockingStub(channels.to(endpoint))
+    Duration limit = kind == Kind.ONCE ? deadline.left() : deadline.leftAtMost(ATTEMPT_TIMEOUT);
+    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
   }
 
-  private static boolean mayRepeat(Kind kind, CallFailure failure) {
-    return failure.notTried() || (kind != Kind.ONCE && failure.outcomeUnknown());
+  private static boolean canRetry(Kind kind, CallFailure failure) {
+    return failure.wasNotExecuted() || (kind != Kind.ONCE && failure.isOutcomeUnknown());
   }
 
   private void reroute(CallFailure failure) {
-    if (failure.notLeader()) {
-      route.told(failure.by(), failure.detail().getLeader());
-    } else if (failure.fromCoordinator()) {
-      route.stay();
+    if (failure.isNotLeader()) {
+      selector.onNotLeader(failure.endpoint(), failure.detail().getLeader());
+    } else if (failure.isFromCoordinator()) {
+      selector.onTemporaryError();
     } else {
-      route.unreachable(failure.by());
+      selector.onUnreachable(failure.endpoint());
     }
   }
 
@@ -308,13 +308,13 @@ public final class ClusterClient implements AutoCloseable {
    * Backs off if every coordinator has been tried. Returns false if there is no time left for
    * another attempt.
    */
-  private boolean pause(Deadline deadline) {
+  private boolean backOff(Deadline deadline) {
     if (!allowsAttempt(deadline)) {
       return false;
     }
-    if (route.exhausted()) {
+    if (selector.isExhausted()) {
       try {
-        Thread.sleep(deadline.leftAtMost(Duration.ofMillis(PAUSE_MILLIS)).toMillis());
+        Thread.sleep(deadline.leftAtMost(Duration.ofMillis(BACKOFF_MILLIS)).toMillis());
       } catch (InterruptedException interrupted) {
         throw interrupted();
       }
@@ -323,24 +323,24 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private static boolean allowsAttempt(Deadline deadline) {
-    return deadline.left().compareTo(LEAST_ATTEMPT) >= 0;
+    return deadline.left().compareTo(MIN_ATTEMPT_TIME) >= 0;
   }
 
-  private CommandFailure outOfTime(CallFailure last, @Nullable CallFailure lastWord) {
-    if (lastWord != null && lastWord.notTried() && !lastWord.notLeader()) {
-      return lastWord.toFailure();
+  private CommandFailure timeoutFailure(CallFailure last, @Nullable CallFailure lastRejection) {
+    if (lastRejection != null && lastRejection.wasNotExecuted() && !lastRejection.isNotLeader()) {
+      return lastRejection.toFailure();
     }
-    List<String> there =
-        lastWord != null
+    List<String> reachable =
+        lastRejection != null
             ? List.of()
-            : answering(route.known().stream().map(Endpoint::toString).toList());
-    if (lastWord == null && there.isEmpty()) {
+            : reachableAddresses(selector.known().stream().map(Endpoint::toString).toList());
+    if (lastRejection == null && reachable.isEmpty()) {
       return unreachable(last);
     }
-    if (last.silent() && there.contains(last.by().toString())) {
+    if (last.timedOutAfterSend() && reachable.contains(last.endpoint().toString())) {
       return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
-          last.by()
+          last.endpoint()
               + " is reachable, but the request timed out; allow more time, for example with"
               + " --timeout 1m");
     }
@@ -351,7 +351,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private CommandFailure unreachable(CallFailure last) {
-    String all = route.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
+    String all = selector.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
         "no coordinator is reachable at "

@@ -41,16 +41,16 @@ import java.util.function.ToLongFunction;
  */
 public final class ClusterOperator implements Operator {
   private final Supplier<ClusterClient> clients;
-  private final String name;
+  private final String actorName;
 
-  private ClusterOperator(Supplier<ClusterClient> clients, String name) {
+  private ClusterOperator(Supplier<ClusterClient> clients, String actorName) {
     this.clients = clients;
-    this.name = name;
+    this.actorName = actorName;
   }
 
   /** Returns an operator that uses the given client. Only the client's thread may call it. */
-  public static Operator over(ClusterClient cluster, String name) {
-    return new ClusterOperator(() -> cluster, name);
+  public static Operator over(ClusterClient cluster, String actorName) {
+    return new ClusterOperator(() -> cluster, actorName);
   }
 
   /**
@@ -62,21 +62,21 @@ public final class ClusterOperator implements Operator {
       Credentials credentials,
       Duration timeout,
       Consumer<String> notices,
-      String name) {
+      String actorName) {
     ChannelPool channels = new ChannelPool(credentials);
-    ThreadLocal<ClusterClient> own =
+    ThreadLocal<ClusterClient> perThread =
         ThreadLocal.withInitial(() -> new ClusterClient(endpoints, channels, timeout, notices));
-    return new ClusterOperator(own::get, name);
+    return new ClusterOperator(perThread::get, actorName);
   }
 
   @Override
   public GroupAdmin groups() {
-    return new GroupAdminClient(clients, this::signed);
+    return new GroupAdminClient(clients, this::withActor);
   }
 
   @Override
   public FailoverAdmin failovers() {
-    return new FailoverAdminClient(clients, this::signed);
+    return new FailoverAdminClient(clients, this::withActor);
   }
 
   @Override
@@ -86,12 +86,12 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public ClusterAdmin cluster() {
-    return new ClusterAdminClient(clients, this::signed);
+    return new ClusterAdminClient(clients, this::withActor);
   }
 
   @Override
   public AccessAdmin access() {
-    return new AccessAdminClient(clients, this::signed);
+    return new AccessAdminClient(clients, this::withActor);
   }
 
   @Override
@@ -110,30 +110,30 @@ public final class ClusterOperator implements Operator {
   }
 
   @Override
-  public Switchover switchover(SwitchoverRequest order) {
+  public Switchover switchover(SwitchoverRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    SwitchoverRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
+    SwitchoverRequest withActor = request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
-        order.getForce() ? control().forcePending(signed) : Optional.empty();
-    return new RunningSwitchover(clients, order, sent, forced.orElseGet(() -> send(signed)));
+        request.getForce() ? control().forcePending(withActor) : Optional.empty();
+    return new RunningSwitchover(clients, request, sent, forced.orElseGet(() -> send(withActor)));
   }
 
-  private SwitchoverResponse send(SwitchoverRequest order) {
+  private SwitchoverResponse send(SwitchoverRequest request) {
     return clients
         .get()
-        .command((stub, id) -> stub.switchover(order.toBuilder().setId(id).build()));
+        .command((stub, id) -> stub.switchover(request.toBuilder().setId(id).build()));
   }
 
   @Override
   public ForceHandoverResponse forceHandovers(ForceHandoverRequest request) {
     control().requireSupport("force");
-    return control().force(request.getSelector(), signed(request.getActor()));
+    return control().force(request.getSelector(), withActor(request.getActor()));
   }
 
   @Override
   public AbortHandoverResponse abortHandovers(AbortHandoverRequest request) {
     control().requireSupport("abort");
-    return control().abort(request.getSelector(), signed(request.getActor()));
+    return control().abort(request.getSelector(), withActor(request.getActor()));
   }
 
   private HandoverControl control() {
@@ -141,35 +141,35 @@ public final class ClusterOperator implements Operator {
   }
 
   @Override
-  public Drain drain(DrainRequest order) {
-    return startDrain(order);
+  public Drain drain(DrainRequest request) {
+    return startDrain(request);
   }
 
   @Override
-  public Drain forceDrain(DrainRequest order) {
-    RunningDrain drain = startDrain(order);
+  public Drain forceDrain(DrainRequest request) {
+    RunningDrain drain = startDrain(request);
     drain.force();
     return drain;
   }
 
-  private RunningDrain startDrain(DrainRequest order) {
+  private RunningDrain startDrain(DrainRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    DrainRequest signed =
-        order.toBuilder().setUndrain(false).setActor(signed(order.getActor())).build();
-    return new RunningDrain(clients, signed, sent, send(signed));
+    DrainRequest withActor =
+        request.toBuilder().setUndrain(false).setActor(withActor(request.getActor())).build();
+    return new RunningDrain(clients, withActor, sent, send(withActor));
   }
 
   @Override
-  public AbortHandoverResponse abortDrain(DrainRequest order) {
+  public AbortHandoverResponse abortDrain(DrainRequest request) {
     // Undraining also withdraws requests, but aborting first counts them and records the reason.
     int aborted =
         control().isSupported()
             ? control()
-                .abort(HandoverControl.selector(order), signed(order.getActor()))
+                .abort(HandoverControl.selector(request), withActor(request.getActor()))
                 .getAborted()
             : 0;
     return AbortHandoverResponse.newBuilder()
-        .setRevision(undrain(order).getRevision())
+        .setRevision(undrain(request).getRevision())
         .setAborted(aborted)
         .build();
   }
@@ -180,13 +180,13 @@ public final class ClusterOperator implements Operator {
   }
 
   @Override
-  public DrainResponse undrain(DrainRequest order) {
-    return send(order.toBuilder().setUndrain(true).build());
+  public DrainResponse undrain(DrainRequest request) {
+    return send(request.toBuilder().setUndrain(true).build());
   }
 
-  private DrainResponse send(DrainRequest order) {
-    DrainRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
-    return clients.get().command((stub, id) -> stub.drain(signed.toBuilder().setId(id).build()));
+  private DrainResponse send(DrainRequest request) {
+    DrainRequest withActor = request.toBuilder().setActor(withActor(request.getActor())).build();
+    return clients.get().command((stub, id) -> stub.drain(withActor.toBuilder().setId(id).build()));
   }
 
   @Override
@@ -211,7 +211,7 @@ public final class ClusterOperator implements Operator {
                         .build())
             .toList();
     Map<String, AppliedGroup> results = new LinkedHashMap<>();
-    new GroupStore(clients.get(), signed(Actor.getDefaultInstance()))
+    new GroupStore(clients.get(), withActor(Actor.getDefaultInstance()))
         .apply(wanted, mode, (group, result) -> results.put(group.getName(), result));
     requireNoRefusal(
         results,
@@ -219,14 +219,14 @@ public final class ClusterOperator implements Operator {
     return Collections.unmodifiableMap(results);
   }
 
-  private static void requireNoRefusal(Map<String, AppliedGroup> results, String rest) {
+  private static void requireNoRefusal(Map<String, AppliedGroup> results, String suffix) {
     List<Map.Entry<String, AppliedGroup>> refused =
         results.entrySet().stream().filter(result -> result.getValue().hasRefusal()).toList();
     if (!refused.isEmpty()) {
       throw new CommandFailure(
-              GroupStore.code(refused.get(0).getValue().getRefusal()),
+              GroupStore.exitCode(refused.get(0).getValue().getRefusal()),
               refused.stream().map(each -> refusal(each.getKey(), each.getValue())).toList())
-          .adding(rest);
+          .withSuffix(suffix);
     }
   }
 
@@ -236,12 +236,12 @@ public final class ClusterOperator implements Operator {
   }
 
   @Override
-  public void watch(String group, long fromRevision, Predicate<Event> wantsMore) {
-    clients.get().events().follow(fromRevision, group, null, wantsMore);
+  public void watch(String group, long fromRevision, Predicate<Event> listener) {
+    clients.get().events().follow(fromRevision, group, null, listener);
   }
 
-  private Actor signed(Actor actor) {
-    return actor.getName().isEmpty() ? actor.toBuilder().setName(name).build() : actor;
+  private Actor withActor(Actor actor) {
+    return actor.getName().isEmpty() ? actor.toBuilder().setName(actorName).build() : actor;
   }
 
   @Override

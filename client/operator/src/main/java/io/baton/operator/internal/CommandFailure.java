@@ -55,17 +55,17 @@ public final class CommandFailure extends OperatorException {
   /**
    * Creates a failure with several errors, which are printed one per line.
    */
-  public CommandFailure(ExitCode code, List<String> mistakes) {
-    this(code, mistakes, null, false);
+  public CommandFailure(ExitCode code, List<String> errors) {
+    this(code, errors, null, false);
   }
 
   /**
    * Returns a failure with the same exit code, and with the text appended to the last line.
    */
-  public CommandFailure adding(String more) {
-    List<String> longer = new ArrayList<>(lines);
-    longer.set(longer.size() - 1, longer.get(longer.size() - 1) + "; " + more);
-    return new CommandFailure(code(), longer);
+  public CommandFailure withSuffix(String suffix) {
+    List<String> extended = new ArrayList<>(lines);
+    extended.set(extended.size() - 1, extended.get(extended.size() - 1) + "; " + suffix);
+    return new CommandFailure(code(), extended);
   }
 
   private static String oneLine(String text) {

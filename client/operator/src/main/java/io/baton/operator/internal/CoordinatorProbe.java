@@ -18,37 +18,37 @@ import java.util.concurrent.TimeUnit;
  * Checks whether coordinators respond at given addresses, by sending a Hello request with a timeout of one second. This record is thread-safe.
  */
 record CoordinatorProbe(ChannelPool channels) {
-  static final Duration PATIENCE = Duration.ofSeconds(1);
+  static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * Probes all addresses in parallel, and returns the responses that arrived, by address.
    */
-  SortedMap<String, HelloResponse> at(Collection<String> addresses) {
-    Map<String, HelloResponse> answers = new ConcurrentHashMap<>();
+  SortedMap<String, HelloResponse> probe(Collection<String> addresses) {
+    Map<String, HelloResponse> responses = new ConcurrentHashMap<>();
     List<Thread> threads =
         addresses.stream()
             .filter(address -> !address.isEmpty())
             .map(
                 address ->
                     new Thread(
-                        () -> at(address).ifPresent(said -> answers.put(address, said)), "hello"))
+                        () -> probe(address).ifPresent(response -> responses.put(address, response)), "hello"))
             .toList();
     threads.forEach(thread -> thread.setDaemon(true));
     threads.forEach(Thread::start);
-    Deadline deadline = Deadline.in(PATIENCE.plusMillis(200));
+    Deadline deadline = Deadline.in(TIMEOUT.plusMillis(200));
     for (Thread thread : threads) {
       join(thread, deadline);
     }
-    return new TreeMap<>(answers);
+    return new TreeMap<>(responses);
   }
 
-  Optional<HelloResponse> at(String address) {
+  Optional<HelloResponse> probe(String address) {
     try {
       return Optional.of(
-          AdminServiceGrpc.newBlockingStub(channels.to(Endpoint.parse(address)))
-              .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+          AdminServiceGrpc.newBlockingStub(channels.channelTo(Endpoint.parse(address)))
+              .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
               .hello(HelloRequest.getDefaultInstance()));
-    } catch (StatusRuntimeException | CommandFailure silent) {
+    } catch (StatusRuntimeException | CommandFailure unreachable) {
       return Optional.empty();
     }
   }

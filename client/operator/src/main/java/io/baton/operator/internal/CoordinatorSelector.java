@@ -13,7 +13,7 @@ final class CoordinatorSelector {
   private int position;
   private @Nullable Endpoint leader;
   private long leaderTerm;
-  private int failuresInARow;
+  private int consecutiveFailures;
 
   CoordinatorSelector(List<Endpoint> endpoints) {
     this.endpoints = new ArrayList<>(endpoints);
@@ -43,12 +43,12 @@ final class CoordinatorSelector {
   /**
    * Records a not-leader response. The hint's address is empty if that coordinator has no known leader.
    */
-  void told(Endpoint by, LeaderAddress hint) {
-    failuresInARow++;
+  void onNotLeader(Endpoint source, LeaderAddress hint) {
+    consecutiveFailures++;
     Endpoint named = parse(hint);
-    boolean stale = hint.getTerm() < leaderTerm && !by.equals(leader);
+    boolean stale = hint.getTerm() < leaderTerm && !source.equals(leader);
     if (named == null || stale) {
-      unusable(by);
+      skip(source);
       return;
     }
     leader = named;
@@ -61,40 +61,40 @@ final class CoordinatorSelector {
   /**
    * Records that a coordinator did not respond.
    */
-  void unreachable(Endpoint endpoint) {
-    failuresInARow++;
-    unusable(endpoint);
+  void onUnreachable(Endpoint endpoint) {
+    consecutiveFailures++;
+    skip(endpoint);
   }
 
   /**
    * Records a temporary error, after which the same coordinator is tried again.
    */
-  void stay() {
-    failuresInARow++;
+  void onTemporaryError() {
+    consecutiveFailures++;
   }
 
   /**
    * Records a successful response.
    */
-  void answered() {
-    failuresInARow = 0;
+  void onSuccess() {
+    consecutiveFailures = 0;
   }
 
   /**
    * Returns whether every endpoint has just been tried without success, so that the caller should back off.
    */
-  boolean exhausted() {
-    return failuresInARow > 0 && failuresInARow % (endpoints.size() + 1) == 0;
+  boolean isExhausted() {
+    return consecutiveFailures > 0 && consecutiveFailures % (endpoints.size() + 1) == 0;
   }
 
-  private void unusable(Endpoint endpoint) {
-    boolean led = endpoint.equals(leader);
-    if (led) {
+  private void skip(Endpoint endpoint) {
+    boolean wasLeader = endpoint.equals(leader);
+    if (wasLeader) {
       leader = null;
     }
     // A coordinator that named the wrong leader may stay wrong for a long time, so try a different
     // one next.
-    if (led || endpoint.equals(any())) {
+    if (wasLeader || endpoint.equals(any())) {
       position = (position + 1) % endpoints.size();
     }
   }
@@ -105,7 +105,7 @@ final class CoordinatorSelector {
     }
     try {
       return Endpoint.parse(hint.getAddress());
-    } catch (CommandFailure unusable) {
+    } catch (CommandFailure skip) {
       return null;
     }
   }

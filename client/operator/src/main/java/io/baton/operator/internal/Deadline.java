@@ -10,7 +10,7 @@ public record Deadline(long nanos) {
   /**
    * Longer durations are capped at this value, so that nanoseconds do not overflow.
    */
-  private static final Duration LONGEST = Duration.ofDays(36_500);
+  private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
   /**
    * Returns the deadline that is the given time from now.
@@ -23,7 +23,7 @@ public record Deadline(long nanos) {
    * Returns a deadline that is later by the given time.
    */
   Deadline plus(Duration time) {
-    return new Deadline(nanos + (time.compareTo(LONGEST) < 0 ? time : LONGEST).toNanos());
+    return new Deadline(nanos + (time.compareTo(MAX_DURATION) < 0 ? time : MAX_DURATION).toNanos());
   }
 
   /** Returns the later of the two deadlines. */
@@ -48,14 +48,14 @@ public record Deadline(long nanos) {
   /**
    * Returns whether the deadline has passed.
    */
-  public boolean passed() {
+  public boolean hasPassed() {
     return nanos - System.nanoTime() <= 0;
   }
 
   /**
    * Sleeps for the given time, but not beyond the deadline.
    */
-  public void pause(Duration time) {
+  public void sleep(Duration time) {
     try {
       Thread.sleep(leftAtMost(time).toMillis());
     } catch (InterruptedException interrupted) {

@@ -22,10 +22,10 @@ final class DeliveryTracker implements ClientInterceptor {
         }
       };
 
-  private volatile boolean happened;
+  private volatile boolean wasSent;
 
-  boolean happened() {
-    return happened;
+  boolean wasSent() {
+    return wasSent;
   }
 
   @Override
@@ -37,7 +37,7 @@ final class DeliveryTracker implements ClientInterceptor {
   private final class Tracer extends ClientStreamTracer {
     @Override
     public void streamCreated(Attributes transport, Metadata headers) {
-      happened = true;
+      wasSent = true;
     }
   }
 }

@@ -21,7 +21,7 @@ final class DrainHistory {
   private final List<ForcedStop> forcedStops = new CopyOnWriteArrayList<>();
   private final Map<String, Event> aborts = new LinkedHashMap<>();
   private final Map<Long, Event> revocations = new HashMap<>();
-  private long next;
+  private long nextRevision;
 
   /**
    * Creates a reader that starts after the drain's own revision.
@@ -29,7 +29,7 @@ final class DrainHistory {
    */
   DrainHistory(String group, long drainRevision) {
     this.group = group;
-    this.next = drainRevision + 1;
+    this.nextRevision = drainRevision + 1;
   }
 
   /**
@@ -41,19 +41,19 @@ final class DrainHistory {
     ListEventsResponse page;
     do {
       ListEventsRequest request =
-          ListEventsRequest.newBuilder().setGroup(group).setFromRevision(next).build();
+          ListEventsRequest.newBuilder().setGroup(group).setFromRevision(nextRevision).build();
       page = cluster.read(false, stub -> stub.listEvents(request));
       for (Event event : page.getEventsList()) {
         String holder = RemainingLeases.holder(event.getGroup(), event.getMember());
         if (drained.contains(holder)) {
-          take(holder, event);
+          apply(holder, event);
         }
       }
-      next = page.getNextRevision() == 0 ? page.getRevision() + 1 : page.getNextRevision();
+      nextRevision = page.getNextRevision() == 0 ? page.getRevision() + 1 : page.getNextRevision();
     } while (page.getNextRevision() != 0);
   }
 
-  private void take(String holder, Event event) {
+  private void apply(String holder, Event event) {
     switch (event.getType()) {
       case "LEASE_RELEASE_ABORTED" -> {
         if (StopEvents.endsDrain(event)) {
@@ -69,9 +69,9 @@ final class DrainHistory {
   }
 
   /** Returns an aborted handover of a member that still holds a lease. */
-  Optional<Event> abortAmong(RemainingLeases left) {
+  Optional<Event> abortAmong(RemainingLeases remaining) {
     return aborts.entrySet().stream()
-        .filter(abort -> left.holders().contains(abort.getKey()))
+        .filter(abort -> remaining.holders().contains(abort.getKey()))
         .map(Map.Entry::getValue)
         .findFirst();
   }

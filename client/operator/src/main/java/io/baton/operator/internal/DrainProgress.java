@@ -12,49 +12,49 @@ import java.util.function.Consumer;
  * Produces the progress and error messages while a caller waits for a drain. Only the waiting thread uses it.
  */
 public final class DrainProgress {
-  private final DrainRequest order;
+  private final DrainRequest request;
   private final Consumer<String> progress;
   private ReportSchedule schedule = new ReportSchedule();
   private boolean optionsShown;
 
-  DrainProgress(DrainRequest order, Consumer<String> progress) {
-    this.order = order;
+  DrainProgress(DrainRequest request, Consumer<String> progress) {
+    this.request = request;
     this.progress = progress;
   }
 
   /**
    * Returns the command line that addresses this drain, to which {@code --force} or {@code --abort} can be appended.
    */
-  public static String command(DrainRequest order) {
+  public static String command(DrainRequest request) {
     return "baton drain "
-        + (order.hasHost()
-            ? "--host " + order.getHost()
-            : order.getMember().getGroup() + " " + order.getMember().getMember());
+        + (request.hasHost()
+            ? "--host " + request.getHost()
+            : request.getMember().getGroup() + " " + request.getMember().getMember());
   }
 
-  void update(RemainingLeases before, RemainingLeases left) {
-    List<String> changes = left.since(before);
+  void update(RemainingLeases before, RemainingLeases remaining) {
+    List<String> changes = remaining.changesSince(before);
     changes.forEach(progress);
     if (!changes.isEmpty()) {
       schedule = new ReportSchedule();
     }
-    if (left.releasing().isEmpty() || !schedule.takeIfDue()) {
+    if (remaining.releasing().isEmpty() || !schedule.takeIfDue()) {
       return;
     }
-    left.releaseLines(System.currentTimeMillis()).forEach(progress);
+    remaining.releaseLines(System.currentTimeMillis()).forEach(progress);
     if (!optionsShown) {
       optionsShown = true;
-      progress.accept(ReleaseDescriptions.options(command(order)));
+      progress.accept(ReleaseDescriptions.options(command(request)));
     }
   }
 
-  CommandFailure timedOut(RemainingLeases left, Duration patience) {
+  CommandFailure timedOut(RemainingLeases remaining, Duration timeout) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        name() + " still holds leases after " + TimeFormats.setting(patience.toMillis()) + "; the drain continues. Remaining holders:");
-    lines.addAll(left.lines(System.currentTimeMillis()));
-    if (!left.releasing().isEmpty()) {
-      lines.add(ReleaseDescriptions.options(command(order)));
+        name() + " still holds leases after " + TimeFormats.setting(timeout.toMillis()) + "; the drain continues. Remaining holders:");
+    lines.addAll(remaining.lines(System.currentTimeMillis()));
+    if (!remaining.releasing().isEmpty()) {
+      lines.add(ReleaseDescriptions.options(command(request)));
     }
     return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }
@@ -64,12 +64,12 @@ public final class DrainProgress {
         ExitCode.FAILED,
         List.of(
             name() + " still holds leases: the handover of " + abort.getGroup() + " was aborted " + StopEvents.abortedBy(abort) + "; " + abort.getMember() + " keeps the role, under a new epoch if it had begun to stop",
-            "to try again: " + command(order)));
+            "to try again: " + command(request)));
   }
 
   private String name() {
-    return order.hasHost()
-        ? "Host " + order.getHost()
-        : RemainingLeases.holder(order.getMember().getGroup(), order.getMember().getMember());
+    return request.hasHost()
+        ? "Host " + request.getHost()
+        : RemainingLeases.holder(request.getMember().getGroup(), request.getMember().getMember());
   }
 }

@@ -26,8 +26,8 @@ public final class EnumNames {
    * Parses the name of a cause. Case, the prefix, and hyphens in place of underscores are ignored. Returns empty if there is no such cause.
    */
   public static Optional<Cause> cause(String text) {
-    String word = strip(text.strip().toUpperCase(Locale.ROOT).replace('-', '_'), "CAUSE_");
-    return known().filter(cause -> of(cause).equals(word)).findFirst();
+    String normalized = strip(text.strip().toUpperCase(Locale.ROOT).replace('-', '_'), "CAUSE_");
+    return known().filter(cause -> of(cause).equals(normalized)).findFirst();
   }
 
   /**
@@ -79,7 +79,7 @@ public final class EnumNames {
   }
 
   private static String strip(String name, String prefix) {
-    String word = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
-    return word.equals("UNSPECIFIED") ? "" : word;
+    String normalized = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+    return normalized.equals("UNSPECIFIED") ? "" : normalized;
   }
 }

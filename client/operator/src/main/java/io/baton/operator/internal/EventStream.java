@@ -20,18 +20,18 @@ public final class EventStream extends WatchStream<WatchResponse> {
   private final Supplier<HelloResponse> hello;
   private final LongSupplier oldestRevision;
   private String group = "";
-  private Predicate<Event> wantsMore = event -> false;
+  private Predicate<Event> listener = event -> false;
   private Runnable afterBatch = () -> {};
-  private long next;
+  private long nextRevision;
 
   EventStream(
-      CoordinatorSelector route,
+      CoordinatorSelector selector,
       ChannelPool channels,
       Supplier<HelloResponse> hello,
       LongSupplier oldestRevision,
       Consumer<String> notices,
       Duration timeout) {
-    super(route, channels, notices, timeout);
+    super(selector, channels, notices, timeout);
     this.hello = hello;
     this.oldestRevision = oldestRevision;
   }
@@ -39,18 +39,18 @@ public final class EventStream extends WatchStream<WatchResponse> {
   /**
    * Delivers events until the sink returns false or the deadline passes.
    * @param fromRevision the first revision to deliver, or 0 for new events only
-   * @param ofGroup the group's name, or an empty string for the whole cluster
-   * @param until the deadline, or null for none
+   * @param groupName the group's name, or an empty string for the whole cluster
+   * @param deadline the deadline, or null for none
    * @param sink receives each event, and returns false to stop
    * @return true if the sink stopped the stream, or false if the deadline passed
    * @throws CommandFailure if the requested history has been compacted, or no coordinator serves the watch
    */
   public boolean follow(
-      long fromRevision, String ofGroup, @Nullable Deadline until, Predicate<Event> sink) {
-    next = fromRevision > 0 ? fromRevision : hello.get().getRevision() + 1;
-    group = ofGroup;
-    wantsMore = sink;
-    return run(until);
+      long fromRevision, String groupName, @Nullable Deadline deadline, Predicate<Event> sink) {
+    nextRevision = fromRevision > 0 ? fromRevision : hello.get().getRevision() + 1;
+    group = groupName;
+    listener = sink;
+    return run(deadline);
   }
 
   /** Sets a task that runs after each batch of events and each heartbeat, about once a second. */
@@ -59,42 +59,42 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   @Override
-  WatchCall<?, WatchResponse> open(Endpoint endpoint, ChannelPool over) {
-    WatchRequest request = WatchRequest.newBuilder().setFromRevision(next).setGroup(group).build();
-    return new WatchCall<>(endpoint, over.to(endpoint), WatchServiceStub::watch, request);
+  WatchCall<?, WatchResponse> open(Endpoint endpoint, ChannelPool pool) {
+    WatchRequest request = WatchRequest.newBuilder().setFromRevision(nextRevision).setGroup(group).build();
+    return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watch, request);
   }
 
   @Override
-  boolean take(WatchResponse response) {
+  boolean onBatch(WatchResponse response) {
     for (Event event : response.getEventsList()) {
-      if (event.getRevision() < next) {
+      if (event.getRevision() < nextRevision) {
         continue;
       }
-      next = event.getRevision() + 1;
-      if (!wantsMore.test(event)) {
+      nextRevision = event.getRevision() + 1;
+      if (!listener.test(event)) {
         return false;
       }
     }
-    next = Math.max(next, response.getRevision() + 1);
+    nextRevision = Math.max(nextRevision, response.getRevision() + 1);
     afterBatch.run();
     return true;
   }
 
   @Override
-  void compacted() {
+  void onCompacted() {
     long oldest = oldestRevision.getAsLong();
     throw new CommandFailure(
         ExitCode.FAILED,
-        "COMPACTED: the history from revision " + next + " is no longer complete; the oldest retained revision is " + oldest + ", so use --from-revision " + oldest);
+        "COMPACTED: the history from revision " + nextRevision + " is no longer complete; the oldest retained revision is " + oldest + ", so use --from-revision " + oldest);
   }
 
   @Override
-  String resuming() {
-    return "resuming from revision " + next;
+  String describeResume() {
+    return "resuming from revision " + nextRevision;
   }
 
   @Override
-  String advice() {
-    return "resume later with --from-revision " + next;
+  String retryAdvice() {
+    return "resume later with --from-revision " + nextRevision;
   }
 }

@@ -84,6 +84,6 @@ final class GroupAdminClient implements GroupAdmin {
 
   @Override
   public void watch(String group, Predicate<WatchGroupResponse> listener) {
-    clients.get().picture().follow(0, group, listener);
+    clients.get().groupView().follow(0, group, listener);
   }
 }

@@ -28,9 +28,9 @@ public final class GroupStore {
   /**
    * The maximum number of groups in one request. Coordinators accept up to 500 groups and 256 KB.
    */
-  private static final int MOST_GROUPS = 250;
+  private static final int MAX_BATCH_GROUPS = 250;
 
-  private static final int MOST_BYTES = 150_000;
+  private static final int MAX_BATCH_BYTES = 150_000;
 
   private final ClusterClient cluster;
   private final Actor actor;
@@ -74,31 +74,31 @@ public final class GroupStore {
   /**
    * Creates or updates groups, or only reports what the result would be.
    *
-   * @param known receives each group's result as soon as it is available, in the order of {@code
+   * @param onResult receives each group's result as soon as it is available, in the order of {@code
    *     groups}
    * @throws CommandFailure if a request fails; groups whose results were not delivered may not have
    *     been applied
    */
   public void apply(
-      List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> known) {
+      List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> onResult) {
     FeatureLevels.requireSupportFor(groups.stream().map(GroupToApply::getSpec).toList(), cluster);
     HelloResponse hello = cluster.hello();
     if (!hello.getFeaturesList().contains(APPLY_GROUPS)) {
-      insistOnWholeSpecs(hello);
-      LegacyGroupUpdates each = new LegacyGroupUpdates(this, cluster, actor, mode);
-      groups.forEach(group -> known.accept(group, each.apply(group)));
+      requireWholeSpecSupport(hello);
+      LegacyGroupUpdates legacy = new LegacyGroupUpdates(this, cluster, actor, mode);
+      groups.forEach(group -> onResult.accept(group, legacy.apply(group)));
       return;
     }
-    for (List<GroupToApply> part : parts(groups)) {
-      List<AppliedGroup> results = apply(part, mode);
-      for (int i = 0; i < part.size(); i++) {
-        known.accept(part.get(i), results.get(i));
+    for (List<GroupToApply> batch : batches(groups)) {
+      List<AppliedGroup> results = apply(batch, mode);
+      for (int i = 0; i < batch.size(); i++) {
+        onResult.accept(batch.get(i), results.get(i));
       }
     }
   }
 
   /** Returns the exit code for a group that was rejected with the given error. */
-  public static ExitCode code(ErrorDetail refusal) {
+  public static ExitCode exitCode(ErrorDetail refusal) {
     return switch (refusal.getCode()) {
       case ERROR_CODE_INVALID -> ExitCode.USAGE;
       case ERROR_CODE_NOT_FOUND -> ExitCode.NOT_FOUND;
@@ -108,11 +108,11 @@ public final class GroupStore {
     };
   }
 
-  private List<AppliedGroup> apply(List<GroupToApply> part, Mode mode) {
+  private List<AppliedGroup> apply(List<GroupToApply> batch, Mode mode) {
     ApplyGroupsRequest request =
         ApplyGroupsRequest.newBuilder()
             .setActor(actor)
-            .addAllGroups(part)
+            .addAllGroups(batch)
             .setValidateOnly(mode == Mode.TRY)
             .build();
     try {
@@ -123,39 +123,39 @@ public final class GroupStore {
       }
       // During a rolling upgrade, the leader may be older than the coordinator that responded to
       // Hello.
-      LegacyGroupUpdates each = new LegacyGroupUpdates(this, cluster, actor, mode);
-      return part.stream().map(each::apply).toList();
+      LegacyGroupUpdates legacy = new LegacyGroupUpdates(this, cluster, actor, mode);
+      return batch.stream().map(legacy::apply).toList();
     }
   }
 
   private ApplyGroupsResponse send(ApplyGroupsRequest request) {
     return request.getValidateOnly()
-        ? cluster.trial((stub, id) -> stub.applyGroups(request.toBuilder().setId(id).build()))
+        ? cluster.dryRun((stub, id) -> stub.applyGroups(request.toBuilder().setId(id).build()))
         : cluster.commands(
             request.getGroupsCount(),
             (stub, id) -> stub.applyGroups(request.toBuilder().setId(id).build()));
   }
 
-  private static List<List<GroupToApply>> parts(List<GroupToApply> groups) {
-    List<List<GroupToApply>> parts = new ArrayList<>();
-    int bytes = MOST_BYTES;
+  private static List<List<GroupToApply>> batches(List<GroupToApply> groups) {
+    List<List<GroupToApply>> batches = new ArrayList<>();
+    int bytes = MAX_BATCH_BYTES;
     for (GroupToApply group : groups) {
       int size = group.getSerializedSize();
-      if (bytes + size > MOST_BYTES || parts.get(parts.size() - 1).size() == MOST_GROUPS) {
-        parts.add(new ArrayList<>());
+      if (bytes + size > MAX_BATCH_BYTES || batches.get(batches.size() - 1).size() == MAX_BATCH_GROUPS) {
+        batches.add(new ArrayList<>());
         bytes = 0;
       }
-      parts.get(parts.size() - 1).add(group);
+      batches.get(batches.size() - 1).add(group);
       bytes += size;
     }
-    return parts;
+    return batches;
   }
 
   /**
    * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as
    * validate-only or as a full replacement.
    */
-  private static void insistOnWholeSpecs(HelloResponse hello) {
+  private static void requireWholeSpecSupport(HelloResponse hello) {
     if (!hello.getFeaturesList().contains(WHOLE_SPECS)) {
       throw new CommandFailure(
           ExitCode.FAILED,

@@ -12,18 +12,18 @@ import java.util.function.Predicate;
  */
 public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   private String group = "";
-  private Predicate<WatchGroupResponse> wantsMore = message -> false;
+  private Predicate<WatchGroupResponse> listener = message -> false;
   private String clusterId = "";
-  private long next;
+  private long nextRevision;
 
   /**
    * The highest revision delivered so far.
    */
-  private long highest;
+  private long highestRevision;
 
   GroupViewStream(
-      CoordinatorSelector route, ChannelPool channels, Consumer<String> notices, Duration timeout) {
-    super(route, channels, notices, timeout);
+      CoordinatorSelector selector, ChannelPool channels, Consumer<String> notices, Duration timeout) {
+    super(selector, channels, notices, timeout);
   }
 
   /**
@@ -32,22 +32,22 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
    * @param sink receives each message, and returns false to stop
    * @throws CommandFailure if no coordinator serves the watch
    */
-  public void follow(long fromRevision, String ofGroup, Predicate<WatchGroupResponse> sink) {
-    next = fromRevision;
-    group = ofGroup;
-    wantsMore = sink;
+  public void follow(long fromRevision, String groupName, Predicate<WatchGroupResponse> sink) {
+    nextRevision = fromRevision;
+    group = groupName;
+    listener = sink;
     run(null);
   }
 
   @Override
-  WatchCall<?, WatchGroupResponse> open(Endpoint endpoint, ChannelPool over) {
+  WatchCall<?, WatchGroupResponse> open(Endpoint endpoint, ChannelPool pool) {
     WatchGroupRequest request =
         WatchGroupRequest.newBuilder()
             .setGroup(group)
-            .setFromRevision(next)
+            .setFromRevision(nextRevision)
             .setClusterId(clusterId)
             .build();
-    return new WatchCall<>(endpoint, over.to(endpoint), WatchServiceStub::watchGroup, request);
+    return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watchGroup, request);
   }
 
   /**
@@ -55,34 +55,34 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
    */
   @Override
   boolean isBehind(WatchGroupResponse message) {
-    return message.getSnapshot().getBegins() && message.getRevision() < highest;
+    return message.getSnapshot().getBegins() && message.getRevision() < highestRevision;
   }
 
   @Override
-  boolean take(WatchGroupResponse message) {
-    highest = Math.max(highest, message.getRevision());
+  boolean onBatch(WatchGroupResponse message) {
+    highestRevision = Math.max(highestRevision, message.getRevision());
     if (message.getSnapshot().getBegins()) {
       clusterId = message.getSnapshot().getClusterId();
     }
     if (!message.getMore()) {
-      next = Math.max(next, message.getRevision() + 1);
+      nextRevision = Math.max(nextRevision, message.getRevision() + 1);
     }
-    return wantsMore.test(message);
+    return listener.test(message);
   }
 
   @Override
-  void compacted() {
-    notice("the history from revision " + next + " is no longer complete; restarting from a new snapshot");
-    next = 0;
+  void onCompacted() {
+    notice("the history from revision " + nextRevision + " is no longer complete; restarting from a new snapshot");
+    nextRevision = 0;
   }
 
   @Override
-  String resuming() {
-    return next == 0 ? "restarting from a new snapshot" : "resuming from revision " + next;
+  String describeResume() {
+    return nextRevision == 0 ? "restarting from a new snapshot" : "resuming from revision " + nextRevision;
   }
 
   @Override
-  String advice() {
+  String retryAdvice() {
     return "restart the watch later";
   }
 }

@@ -41,13 +41,13 @@ final class HandoverControl {
   /**
    * Throws, with the remedy in the message, if the cluster's feature level has no pending handovers to force or abort.
    */
-  void requireSupport(String verb) {
+  void requireSupport(String action) {
     FeatureLevels levels = FeatureLevels.of(cluster);
     if (!levels.hasReleaseRequests()) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,
           "cannot "
-              + verb
+              + action
               + " a handover, because this cluster revokes leases at once: "
               + levels.releaseRequestsMissing());
     }
@@ -70,19 +70,19 @@ final class HandoverControl {
    *
    * @return the revision to follow the handover from; empty if no such handover is pending
    */
-  Optional<SwitchoverResponse> forcePending(SwitchoverRequest order) {
-    GetGroupRequest request = GetGroupRequest.newBuilder().setName(order.getGroup()).build();
+  Optional<SwitchoverResponse> forcePending(SwitchoverRequest switchover) {
+    GetGroupRequest request = GetGroupRequest.newBuilder().setName(switchover.getGroup()).build();
     GetGroupResponse before = cluster.read(false, stub -> stub.getGroup(request));
     Optional<Lease> pending =
-        before.getGroup().getLeasesList().stream().filter(l -> matches(order, l)).findFirst();
+        before.getGroup().getLeasesList().stream().filter(l -> matches(switchover, l)).findFirst();
     if (pending.isEmpty()) {
       return Optional.empty();
     }
     SlotName.Builder slot =
-        SlotName.newBuilder().setGroup(order.getGroup()).setSlot(order.getSlot());
+        SlotName.newBuilder().setGroup(switchover.getGroup()).setSlot(switchover.getSlot());
     // The holder may have stopped since the read. In either case, the events after the read show
     // the outcome.
-    var unused = force(HandoverSelector.newBuilder().setSlot(slot).build(), order.getActor());
+    var unused = force(HandoverSelector.newBuilder().setSlot(slot).build(), switchover.getActor());
     Lease lease = pending.get();
     return Optional.of(
         SwitchoverResponse.newBuilder()
@@ -93,11 +93,11 @@ final class HandoverControl {
             .build());
   }
 
-  private static boolean matches(SwitchoverRequest order, Lease lease) {
-    return lease.getSlot() == order.getSlot()
+  private static boolean matches(SwitchoverRequest switchover, Lease lease) {
+    return lease.getSlot() == switchover.getSlot()
         && ReleaseDescriptions.isPending(lease)
         && lease.getRelease().getCause() != Cause.CAUSE_HANDOVER_ABORTED
-        && (order.getFrom().isEmpty() || order.getFrom().equals(lease.getMember()))
-        && (order.getTo().isEmpty() || order.getTo().equals(lease.getRelease().getTarget()));
+        && (switchover.getFrom().isEmpty() || switchover.getFrom().equals(lease.getMember()))
+        && (switchover.getTo().isEmpty() || switchover.getTo().equals(lease.getRelease().getTarget()));
   }
 }

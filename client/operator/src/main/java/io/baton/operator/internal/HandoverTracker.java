@@ -33,11 +33,11 @@ public final class HandoverTracker {
      */
     DONE,
     /**
-     * The switchover never began; {@link #why} returns the reason.
+     * The switchover never began; {@link #reason} returns the reason.
      */
     NOT_BEGUN,
     /**
-     * The release request was withdrawn; {@link #why} returns who or what withdrew it.
+     * The release request was withdrawn; {@link #reason} returns who or what withdrew it.
      */
     ABORTED,
     /**
@@ -46,27 +46,27 @@ public final class HandoverTracker {
     GROUP_DELETED
   }
 
-  private final SwitchoverRequest order;
+  private final SwitchoverRequest request;
   private final long oldEpoch;
-  private long plannedAt;
-  private long begunAt;
-  private long endedAt;
-  private long grantedAt;
-  private long startedAt;
+  private long plannedAtMillis;
+  private long begunAtMillis;
+  private long endedAtMillis;
+  private long grantedAtMillis;
+  private long startedAtMillis;
   private String holder = "";
   private long epoch;
-  private String why = "";
+  private String reason = "";
   private Optional<ForcedStop> forcedStop = Optional.empty();
   private @Nullable Event revocation;
   private State state = State.RUNNING;
 
   /**
    * Creates a tracker that has not seen any event yet.
-   * @param order the switchover request
+   * @param request the switchover request
    * @param oldEpoch the epoch of the lease that is being handed over
    */
-  public HandoverTracker(SwitchoverRequest order, long oldEpoch) {
-    this.order = order;
+  public HandoverTracker(SwitchoverRequest request, long oldEpoch) {
+    this.request = request;
     this.oldEpoch = oldEpoch;
   }
 
@@ -80,7 +80,7 @@ public final class HandoverTracker {
   /**
    * Returns whether the switchover is still in progress.
    */
-  public boolean isOpen() {
+  public boolean isInProgress() {
     return state == State.WAITING || state == State.RELEASING || state == State.RUNNING;
   }
 
@@ -101,15 +101,15 @@ public final class HandoverTracker {
   /**
    * Returns why the handover did not begin or was aborted, or an empty string in any other state.
    */
-  public String why() {
-    return why;
+  public String reason() {
+    return reason;
   }
 
   /**
    * Applies the next event. Returns a progress line, or null if the event has nothing to report about this handover.
    */
-  public @Nullable String on(Event event) {
-    if (!event.getGroup().equals(order.getGroup()) || !isOpen()) {
+  public @Nullable String onEvent(Event event) {
+    if (!event.getGroup().equals(request.getGroup()) || !isInProgress()) {
       return null;
     }
     if (event.getType().equals("GROUP_DELETED")) {
@@ -117,43 +117,43 @@ public final class HandoverTracker {
       return line(event, "the group is being deleted");
     }
     if (state == State.WAITING && isLossOfTarget(event)) {
-      return notBegun(event, gone(event));
+      return notBegun(event, describeLostTarget(event));
     }
-    if (event.getSlot() != order.getSlot()) {
+    if (event.getSlot() != request.getSlot()) {
       return null;
     }
     if (event.getType().equals("SWITCHOVER_DROPPED")) {
-      return state == State.WAITING ? notBegun(event, dropped(event)) : null;
+      return state == State.WAITING ? notBegun(event, describeDrop(event)) : null;
     }
     return event.getEpoch() < oldEpoch ? null : onLease(event);
   }
 
   private @Nullable String onLease(Event event) {
     return switch (event.getType()) {
-      case "SWITCHOVER_PLANNED" -> planned(event);
-      case "LEASE_RELEASE_REQUESTED" -> event.getEpoch() == oldEpoch ? requested(event) : null;
-      case "LEASE_RELEASE_ABORTED" -> event.getEpoch() == oldEpoch ? aborted(event) : null;
-      case "LEASE_REVOKED" -> revoked(event);
+      case "SWITCHOVER_PLANNED" -> onPlanned(event);
+      case "LEASE_RELEASE_REQUESTED" -> event.getEpoch() == oldEpoch ? onReleaseRequested(event) : null;
+      case "LEASE_RELEASE_ABORTED" -> event.getEpoch() == oldEpoch ? onAborted(event) : null;
+      case "LEASE_REVOKED" -> onRevoked(event);
       case "LEASE_ENDED" -> ended(event);
-      case "LEASE_GRANTED" -> granted(event);
-      case "LEASE_STARTED" -> started(event);
+      case "LEASE_GRANTED" -> onGranted(event);
+      case "LEASE_STARTED" -> onStarted(event);
       default -> null;
     };
   }
 
   // ------------------------------------------------------------------ before the handover
 
-  private @Nullable String planned(Event event) {
+  private @Nullable String onPlanned(Event event) {
     if (event.getEpoch() != oldEpoch) {
       return null;
     }
     if (state == State.WAITING) {
-      return notBegun(event, "it was replaced by another switchover" + to(event) + by(event));
+      return notBegun(event, "it was replaced by another switchover" + targetSuffix(event) + actorSuffix(event));
     }
     state = State.WAITING;
-    plannedAt = event.getAtMillis();
-    String whom = order.getTo().isEmpty() ? "any member" : order.getTo();
-    return line(event, "waiting up to " + patience() + " for " + whom + " to become a candidate");
+    plannedAtMillis = event.getAtMillis();
+    String targetName = request.getTo().isEmpty() ? "any member" : request.getTo();
+    return line(event, "waiting up to " + formatWaitTime() + " for " + targetName + " to become a candidate");
   }
 
   /**
@@ -161,7 +161,7 @@ public final class HandoverTracker {
    */
   private boolean isLossOfTarget(Event event) {
     return event.getType().equals("MEMBER_GONE")
-        && event.getMember().equals(order.getTo())
+        && event.getMember().equals(request.getTo())
         && event.getCause() != Cause.CAUSE_SUPERSEDED
         && event.getCause() != Cause.CAUSE_PROVEN_DEAD;
   }
@@ -169,47 +169,47 @@ public final class HandoverTracker {
   /**
    * Describes the loss of the target. The cluster keeps the switchover, so it still begins if the member returns in time.
    */
-  private String gone(Event event) {
-    return order.getTo() + " is gone (" + EnumNames.of(event.getCause()) + "); the handover may still begin if it returns within " + patience() + " of the request";
+  private String describeLostTarget(Event event) {
+    return request.getTo() + " is gone (" + EnumNames.of(event.getCause()) + "); the handover may still begin if it returns within " + formatWaitTime() + " of the request";
   }
 
-  private String dropped(Event event) {
+  private String describeDrop(Event event) {
     if (event.getCause() == Cause.CAUSE_REQUESTED) {
       return "it was aborted " + StopEvents.abortedBy(event);
     }
     return event.getCause() == Cause.CAUSE_DEADLINE_PASSED
-        ? (order.getTo().isEmpty() ? "no member became a" : order.getTo() + " did not become a") + " candidate within " + patience() + ", so the switchover was dropped"
+        ? (request.getTo().isEmpty() ? "no member became a" : request.getTo() + " did not become a") + " candidate within " + formatWaitTime() + ", so the switchover was dropped"
         : "the switchover was dropped: " + EnumNames.of(event.getCause());
   }
 
-  private boolean isOfThisOrder(Event event) {
+  private boolean belongsToThisSwitchover(Event event) {
     String target = event.getDetailsOrDefault("target", "");
     return event.getCause() == Cause.CAUSE_SWITCHOVER
-        && (order.getTo().isEmpty() || target.equals(order.getTo()));
+        && (request.getTo().isEmpty() || target.equals(request.getTo()));
   }
 
-  private String notBegun(Event event, String instead) {
+  private String notBegun(Event event, String explanation) {
     state = State.NOT_BEGUN;
-    why = instead;
-    return line(event, order.getGroup(), instead);
+    reason = explanation;
+    return line(event, request.getGroup(), explanation);
   }
 
-  private String patience() {
-    return TimeFormats.setting(order.getWaitMillis());
+  private String formatWaitTime() {
+    return TimeFormats.setting(request.getWaitMillis());
   }
 
-  private static String to(Event event) {
+  private static String targetSuffix(Event event) {
     String target = event.getDetailsOrDefault("target", "");
     return target.isEmpty() ? "" : ", to " + target;
   }
 
-  private static String by(Event event) {
+  private static String actorSuffix(Event event) {
     return event.getActor().getName().isEmpty() ? "" : ", by " + event.getActor().getName();
   }
 
   // ------------------------------------------------------------------ during the handover
 
-  private @Nullable String revoked(Event event) {
+  private @Nullable String onRevoked(Event event) {
     if (event.getEpoch() != oldEpoch) {
       return line(event, "did not become active: " + EnumNames.of(event.getCause()));
     }
@@ -219,12 +219,12 @@ public final class HandoverTracker {
       return begin(event, State.RUNNING, "told to step down");
     }
     state = State.RUNNING;
-    begunAt = begunAt == 0 ? event.getAtMillis() : begunAt;
+    begunAtMillis = begunAtMillis == 0 ? event.getAtMillis() : begunAtMillis;
     return switch (trigger) {
       // The holder has stopped, and LEASE_ENDED follows in the same round.
       case "STOPPED" -> null;
       case "DEADLINE_PASSED" -> line(event, "demote-deadline passed, forcing the stop");
-      case "REQUESTED" -> line(event, "forcing the stop" + by(event));
+      case "REQUESTED" -> line(event, "forcing the stop" + actorSuffix(event));
       default ->
           line(
               event,
@@ -232,7 +232,7 @@ public final class HandoverTracker {
     };
   }
 
-  private @Nullable String requested(Event event) {
+  private @Nullable String onReleaseRequested(Event event) {
     return state == State.RELEASING
         ? null
         : begin(event, State.RELEASING, "asked to finish and step down");
@@ -241,25 +241,25 @@ public final class HandoverTracker {
   /**
    * Handles an abort. While this switchover is waiting for a candidate, an abort belongs to an earlier handover and is ignored.
    */
-  private @Nullable String aborted(Event event) {
+  private @Nullable String onAborted(Event event) {
     if (state == State.WAITING) {
       return null;
     }
     state = State.ABORTED;
-    why = StopEvents.abortedBy(event);
+    reason = StopEvents.abortedBy(event);
     return line(event, "handover aborted");
   }
 
-  private String begin(Event event, State next, String what) {
+  private String begin(Event event, State next, String text) {
     boolean waited = state == State.WAITING;
-    if (waited && !isOfThisOrder(event)) {
+    if (waited && !belongsToThisSwitchover(event)) {
       return notBegun(
           event,
-          event.getMember() + " was told to step down in the meantime: " + EnumNames.of(event.getCause()) + to(event));
+          event.getMember() + " was told to step down in the meantime: " + EnumNames.of(event.getCause()) + targetSuffix(event));
     }
     state = next;
-    begunAt = event.getAtMillis();
-    return waited ? line(event, what, begunAt - plannedAt) : line(event, what);
+    begunAtMillis = event.getAtMillis();
+    return waited ? line(event, text, begunAtMillis - plannedAtMillis) : line(event, text);
   }
 
   private String ended(Event event) {
@@ -270,14 +270,14 @@ public final class HandoverTracker {
     boolean first = event.getEpoch() == oldEpoch;
     if (first) {
       state = State.RUNNING;
-      endedAt = event.getAtMillis();
-      begunAt = begunAt == 0 ? endedAt : begunAt;
+      endedAtMillis = event.getAtMillis();
+      begunAtMillis = begunAtMillis == 0 ? endedAtMillis : begunAtMillis;
       forcedStop = StopEvents.forcedStop(event, revocation);
     }
-    return line(event, ending(event), event.getAtMillis() - (first ? begunAt : grantedAt));
+    return line(event, describeEnd(event), event.getAtMillis() - (first ? begunAtMillis : grantedAtMillis));
   }
 
-  private static String ending(Event ended) {
+  private static String describeEnd(Event ended) {
     if (ended.getCause() != Cause.CAUSE_STOPPED && !StopEvents.isClean(ended)) {
       return "lease ended without a stop report: " + EnumNames.of(ended.getCause());
     }
@@ -286,21 +286,21 @@ public final class HandoverTracker {
         : "reported PASSIVE, lease released";
   }
 
-  private String granted(Event event) {
-    grantedAt = event.getAtMillis();
+  private String onGranted(Event event) {
+    grantedAtMillis = event.getAtMillis();
     holder = event.getMember();
     epoch = event.getEpoch();
     return line(event, "granted epoch " + event.getEpoch());
   }
 
-  private @Nullable String started(Event event) {
+  private @Nullable String onStarted(Event event) {
     if (event.getEpoch() == oldEpoch) {
       return null;
     }
-    startedAt = event.getAtMillis();
+    startedAtMillis = event.getAtMillis();
     holder = event.getMember();
     state = State.DONE;
-    return line(event, "reported ACTIVE", startedAt - grantedAt);
+    return line(event, "reported ACTIVE", startedAtMillis - grantedAtMillis);
   }
 
   /**
@@ -314,14 +314,14 @@ public final class HandoverTracker {
    * Returns the time from the request to step down until the new lease started.
    */
   public long tookMillis() {
-    return startedAt - begunAt;
+    return startedAtMillis - begunAtMillis;
   }
 
   /**
    * Returns the time during the handover in which no member was active.
    */
-  public long freeMillis() {
-    return startedAt - endedAt;
+  public long withoutActiveMillis() {
+    return startedAtMillis - endedAtMillis;
   }
 
   // ------------------------------------------------------------------ formatting
@@ -329,54 +329,54 @@ public final class HandoverTracker {
   /**
    * Returns the summary line of a completed switchover.
    */
-  public static String summary(SwitchoverRequest order, Switchover.Result result) {
-    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (order.getSlot() == 0 ? "Time" : "Time that slot " + order.getSlot() + " was") + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
+  public static String summary(SwitchoverRequest request, Switchover.Result result) {
+    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (request.getSlot() == 0 ? "Time" : "Time that slot " + request.getSlot() + " was") + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
   }
 
   /**
    * Returns the name of the group that is handed over, with the slot unless it is slot 0.
    */
-  public static String where(SwitchoverRequest order) {
-    return (order.getSlot() == 0 ? "" : "slot " + order.getSlot() + " of ") + order.getGroup();
+  public static String slotLabel(SwitchoverRequest request) {
+    return (request.getSlot() == 0 ? "" : "slot " + request.getSlot() + " of ") + request.getGroup();
   }
 
   /**
    * Returns the command line that watches this handover.
    */
-  public static String watch(SwitchoverRequest order, SwitchoverResponse begun) {
-    return "baton watch " + order.getGroup() + " --from-revision " + begun.getRevision();
+  public static String watchCommand(SwitchoverRequest request, SwitchoverResponse response) {
+    return "baton watch " + request.getGroup() + " --from-revision " + response.getRevision();
   }
 
   /**
    * Returns the command line that addresses this handover, to which {@code --force} or {@code --abort} can be appended.
    */
-  public static String command(SwitchoverRequest order, SwitchoverResponse begun) {
+  public static String command(SwitchoverRequest request, SwitchoverResponse response) {
     return "baton switchover "
-        + order.getGroup()
-        + (order.getSlot() == 0 ? "" : " --slot " + order.getSlot())
+        + request.getGroup()
+        + (request.getSlot() == 0 ? "" : " --slot " + request.getSlot())
         + " --from "
-        + begun.getFrom();
+        + response.getFrom();
   }
 
-  private String line(Event event, String what) {
-    return line(event, event.getMember().isEmpty() ? event.getGroup() : event.getMember(), what);
+  private String line(Event event, String text) {
+    return line(event, event.getMember().isEmpty() ? event.getGroup() : event.getMember(), text);
   }
 
-  private String line(Event event, String who, String what) {
-    return line(event.getAtMillis(), who, what);
+  private String line(Event event, String subject, String text) {
+    return line(event.getAtMillis(), subject, text);
   }
 
   /** Formats a line of progress. */
-  String line(long atMillis, String who, String what) {
-    String where = order.getSlot() == 0 ? "" : "slot " + order.getSlot() + ": ";
+  String line(long atMillis, String subject, String text) {
+    String slotLabel = request.getSlot() == 0 ? "" : "slot " + request.getSlot() + ": ";
     String line =
         String.format(
-            Locale.ROOT, "%s  %-12s  %s%s", TimeFormats.clock(atMillis), who, where, what);
+            Locale.ROOT, "%s  %-12s  %s%s", TimeFormats.clock(atMillis), subject, slotLabel, text);
     return EnumNames.printable(line);
   }
 
-  private String line(Event event, String what, long tookMillis) {
+  private String line(Event event, String text, long tookMillis) {
     return String.format(
-        Locale.ROOT, "%-64s (%s)", line(event, what), TimeFormats.span(tookMillis));
+        Locale.ROOT, "%-64s (%s)", line(event, text), TimeFormats.span(tookMillis));
   }
 }

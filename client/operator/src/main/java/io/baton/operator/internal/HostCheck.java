@@ -27,13 +27,13 @@ public final class HostCheck {
       throw refuse(
           host,
           "no present member reports that host ("
-              + (reported.isEmpty() ? "none reports any" : "reported hosts: " + some(reported))
+              + (reported.isEmpty() ? "none reports any" : "reported hosts: " + abbreviate(reported))
               + "). Check the name, or drain the members by name: baton drain GROUP MEMBER");
     }
     if (matches.size() > 1) {
       throw refuse(
           host,
-          "members report several names that may refer to it (" + some(matches) + "). Give all members of one machine the same host name, or drain each name that belongs to it");
+          "members report several names that may refer to it (" + abbreviate(matches) + "). Give all members of one machine the same host name, or drain each name that belongs to it");
     }
     requireHoldersReportHosts(host, members);
     return matches.get(0);
@@ -51,7 +51,7 @@ public final class HostCheck {
       throw refuse(
           host,
           "these lease holders report no host and might run on it: "
-              + some(unknown)
+              + abbreviate(unknown)
               + ". Upgrade their agents or set their host, or drain those that run on it by name:"
               + " baton drain GROUP MEMBER");
     }
@@ -100,7 +100,7 @@ public final class HostCheck {
     return member.getPresence() != Presence.PRESENCE_GONE;
   }
 
-  private static String some(List<String> names) {
+  private static String abbreviate(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
     return names.size() > MAX_NAMES
         ? first + " and " + (names.size() - MAX_NAMES) + " more"

@@ -21,26 +21,26 @@ final class LegacyGroupUpdates {
   private final GroupStore store;
   private final ClusterClient cluster;
   private final Actor actor;
-  private final boolean tries;
+  private final boolean validateOnly;
 
   LegacyGroupUpdates(GroupStore store, ClusterClient cluster, Actor actor, GroupStore.Mode mode) {
     this.store = store;
     this.cluster = cluster;
     this.actor = actor;
-    this.tries = mode == GroupStore.Mode.TRY;
+    this.validateOnly = mode == GroupStore.Mode.TRY;
   }
 
   AppliedGroup apply(GroupToApply group) {
     AppliedGroup.Builder result = AppliedGroup.newBuilder();
     try {
-      Optional<Group> present = tries ? store.find(group.getName()) : Optional.empty();
-      present.ifPresent(
+      Optional<Group> existing = validateOnly ? store.find(group.getName()) : Optional.empty();
+      existing.ifPresent(
           before -> result.setBefore(before.getSpec()).setSpecRevision(before.getSpecRevision()));
-      boolean creates = tries ? present.isEmpty() : group.getIfRevision() == 0;
+      boolean creates = validateOnly ? existing.isEmpty() : group.getIfRevision() == 0;
       Group after = creates ? create(group) : update(group, result.getSpecRevision());
       return result
           .setAfter(after.getSpec())
-          .setSpecRevision(tries ? result.getSpecRevision() : after.getSpecRevision())
+          .setSpecRevision(validateOnly ? result.getSpecRevision() : after.getSpecRevision())
           .addAllWarnings(after.getWarningsList())
           .build();
     } catch (CommandFailure failure) {
@@ -64,9 +64,9 @@ final class LegacyGroupUpdates {
             .setActor(actor)
             .setName(group.getName())
             .setSpec(group.getSpec())
-            .setValidateOnly(tries)
+            .setValidateOnly(validateOnly)
             .build();
-    return sent((stub, id) -> stub.createGroup(create.toBuilder().setId(id).build())).getGroup();
+    return send((stub, id) -> stub.createGroup(create.toBuilder().setId(id).build())).getGroup();
   }
 
   private Group update(GroupToApply group, long revision) {
@@ -76,13 +76,13 @@ final class LegacyGroupUpdates {
             .setName(group.getName())
             .setSpec(group.getSpec())
             .setReplace(true)
-            .setIfRevision(tries ? revision : group.getIfRevision())
-            .setValidateOnly(tries)
+            .setIfRevision(validateOnly ? revision : group.getIfRevision())
+            .setValidateOnly(validateOnly)
             .build();
-    return sent((stub, id) -> stub.updateGroup(update.toBuilder().setId(id).build())).getGroup();
+    return send((stub, id) -> stub.updateGroup(update.toBuilder().setId(id).build())).getGroup();
   }
 
-  private <T> T sent(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
-    return tries ? cluster.trial(request) : cluster.command(request);
+  private <T> T send(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
+    return validateOnly ? cluster.dryRun(request) : cluster.command(request);
   }
 }

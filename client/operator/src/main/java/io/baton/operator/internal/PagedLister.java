@@ -25,7 +25,7 @@ public final class PagedLister {
    * The maximum number of groups in a status response. The response does not report how many groups
    * it omits.
    */
-  private static final int GROUPS_ANSWERED = 1_000;
+  private static final int MAX_STATUS_GROUPS = 1_000;
 
   private final ClusterClient cluster;
   private final boolean local;
@@ -41,16 +41,16 @@ public final class PagedLister {
    */
   public GetStatusResponse status() {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
-    return completed(cluster.read(local, stub -> stub.getStatus(request)));
+    return complete(cluster.read(local, stub -> stub.getStatus(request)));
   }
 
   /**
    * Adds the omitted groups and members to a status response. It sends no request if the response
    * is complete.
    */
-  public GetStatusResponse completed(GetStatusResponse first) {
+  public GetStatusResponse complete(GetStatusResponse first) {
     GetStatusResponse.Builder status = first.toBuilder();
-    if (status.getGroupsCount() >= GROUPS_ANSWERED) {
+    if (status.getGroupsCount() >= MAX_STATUS_GROUPS) {
       status.clearGroups().addAllGroups(groups());
     }
     if (status.getMembersOmitted() > 0) {
@@ -67,13 +67,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListGroupsResponse groups(ListGroupsRequest first) {
     ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
-    Pagination.all(
+    Pagination.readAll(
         page -> {
           ListGroupsRequest request =
               first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListGroupsResponse reply = cluster.read(local, stub -> stub.listGroups(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
+          ListGroupsResponse response = cluster.read(local, stub -> stub.listGroups(request));
+          all.mergeFrom(response);
+          return response.getNext();
         });
     return all.clearNext().build();
   }
@@ -86,13 +86,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListLeasesResponse leases(ListLeasesRequest first) {
     ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
-    Pagination.all(
+    Pagination.readAll(
         page -> {
           ListLeasesRequest request =
               first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListLeasesResponse reply = cluster.read(local, stub -> stub.listLeases(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
+          ListLeasesResponse response = cluster.read(local, stub -> stub.listLeases(request));
+          all.mergeFrom(response);
+          return response.getNext();
         });
     return all.clearNext().build();
   }
@@ -105,13 +105,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListLocksResponse locks(ListLocksRequest first) {
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
-    Pagination.all(
+    Pagination.readAll(
         page -> {
           ListLocksRequest request =
               first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListLocksResponse reply = cluster.read(local, stub -> stub.listLocks(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
+          ListLocksResponse response = cluster.read(local, stub -> stub.listLocks(request));
+          all.mergeFrom(response);
+          return response.getNext();
         });
     return all.clearNext().build();
   }
@@ -124,13 +124,13 @@ public final class PagedLister {
   /** Returns all pages of the list as one response. */
   ListMembersResponse members(ListMembersRequest first) {
     ListMembersResponse.Builder all = ListMembersResponse.newBuilder();
-    Pagination.all(
+    Pagination.readAll(
         page -> {
           ListMembersRequest request =
               first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
-          ListMembersResponse reply = cluster.read(local, stub -> stub.listMembers(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
+          ListMembersResponse response = cluster.read(local, stub -> stub.listMembers(request));
+          all.mergeFrom(response);
+          return response.getNext();
         });
     return all.clearNext().build();
   }

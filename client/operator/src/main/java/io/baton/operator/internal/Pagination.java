@@ -13,7 +13,7 @@ public final class Pagination {
    * Calls the function once for each page.
    * @param read reads one page, stores its items, and returns the token of the next page, or an empty string after the last page
    */
-  public static void all(Function<Page, String> read) {
+  public static void readAll(Function<Page, String> read) {
     String token = "";
     do {
       token = read.apply(Page.newBuilder().setToken(token).build());

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
  */
 final class ReleaseMonitor {
   private final ClusterClient cluster;
-  private final SwitchoverRequest order;
-  private final SwitchoverResponse begun;
+  private final SwitchoverRequest switchover;
+  private final SwitchoverResponse response;
   private final HandoverTracker handover;
   private final Consumer<Step> steps;
   private final ReportSchedule schedule = new ReportSchedule();
@@ -26,13 +26,13 @@ final class ReleaseMonitor {
 
   ReleaseMonitor(
       ClusterClient cluster,
-      SwitchoverRequest order,
-      SwitchoverResponse begun,
+      SwitchoverRequest switchover,
+      SwitchoverResponse response,
       HandoverTracker handover,
       Consumer<Step> steps) {
     this.cluster = cluster;
-    this.order = order;
-    this.begun = begun;
+    this.switchover = switchover;
+    this.response = response;
     this.handover = handover;
     this.steps = steps;
   }
@@ -50,7 +50,7 @@ final class ReleaseMonitor {
     }
     Group group = readGroup();
     return group.getLeasesList().stream()
-        .filter(lease -> lease.getSlot() == order.getSlot() && lease.getEpoch() == begun.getEpoch())
+        .filter(lease -> lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
         .filter(ReleaseDescriptions::isPending)
         .findFirst()
         .flatMap(lease -> report(lease, group.getSpec()));
@@ -59,11 +59,11 @@ final class ReleaseMonitor {
   private Optional<Duration> report(Lease lease, GroupSpec spec) {
     PendingRelease release = lease.getRelease();
     long now = System.currentTimeMillis();
-    tell(now, lease, "still finishing its work, " + ReleaseDescriptions.progress(release, now));
+    emitStep(now, lease, "still finishing its work, " + ReleaseDescriptions.progress(release, now));
     boolean first = !reported;
     reported = true;
     if (first && ReleaseDescriptions.canAbort(release)) {
-      tell(now, lease, ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
+      emitStep(now, lease, ReleaseDescriptions.options(HandoverTracker.command(switchover, response)));
     }
     // A deadline that has passed must not extend the wait again: without a leader it never applies.
     long stopMillis =
@@ -76,7 +76,7 @@ final class ReleaseMonitor {
             Duration.ofMillis(stopMillis + spec.getTtlMillis() + spec.getPromoteMillis()));
   }
 
-  private void tell(long nowMillis, Lease lease, String text) {
+  private void emitStep(long nowMillis, Lease lease, String text) {
     steps.accept(new Step(handover.line(nowMillis, lease.getMember(), text), false));
   }
 
@@ -85,10 +85,10 @@ final class ReleaseMonitor {
    */
   private Group readGroup() {
     GetGroupRequest request =
-        GetGroupRequest.newBuilder().setName(order.getGroup()).setLocal(true).build();
+        GetGroupRequest.newBuilder().setName(switchover.getGroup()).setLocal(true).build();
     try {
       return cluster.read(true, stub -> stub.getGroup(request)).getGroup();
-    } catch (CommandFailure unanswered) {
+    } catch (CommandFailure failure) {
       return Group.getDefaultInstance();
     }
   }

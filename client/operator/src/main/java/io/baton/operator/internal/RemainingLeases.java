@@ -16,7 +16,7 @@ public final class RemainingLeases {
   /**
    * The maximum number of holders to list by name.
    */
-  private static final int NAMED = 20;
+  private static final int MAX_LISTED = 20;
 
   /**
    * The empty set of leases.
@@ -86,15 +86,15 @@ public final class RemainingLeases {
   List<String> releaseLines(long nowMillis) {
     return byHolder.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(ReleaseDescriptions::isPending))
-        .limit(NAMED)
-        .map(entry -> entry.getKey() + slots(entry.getValue()) + why(entry.getValue(), nowMillis))
+        .limit(MAX_LISTED)
+        .map(entry -> entry.getKey() + slots(entry.getValue()) + describeWait(entry.getValue(), nowMillis))
         .toList();
   }
 
   /**
    * Returns a progress line if the set of holders has changed, and otherwise an empty list.
    */
-  public List<String> since(RemainingLeases before) {
+  public List<String> changesSince(RemainingLeases before) {
     if (byHolder.keySet().equals(before.byHolder.keySet())) {
       return List.of();
     }
@@ -107,12 +107,12 @@ public final class RemainingLeases {
   public List<String> lines(long nowMillis) {
     List<String> lines = new ArrayList<>();
     byHolder.forEach(
-        (holder, leases) -> lines.add("  " + holder + slots(leases) + why(leases, nowMillis)));
-    if (lines.size() <= NAMED) {
+        (holder, leases) -> lines.add("  " + holder + slots(leases) + describeWait(leases, nowMillis)));
+    if (lines.size() <= MAX_LISTED) {
       return lines;
     }
-    List<String> first = new ArrayList<>(lines.subList(0, NAMED));
-    first.add("  and " + (lines.size() - NAMED) + " more; to list all, run: baton leases");
+    List<String> first = new ArrayList<>(lines.subList(0, MAX_LISTED));
+    first.add("  and " + (lines.size() - MAX_LISTED) + " more; to list all, run: baton leases");
     return first;
   }
 
@@ -120,7 +120,7 @@ public final class RemainingLeases {
     return leases.size() == 1 ? "" : ", " + leases.size() + " slots";
   }
 
-  private static String why(List<Lease> leases, long nowMillis) {
+  private static String describeWait(List<Lease> leases, long nowMillis) {
     Optional<Lease> releasing = leases.stream().filter(ReleaseDescriptions::isPending).findFirst();
     if (releasing.isPresent()) {
       return ": still finishing its work, "

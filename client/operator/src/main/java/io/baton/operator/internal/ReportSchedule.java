@@ -16,10 +16,10 @@ final class ReportSchedule {
 
   /** Returns true if a report is due, and then schedules the next one. */
   boolean takeIfDue() {
-    if (!next.passed()) {
+    if (!next.hasPassed()) {
       return false;
     }
-    next = Deadline.in(earlyPhase.passed() ? LATE : EARLY);
+    next = Deadline.in(earlyPhase.hasPassed() ? LATE : EARLY);
     return true;
   }
 }

@@ -18,24 +18,24 @@ import java.util.stream.Collectors;
 
 /** Follows a drain until the drained members hold no lease. One thread waits at a time. */
 final class RunningDrain implements Drain {
-  private static final Duration PAUSE = Duration.ofMillis(250);
-  private static final Set<ExitCode> NO_ANSWER =
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Set<ExitCode> RETRYABLE =
       Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
 
   private final Supplier<ClusterClient> clients;
-  private final DrainRequest order;
-  private final Deadline sent;
+  private final DrainRequest request;
+  private final Deadline sentAt;
   private final DrainResponse begun;
   private final DrainHistory history;
   private volatile boolean forced;
 
   RunningDrain(
-      Supplier<ClusterClient> clients, DrainRequest order, Deadline sent, DrainResponse begun) {
+      Supplier<ClusterClient> clients, DrainRequest request, Deadline sentAt, DrainResponse begun) {
     this.clients = clients;
-    this.order = order;
-    this.sent = sent;
+    this.request = request;
+    this.sentAt = sentAt;
     this.begun = begun;
-    this.history = new DrainHistory(order.getMember().getGroup(), begun.getRevision());
+    this.history = new DrainHistory(request.getMember().getGroup(), begun.getRevision());
   }
 
   @Override
@@ -52,39 +52,39 @@ final class RunningDrain implements Drain {
   /** Forces the handovers that are pending now, and those that later polls find. */
   void force() {
     forced = true;
-    var unused = leftOnceAnswered(sent);
+    var unused = readRemainingWithRetry(sentAt);
   }
 
   @Override
-  public void await(Duration patience, Consumer<String> progress) {
-    follow(patience, false, progress);
+  public void await(Duration timeout, Consumer<String> progress) {
+    follow(timeout, false, progress);
   }
 
   @Override
-  public void awaitWhileLeasesLeave(Duration patience, Consumer<String> progress) {
-    follow(patience, true, progress);
+  public void awaitWhileLeasesLeave(Duration timeout, Consumer<String> progress) {
+    follow(timeout, true, progress);
   }
 
-  private void follow(Duration patience, boolean extend, Consumer<String> progress) {
-    Deadline deadline = extend ? Deadline.in(patience) : sent.plus(patience);
-    DrainProgress report = new DrainProgress(order, progress);
+  private void follow(Duration timeout, boolean extend, Consumer<String> progress) {
+    Deadline deadline = extend ? Deadline.in(timeout) : sentAt.plus(timeout);
+    DrainProgress report = new DrainProgress(request, progress);
     RemainingLeases before = RemainingLeases.NONE;
-    RemainingLeases left = leftOnceAnswered(deadline);
-    while (!left.isEmpty()) {
-      Optional<Event> abort = history.abortAmong(left);
+    RemainingLeases remaining = readRemainingWithRetry(deadline);
+    while (!remaining.isEmpty()) {
+      Optional<Event> abort = history.abortAmong(remaining);
       if (abort.isPresent()) {
         throw report.aborted(abort.get());
       }
-      report.update(before, left);
+      report.update(before, remaining);
       if (extend) {
-        deadline = extended(deadline, patience, before, left);
+        deadline = extended(deadline, timeout, before, remaining);
       }
-      if (deadline.passed()) {
-        throw report.timedOut(left, patience);
+      if (deadline.hasPassed()) {
+        throw report.timedOut(remaining, timeout);
       }
-      deadline.pause(PAUSE);
-      before = left;
-      left = leftOnceAnswered(deadline);
+      deadline.sleep(POLL_INTERVAL);
+      before = remaining;
+      remaining = readRemainingWithRetry(deadline);
     }
   }
 
@@ -93,10 +93,10 @@ final class RunningDrain implements Drain {
    * deadline, and a forced stop takes one more TTL.
    */
   private static Deadline extended(
-      Deadline deadline, Duration patience, RemainingLeases before, RemainingLeases left) {
-    OptionalLong ttlMillis = left.releasing().stream().mapToLong(Lease::getTtlMillis).max();
-    return ttlMillis.isPresent() || left.count() < before.count()
-        ? deadline.orLater(Deadline.in(patience.plusMillis(ttlMillis.orElse(0))))
+      Deadline deadline, Duration timeout, RemainingLeases before, RemainingLeases remaining) {
+    OptionalLong ttlMillis = remaining.releasing().stream().mapToLong(Lease::getTtlMillis).max();
+    return ttlMillis.isPresent() || remaining.count() < before.count()
+        ? deadline.orLater(Deadline.in(timeout.plusMillis(ttlMillis.orElse(0))))
         : deadline;
   }
 
@@ -104,45 +104,45 @@ final class RunningDrain implements Drain {
    * Reads the remaining leases, and retries until the deadline if the cluster does not respond. The
    * drain stays in effect during a leader election.
    */
-  private RemainingLeases leftOnceAnswered(Deadline deadline) {
+  private RemainingLeases readRemainingWithRetry(Deadline deadline) {
     while (true) {
       try {
-        return left(new PagedLister(clients.get(), false));
+        return remaining(new PagedLister(clients.get(), false));
       } catch (CommandFailure failure) {
-        if (deadline.passed() || !NO_ANSWER.contains(failure.code())) {
-          throw failure.adding("the drain was accepted and continues");
+        if (deadline.hasPassed() || !RETRYABLE.contains(failure.code())) {
+          throw failure.withSuffix("the drain was accepted and continues");
         }
-        deadline.pause(PAUSE);
+        deadline.sleep(POLL_INTERVAL);
       }
     }
   }
 
-  private RemainingLeases left(PagedLister all) {
+  private RemainingLeases remaining(PagedLister lister) {
     Set<String> drained =
-        order.getHost().isEmpty()
+        request.getHost().isEmpty()
             ? Set.of(member())
-            : all.members("").stream()
-                .filter(member -> member.getSite().getHost().equals(order.getHost()))
+            : lister.members("").stream()
+                .filter(member -> member.getSite().getHost().equals(request.getHost()))
                 .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
                 .collect(Collectors.toSet());
-    List<Lease> leases = drained.isEmpty() ? List.of() : leases(all);
-    RemainingLeases left =
+    List<Lease> leases = drained.isEmpty() ? List.of() : leases(lister);
+    RemainingLeases remaining =
         RemainingLeases.of(
             leases.stream()
                 .filter(l -> drained.contains(RemainingLeases.holder(l.getGroup(), l.getMember())))
                 .toList());
     history.catchUp(clients.get(), drained);
-    if (forced && !left.releasing().isEmpty() && history.abortAmong(left).isEmpty()) {
+    if (forced && !remaining.releasing().isEmpty() && history.abortAmong(remaining).isEmpty()) {
       var unused =
           new HandoverControl(clients.get())
-              .force(HandoverControl.selector(order), order.getActor());
+              .force(HandoverControl.selector(request), request.getActor());
     }
-    return left;
+    return remaining;
   }
 
-  private List<Lease> leases(PagedLister all) {
+  private List<Lease> leases(PagedLister lister) {
     try {
-      return all.leases(order.getMember().getGroup());
+      return lister.leases(request.getMember().getGroup());
     } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.NOT_FOUND) {
         return List.of(); // The group was deleted in the meantime.
@@ -152,6 +152,6 @@ final class RunningDrain implements Drain {
   }
 
   private String member() {
-    return RemainingLeases.holder(order.getMember().getGroup(), order.getMember().getMember());
+    return RemainingLeases.holder(request.getMember().getGroup(), request.getMember().getMember());
   }
 }

@@ -17,87 +17,87 @@ import java.util.function.Supplier;
 @SuppressWarnings("deprecation") // response() delegates to the released method begun()
 record RunningSwitchover(
     Supplier<ClusterClient> clients,
-    SwitchoverRequest order,
-    Deadline sent,
+    SwitchoverRequest request,
+    Deadline sentAt,
     SwitchoverResponse begun)
     implements Switchover {
   /** With less time left than this, the group's deadline is looked up without delay. */
   private static final Duration URGENT = Duration.ofSeconds(5);
 
   @Override
-  public Result await(Duration patience, Consumer<Step> steps) {
-    return follow(patience, false, steps);
+  public Result await(Duration timeout, Consumer<Step> steps) {
+    return follow(timeout, false, steps);
   }
 
   @Override
-  public Result awaitWhileHolderFinishes(Duration patience, Consumer<Step> steps) {
-    return follow(patience, true, steps);
+  public Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
+    return follow(timeout, true, steps);
   }
 
-  private Result follow(Duration patience, boolean extend, Consumer<Step> steps) {
-    HandoverTracker handover = new HandoverTracker(order, begun.getEpoch());
-    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), order, begun, handover, steps);
-    Deadline end = sent.plus(patience);
+  private Result follow(Duration timeout, boolean extend, Consumer<Step> steps) {
+    HandoverTracker handover = new HandoverTracker(request, begun.getEpoch());
+    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), request, begun, handover, steps);
+    Deadline deadline = sentAt.plus(timeout);
     EventStream events = clients.get().events();
     events.afterEachBatch(
         () ->
             monitor
-                .poll(extend && end.left().compareTo(URGENT) < 0)
+                .poll(extend && deadline.left().compareTo(URGENT) < 0)
                 .filter(needed -> extend)
-                .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(patience)))));
+                .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
     boolean ended =
         events.follow(
-            begun.getRevision(), order.getGroup(), end, event -> goesOn(handover, event, steps));
+            begun.getRevision(), request.getGroup(), deadline, event -> handleEvent(handover, event, steps));
     if (!ended) {
-      Duration waited = extend ? sent.elapsed().truncatedTo(ChronoUnit.SECONDS) : patience;
-      throw outOfTime(handover.state(), waited);
+      Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
+      throw timeoutFailure(handover.state(), waited);
     }
-    judge(handover);
+    requireSuccess(handover);
     return new Result(
         handover.active(),
         handover.epoch(),
         Duration.ofMillis(handover.tookMillis()),
-        Duration.ofMillis(handover.freeMillis()),
+        Duration.ofMillis(handover.withoutActiveMillis()),
         handover.forcedStop());
   }
 
-  private static boolean goesOn(HandoverTracker handover, Event event, Consumer<Step> steps) {
-    String line = handover.on(event);
+  private static boolean handleEvent(HandoverTracker handover, Event event, Consumer<Step> steps) {
+    String line = handover.onEvent(event);
     if (line != null) {
       steps.accept(new Step(line, handover.state() == HandoverTracker.State.WAITING));
     }
-    return handover.isOpen();
+    return handover.isInProgress();
   }
 
-  private CommandFailure outOfTime(HandoverTracker.State state, Duration patience) {
+  private CommandFailure timeoutFailure(HandoverTracker.State state, Duration timeout) {
     if (state == HandoverTracker.State.RELEASING) {
       return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
           List.of(
               begun.getFrom()
                   + " is still finishing its work after "
-                  + TimeFormats.setting(patience.toMillis())
+                  + TimeFormats.setting(timeout.toMillis())
                   + "; the handover of "
-                  + HandoverTracker.where(order)
+                  + HandoverTracker.slotLabel(request)
                   + " continues: "
-                  + HandoverTracker.watch(order, begun),
-              ReleaseDescriptions.options(HandoverTracker.command(order, begun))));
+                  + HandoverTracker.watchCommand(request, begun),
+              ReleaseDescriptions.options(HandoverTracker.command(request, begun))));
     }
     boolean waits = state == HandoverTracker.State.WAITING;
     return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
         "the handover of "
-            + HandoverTracker.where(order)
+            + HandoverTracker.slotLabel(request)
             + (waits ? " has not begun after " : " is not complete after ")
-            + TimeFormats.setting(patience.toMillis())
+            + TimeFormats.setting(timeout.toMillis())
             + (waits ? "; it may still begin: " : "; it may still complete: ")
-            + HandoverTracker.watch(order, begun));
+            + HandoverTracker.watchCommand(request, begun));
   }
 
-  private void judge(HandoverTracker handover) {
-    String group = order.getGroup();
-    String to = order.getTo();
-    int slot = order.getSlot();
+  private void requireSuccess(HandoverTracker handover) {
+    String group = request.getGroup();
+    String to = request.getTo();
+    int slot = request.getSlot();
     if (handover.state() == HandoverTracker.State.GROUP_DELETED) {
       throw new CommandFailure(
           ExitCode.FAILED, "group " + group + " was deleted during the switchover");
@@ -106,9 +106,9 @@ record RunningSwitchover(
       throw new CommandFailure(
           ExitCode.FAILED,
           "the handover of "
-              + HandoverTracker.where(order)
+              + HandoverTracker.slotLabel(request)
               + " was aborted "
-              + handover.why()
+              + handover.reason()
               + "; "
               + begun.getFrom()
               + " keeps the role, under a new epoch if it had begun to stop");
@@ -117,16 +117,16 @@ record RunningSwitchover(
       throw new CommandFailure(
           ExitCode.FAILED,
           "the switchover of "
-              + HandoverTracker.where(order)
+              + HandoverTracker.slotLabel(request)
               + " did not begin: "
-              + handover.why()
+              + handover.reason()
               + "; for details, run: baton explain "
               + group
               + (slot == 0 ? "" : " --slot " + slot));
     }
-    boolean asAsked =
+    boolean reachedTarget =
         to.isEmpty() ? !handover.active().equals(begun.getFrom()) : handover.active().equals(to);
-    if (!asAsked) {
+    if (!reachedTarget) {
       throw new CommandFailure(
           ExitCode.FAILED,
           handover.active()

@@ -59,11 +59,11 @@ final class WatchCall<Q, R> implements AutoCloseable {
   /**
    * Returns the next item, or null if none arrives within the timeout.
    */
-  @Nullable Item<R> poll(Duration patience) {
+  @Nullable Item<R> poll(Duration timeout) {
     try {
-      Item<R> item = items.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+      Item<R> item = items.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
       if (item instanceof Batch<R>) {
-        receiver.more();
+        receiver.requestNext();
       }
       return item;
     } catch (InterruptedException interrupted) {
@@ -88,7 +88,7 @@ final class WatchCall<Q, R> implements AutoCloseable {
       call = stream;
     }
 
-    private void more() {
+    private void requestNext() {
       ClientCallStreamObserver<Q> stream = call;
       if (stream != null) {
         stream.request(1);

@@ -11,39 +11,39 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the response type, which is one batch
  */
 abstract class WatchStream<R> {
-  private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Duration SILENCE = Duration.ofSeconds(3);
+  private static final Duration RECONNECT_DELAY = Duration.ofMillis(100);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(3);
 
   /**
    * The minimum time to keep reconnecting after a stream has worked. It is longer than the usual request timeout, because such an outage is more likely to be temporary.
    */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(1);
 
-  private final CoordinatorSelector route;
+  private final CoordinatorSelector selector;
   private final ChannelPool channels;
   private final Consumer<String> notices;
   private final Duration timeout;
-  private Deadline contactBy;
-  private @Nullable Deadline until;
+  private Deadline reconnectDeadline;
+  private @Nullable Deadline deadline;
 
   /**
    * Whether a batch has arrived since the last stream was lost.
    */
-  private boolean alive;
+  private boolean receivedSinceLoss;
 
   WatchStream(
-      CoordinatorSelector route, ChannelPool channels, Consumer<String> notices, Duration timeout) {
-    this.route = route;
+      CoordinatorSelector selector, ChannelPool channels, Consumer<String> notices, Duration timeout) {
+    this.selector = selector;
     this.channels = channels;
     this.notices = notices;
     this.timeout = timeout;
-    this.contactBy = Deadline.in(timeout);
+    this.reconnectDeadline = Deadline.in(timeout);
   }
 
   /**
    * Opens a stream that continues where the previous one stopped.
    */
-  abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool over);
+  abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool pool);
 
   /**
    * Returns whether the sending coordinator lags behind what was already delivered. If so, the watch tries another one.
@@ -55,22 +55,22 @@ abstract class WatchStream<R> {
   /**
    * Processes a batch. Returns false to end the watch.
    */
-  abstract boolean take(R batch);
+  abstract boolean onBatch(R batch);
 
   /**
    * Handles the error that the history at the current position has been compacted. An implementation either moves its position or throws {@link CommandFailure}.
    */
-  abstract void compacted();
+  abstract void onCompacted();
 
   /**
    * Describes where the watch continues, for example "resuming from revision 7".
    */
-  abstract String resuming();
+  abstract String describeResume();
 
   /**
    * Describes what the user can do if no coordinator serves the watch.
    */
-  abstract String advice();
+  abstract String retryAdvice();
 
   final void notice(String line) {
     notices.accept(line);
@@ -82,10 +82,10 @@ abstract class WatchStream<R> {
    * @return true if the consumer ended the watch, or false if the deadline passed
    */
   final boolean run(@Nullable Deadline end) {
-    until = end;
-    contactBy = Deadline.in(timeout);
-    while (until == null || !until.passed()) {
-      Endpoint endpoint = route.any();
+    deadline = end;
+    reconnectDeadline = Deadline.in(timeout);
+    while (deadline == null || !deadline.hasPassed()) {
+      Endpoint endpoint = selector.any();
       try (WatchCall<?, R> call = open(endpoint, channels)) {
         if (deliver(call)) {
           return true;
@@ -97,7 +97,7 @@ abstract class WatchStream<R> {
 
   /** Postpones the end of the running watch, unless it already ends later. */
   final void extendTo(Deadline end) {
-    until = until == null ? null : until.orLater(end);
+    deadline = deadline == null ? null : deadline.orLater(end);
   }
 
   /**
@@ -105,20 +105,20 @@ abstract class WatchStream<R> {
    */
   private boolean deliver(WatchCall<?, R> call) {
     while (true) {
-      Duration patience = until == null ? SILENCE : until.leftAtMost(SILENCE);
-      WatchCall.Item<R> item = call.poll(patience);
+      Duration pollTimeout = deadline == null ? HEARTBEAT_TIMEOUT : deadline.leftAtMost(HEARTBEAT_TIMEOUT);
+      WatchCall.Item<R> item = call.poll(pollTimeout);
       if (item instanceof WatchCall.Batch<R> batch) {
         if (isBehind(batch.response())) {
-          lost(call.endpoint(), "it lags behind the revisions already received");
+          onStreamLost(call.endpoint(), "it lags behind the revisions already received");
           return false;
         }
-        contactBy = Deadline.in(timeout.compareTo(PATIENCE) > 0 ? timeout : PATIENCE);
-        alive = true;
-        if (!take(batch.response())) {
+        reconnectDeadline = Deadline.in(timeout.compareTo(RECONNECT_TIMEOUT) > 0 ? timeout : RECONNECT_TIMEOUT);
+        receivedSinceLoss = true;
+        if (!onBatch(batch.response())) {
           return true;
         }
-      } else if (until == null || !until.passed()) {
-        ended(call.endpoint(), item instanceof WatchCall.End<R> end ? end.failure() : null);
+      } else if (deadline == null || !deadline.hasPassed()) {
+        onStreamEnded(call.endpoint(), item instanceof WatchCall.End<R> end ? end.failure() : null);
         return false;
       } else {
         return false;
@@ -126,33 +126,33 @@ abstract class WatchStream<R> {
     }
   }
 
-  private void ended(Endpoint endpoint, @Nullable CallFailure why) {
-    if (why != null && why.detail().getCode() == ErrorCode.ERROR_CODE_COMPACTED) {
-      compacted();
+  private void onStreamEnded(Endpoint endpoint, @Nullable CallFailure failure) {
+    if (failure != null && failure.detail().getCode() == ErrorCode.ERROR_CODE_COMPACTED) {
+      onCompacted();
       return;
     }
-    if (why != null && !why.notTried() && !why.outcomeUnknown()) {
-      throw why.toFailure();
+    if (failure != null && !failure.wasNotExecuted() && !failure.isOutcomeUnknown()) {
+      throw failure.toFailure();
     }
-    lost(endpoint, why == null ? "no heartbeat for " + SILENCE.toSeconds() + " s" : why.message());
+    onStreamLost(endpoint, failure == null ? "no heartbeat for " + HEARTBEAT_TIMEOUT.toSeconds() + " s" : failure.message());
   }
 
-  private void lost(Endpoint endpoint, String cause) {
-    if (contactBy.passed()) {
+  private void onStreamLost(Endpoint endpoint, String cause) {
+    if (reconnectDeadline.hasPassed()) {
       throw new CommandFailure(
-          ExitCode.UNREACHABLE, "no coordinator can serve the watch (" + cause + "); " + advice());
+          ExitCode.UNREACHABLE, "no coordinator can serve the watch (" + cause + "); " + retryAdvice());
     }
-    if (alive) {
-      notice("lost the watch on " + endpoint + " (" + cause + "); " + resuming());
+    if (receivedSinceLoss) {
+      notice("lost the watch on " + endpoint + " (" + cause + "); " + describeResume());
     }
-    alive = false;
-    route.unreachable(endpoint);
-    pause();
+    receivedSinceLoss = false;
+    selector.onUnreachable(endpoint);
+    backOff();
   }
 
-  private void pause() {
+  private void backOff() {
     try {
-      Thread.sleep(contactBy.leftAtMost(PAUSE).toMillis());
+      Thread.sleep(reconnectDeadline.leftAtMost(RECONNECT_DELAY).toMillis());
     } catch (InterruptedException interrupted) {
       throw ClusterClient.interrupted();
     }

@@ -13,42 +13,42 @@ import java.util.concurrent.TimeUnit;
  * Pushes a group's active members to an external system, such as a load balancer, whenever they change. The full state is also pushed every few seconds, because the external system may have lost it or another party may have changed it. All updates run on one dedicated thread.
  */
 public final class BalancerUpdater implements AutoCloseable {
-  private static final long AGAIN_SECONDS = 5;
+  private static final long RESYNC_INTERVAL_SECONDS = 5;
 
   /**
    * Applies a group's state to the external system.
    */
-  public interface Teller {
+  public interface Target {
     /**
      * Applies the active members of an existing group.
      * @return a description of any problem that remains after the update, or an empty string
      */
-    String tell(GroupSnapshot group) throws IOException;
+    String update(GroupSnapshot group) throws IOException;
   }
 
-  private final String told;
-  private final Teller teller;
+  private final String targetName;
+  private final Target target;
   private final GroupWatch watch;
   private final ScheduledExecutorService thread;
   private volatile String problem = "";
 
   /**
    * Starts watching the group and pushing updates.
-   * @param told the name of the external system, for error messages
+   * @param targetName the name of the external system, for error messages
    */
-  public BalancerUpdater(List<String> endpoints, String group, String told, Teller teller) {
-    this.told = told;
-    this.teller = teller;
+  public BalancerUpdater(List<String> endpoints, String group, String targetName, Target target) {
+    this.targetName = targetName;
+    this.target = target;
     this.thread = Executors.newSingleThreadScheduledExecutor(BalancerUpdater::thread);
     this.watch =
         GroupWatch.builder()
             .endpoints(endpoints.toArray(new String[0]))
             .group(group)
-            .listener(snapshot -> thread.execute(() -> tell(snapshot)))
+            .listener(snapshot -> thread.execute(() -> update(snapshot)))
             .open();
     var unused =
         thread.scheduleWithFixedDelay(
-            this::tellAgain, AGAIN_SECONDS, AGAIN_SECONDS, TimeUnit.SECONDS);
+            this::resync, RESYNC_INTERVAL_SECONDS, RESYNC_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   private static Thread thread(Runnable work) {
@@ -60,21 +60,21 @@ public final class BalancerUpdater implements AutoCloseable {
   /**
    * Pushes the current view again, but only while the watch is connected. Otherwise the view may be stale and could overwrite a newer one that another updater has pushed.
    */
-  private void tellAgain() {
+  private void resync() {
     if (watch.isConnected()) {
-      tell(watch.latest());
+      update(watch.latest());
     }
   }
 
-  private void tell(GroupSnapshot group) {
+  private void update(GroupSnapshot group) {
     if (!group.exists()) {
       problem = group.revision() == 0 ? "" : "group " + group.group() + " does not exist";
       return;
     }
     try {
-      problem = teller.tell(group);
+      problem = target.update(group);
     } catch (IOException | RuntimeException e) {
-      problem = "cannot update " + told + ": " + e.getMessage();
+      problem = "cannot update " + targetName + ": " + e.getMessage();
     }
   }
 

@@ -12,29 +12,29 @@ public final class HaproxyBalancer implements AutoCloseable {
   private final String backend;
   private final HaproxySocket socket;
   private final HaproxyCommands commands;
-  private final BalancerUpdater following;
+  private final BalancerUpdater updater;
 
   /**
    * Starts watching the group and updating HAProxy.
-   * @param where the address of HAProxy's runtime API, as a socket path or host:port; the socket must have level admin
+   * @param socketAddress the address of HAProxy's runtime API, as a socket path or host:port; the socket must have level admin
    * @param backend the backend to update; its servers must have the same names as the members
    */
-  public HaproxyBalancer(List<String> endpoints, String group, String where, String backend) {
+  public HaproxyBalancer(List<String> endpoints, String group, String socketAddress, String backend) {
     this.backend = backend;
-    this.socket = new HaproxySocket(where);
+    this.socket = new HaproxySocket(socketAddress);
     this.commands = new HaproxyCommands(backend);
-    this.following = new BalancerUpdater(endpoints, group, "HAProxy", this::tell);
+    this.updater = new BalancerUpdater(endpoints, group, "HAProxy", this::update);
   }
 
-  private String tell(GroupSnapshot group) throws IOException {
-    return String.join("; ", socket.tell(commands.of(group, socket.servers(backend))));
+  private String update(GroupSnapshot group) throws IOException {
+    return String.join("; ", socket.execute(commands.commandsFor(group, socket.servers(backend))));
   }
 
   /**
    * Returns the current problem with the updates or the watch, or empty if none is known.
    */
   public Optional<String> problem() {
-    return following.problem();
+    return updater.problem();
   }
 
   /**
@@ -42,6 +42,6 @@ public final class HaproxyBalancer implements AutoCloseable {
    */
   @Override
   public void close() {
-    following.close();
+    updater.close();
   }
 }

@@ -23,7 +23,7 @@ final class HaproxyCommands {
    * Returns the commands for the given view of the group. Inactive members are marked down before active ones are marked up. An inactive member's connections are closed once another member is active, unless it is still finishing its work for a planned handover. HAProxy's own health checks keep running, in case this updater stops.
    * @param servers the names of the backend's servers
    */
-  List<String> of(GroupSnapshot group, Set<String> servers) {
+  List<String> commandsFor(GroupSnapshot group, Set<String> servers) {
     Map<String, ActiveMember> active =
         group.actives().values().stream()
             .filter(ActiveMember::started)
@@ -33,36 +33,36 @@ final class HaproxyCommands {
     List<String> commands = new ArrayList<>();
     for (String server : servers) {
       if (!active.containsKey(server)) {
-        commands.add("set server " + name(server) + " health down");
+        commands.add("set server " + qualifiedName(server) + " health down");
         if (!active.isEmpty() && !releasing.contains(server)) {
-          commands.add("shutdown sessions server " + name(server));
+          commands.add("shutdown sessions server " + qualifiedName(server));
         }
       }
     }
     for (String server : servers) {
       ActiveMember member = active.get(server);
       if (member != null) {
-        address(member).ifPresent(commands::add);
-        commands.add("set server " + name(server) + " health up");
+        addressCommand(member).ifPresent(commands::add);
+        commands.add("set server " + qualifiedName(server) + " health up");
       }
     }
     return commands;
   }
 
-  private String name(String server) {
+  private String qualifiedName(String server) {
     return backend + "/" + server;
   }
 
   /**
    * Returns the command that sets the server's address, or empty if the member advertises no IP address. HAProxy accepts only IP addresses here, so for a host name the configured address stays in effect.
    */
-  private Optional<String> address(ActiveMember member) {
+  private Optional<String> addressCommand(ActiveMember member) {
     return member
         .socketAddress()
-        .filter(address -> address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
+        .filter(addressCommand -> addressCommand.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
         .map(
-            address ->
+            addressCommand ->
                 "set server %s addr %s port %d"
-                    .formatted(name(member.member()), address.getHostString(), address.getPort()));
+                    .formatted(qualifiedName(member.member()), addressCommand.getHostString(), addressCommand.getPort()));
   }
 }

@@ -22,23 +22,23 @@ final class HaproxySocket {
   /**
    * The column that holds the server name in the output of {@code show servers state}.
    */
-  private static final int NAME_IN_STATE = 3;
+  private static final int SERVER_NAME_COLUMN = 3;
 
-  private static final int LIMIT_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private final SocketAddress address;
 
   /**
    * Creates a client without connecting.
-   * @param where a Unix socket path, or host:port
+   * @param socketAddress a Unix socket path, or host:port
    */
-  HaproxySocket(String where) {
-    int colon = where.lastIndexOf(':');
+  HaproxySocket(String socketAddress) {
+    int colon = socketAddress.lastIndexOf(':');
     address =
-        where.matches("[^/]+:[0-9]{1,5}")
+        socketAddress.matches("[^/]+:[0-9]{1,5}")
             ? new InetSocketAddress(
-                where.substring(0, colon), Integer.parseInt(where.substring(colon + 1)))
-            : UnixDomainSocketAddress.of(where);
+                socketAddress.substring(0, colon), Integer.parseInt(socketAddress.substring(colon + 1)))
+            : UnixDomainSocketAddress.of(socketAddress);
   }
 
   /**
@@ -46,10 +46,10 @@ final class HaproxySocket {
    */
   Set<String> servers(String backend) throws IOException {
     Set<String> names = new TreeSet<>();
-    for (String line : ask("show servers state " + backend).lines().toList()) {
-      String[] words = line.split(" ", -1);
-      if (words.length > NAME_IN_STATE && words[1].equals(backend)) {
-        names.add(words[NAME_IN_STATE]);
+    for (String line : send("show servers state " + backend).lines().toList()) {
+      String[] columns = line.split(" ", -1);
+      if (columns.length > SERVER_NAME_COLUMN && columns[1].equals(backend)) {
+        names.add(columns[SERVER_NAME_COLUMN]);
       }
     }
     if (names.isEmpty()) {
@@ -61,14 +61,14 @@ final class HaproxySocket {
   /**
    * Sends all commands in one request and returns HAProxy's error messages, if any.
    */
-  List<String> tell(List<String> commands) throws IOException {
-    return ask(String.join("; ", commands)).lines().filter(HaproxySocket::isComplaint).toList();
+  List<String> execute(List<String> commands) throws IOException {
+    return send(String.join("; ", commands)).lines().filter(HaproxySocket::isError).toList();
   }
 
   /**
    * Returns whether a response line is an error. The lines that confirm an unchanged or a changed address are not.
    */
-  private static boolean isComplaint(String line) {
+  private static boolean isError(String line) {
     return !line.isBlank()
         && !line.startsWith("no need to change")
         && !line.contains(" changed from ");
@@ -77,28 +77,28 @@ final class HaproxySocket {
   /**
    * Sends one line and reads the response until the connection closes. A timer closes the connection after the timeout, so the call cannot block forever.
    */
-  private String ask(String line) throws IOException {
+  private String send(String line) throws IOException {
     try (SocketChannel channel =
         address instanceof UnixDomainSocketAddress
             ? SocketChannel.open(StandardProtocolFamily.UNIX)
             : SocketChannel.open()) {
       var unused =
           CompletableFuture.runAsync(
-              () -> end(channel),
-              CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS));
+              () -> closeChannel(channel),
+              CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
       if (!channel.connect(address)) {
         throw new IOException("cannot connect to " + address);
       }
-      ByteBuffer question = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
-      while (question.hasRemaining()) {
-        int written = channel.write(question);
+      ByteBuffer request = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
+      while (request.hasRemaining()) {
+        int written = channel.write(request);
         assert written >= 0;
       }
-      return answer(channel);
+      return readResponse(channel);
     }
   }
 
-  private static void end(SocketChannel channel) {
+  private static void closeChannel(SocketChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {
@@ -106,7 +106,7 @@ final class HaproxySocket {
     }
   }
 
-  private static String answer(SocketChannel channel) throws IOException {
+  private static String readResponse(SocketChannel channel) throws IOException {
     StringBuilder text = new StringBuilder();
     ByteBuffer buffer = ByteBuffer.allocate(8_192);
     while (channel.read(buffer) >= 0) {

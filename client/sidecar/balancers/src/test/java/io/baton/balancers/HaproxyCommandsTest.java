@@ -28,8 +28,8 @@ class HaproxyCommandsTest {
   }
 
   @Test
-  void othersAreShutOutBeforeTheActiveIsLetIn() {
-    assertThat(new HaproxyCommands("jobs").of(group("b", "10.0.0.2:8080"), SERVERS))
+  void disablesOtherServersBeforeEnablingTheActiveMember() {
+    assertThat(new HaproxyCommands("jobs").commandsFor(group("b", "10.0.0.2:8080"), SERVERS))
         .containsExactly(
             "set server jobs/a health down",
             "shutdown sessions server jobs/a",
@@ -38,8 +38,8 @@ class HaproxyCommandsTest {
   }
 
   @Test
-  void whileNobodyIsActiveOldConnectionsMayBeAnswered() {
-    assertThat(new HaproxyCommands("jobs").of(group("", ""), SERVERS))
+  void keepsExistingConnectionsWhileNoMemberIsActive() {
+    assertThat(new HaproxyCommands("jobs").commandsFor(group("", ""), SERVERS))
         .containsExactly("set server jobs/a health down", "set server jobs/b health down");
   }
 
@@ -51,18 +51,18 @@ class HaproxyCommandsTest {
     GroupSnapshot releasing =
         new GroupSnapshot("jobs", 9, true, 2, other.actives(), other.members(), holder);
 
-    assertThat(new HaproxyCommands("jobs").of(releasing, SERVERS))
+    assertThat(new HaproxyCommands("jobs").commandsFor(releasing, SERVERS))
         .containsExactly("set server jobs/a health down", "set server jobs/b health up");
 
     holder.putAll(other.actives());
     GroupSnapshot aborted = new GroupSnapshot("jobs", 10, true, 2, holder, other.members());
-    assertThat(new HaproxyCommands("jobs").of(aborted, SERVERS))
+    assertThat(new HaproxyCommands("jobs").commandsFor(aborted, SERVERS))
         .containsExactly("set server jobs/a health up", "set server jobs/b health up");
   }
 
   @Test
-  void aNameStaysWhatTheConfigurationSays() {
-    assertThat(new HaproxyCommands("jobs").of(group("b", "node-b:8080"), SERVERS))
+  void keepsTheConfiguredAddressIfTheMemberAdvertisesAHostName() {
+    assertThat(new HaproxyCommands("jobs").commandsFor(group("b", "node-b:8080"), SERVERS))
         .contains("set server jobs/b health up")
         .noneMatch(command -> command.contains("addr"));
   }

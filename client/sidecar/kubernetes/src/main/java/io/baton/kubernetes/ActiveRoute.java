@@ -17,5 +17,5 @@ interface ActiveRoute {
    * @param revision the revision of the group view
    * @throws io.fabric8.kubernetes.client.KubernetesClientException if the Kubernetes API rejects a request or is unreachable
    */
-  void leadTo(Optional<ActiveMember> active, long revision);
+  void routeTo(Optional<ActiveMember> active, long revision);
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EndpointSliceRoute implements ActiveRoute {
   private static final String SERVICE = "kubernetes.io/service-name";
   private static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
-  private static final int ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private final KubernetesClient client;
   private final String namespace;
@@ -39,17 +39,17 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   @Override
-  public void leadTo(Optional<ActiveMember> active, long revision) {
+  public void routeTo(Optional<ActiveMember> active, long revision) {
     for (int attempt = 1; ; attempt++) {
       try {
         write(active, revision);
         return;
       } catch (KubernetesClientException e) {
         // Another writer changed the slice between our read and our write, so read it again.
-        boolean overtaken =
+        boolean conflict =
             e.getCode() == HttpURLConnection.HTTP_CONFLICT
                 || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
-        if (!overtaken || attempt == ATTEMPTS) {
+        if (!conflict || attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }
@@ -71,34 +71,34 @@ final class EndpointSliceRoute implements ActiveRoute {
     }
     InetSocketAddress address = active.map(EndpointSliceRoute::addressOf).orElse(null);
     String type = address == null ? "" : typeOf(address);
-    EndpointSlice own = null;
+    EndpointSlice matchingSlice = null;
     for (EndpointSlice slice : slices) {
       if (slice.getAddressType().equals(type)) {
-        own = slice;
+        matchingSlice = slice;
       } else if (!slice.getEndpoints().isEmpty()) {
         update(new EndpointSliceBuilder(slice).withEndpoints(List.of()), revision);
       }
     }
     if (address != null) {
-      lead(own, address, type, revision);
+      createOrUpdate(matchingSlice, address, type, revision);
     }
   }
 
-  private void lead(
-      @Nullable EndpointSlice own, InetSocketAddress address, String type, long revision) {
-    EndpointSlice wanted = slice(own, address, type);
-    if (own == null) {
-      EndpointSlice unused = client.resource(stamped(wanted, revision)).create();
-    } else if (!wanted.equals(own)) {
-      update(new EndpointSliceBuilder(wanted), revision);
+  private void createOrUpdate(
+      @Nullable EndpointSlice matchingSlice, InetSocketAddress address, String type, long revision) {
+    EndpointSlice desired = slice(matchingSlice, address, type);
+    if (matchingSlice == null) {
+      EndpointSlice unused = client.resource(withRevision(desired, revision)).create();
+    } else if (!desired.equals(matchingSlice)) {
+      update(new EndpointSliceBuilder(desired), revision);
     }
   }
 
   private void update(EndpointSliceBuilder slice, long revision) {
-    EndpointSlice unused = client.resource(stamped(slice.build(), revision)).update();
+    EndpointSlice unused = client.resource(withRevision(slice.build(), revision)).update();
   }
 
-  private static EndpointSlice stamped(EndpointSlice slice, long revision) {
+  private static EndpointSlice withRevision(EndpointSlice slice, long revision) {
     return new EndpointSliceBuilder(slice)
         .editMetadata()
         .addToAnnotations(REVISION, Long.toString(revision))
@@ -107,8 +107,8 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   private static long revisionOf(EndpointSlice slice) {
-    Map<String, String> notes = slice.getMetadata().getAnnotations();
-    return notes == null ? 0 : Long.parseLong(notes.getOrDefault(REVISION, "0"));
+    Map<String, String> annotations = slice.getMetadata().getAnnotations();
+    return annotations == null ? 0 : Long.parseLong(annotations.getOrDefault(REVISION, "0"));
   }
 
   /**
@@ -129,9 +129,9 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   private EndpointSlice slice(
-      @Nullable EndpointSlice present, InetSocketAddress address, String type) {
+      @Nullable EndpointSlice existing, InetSocketAddress address, String type) {
     EndpointSliceBuilder slice =
-        present == null ? new EndpointSliceBuilder() : new EndpointSliceBuilder(present);
+        existing == null ? new EndpointSliceBuilder() : new EndpointSliceBuilder(existing);
     return slice
         .editOrNewMetadata()
         .withNamespace(namespace)

@@ -12,20 +12,20 @@ import java.util.Optional;
  */
 public final class KubernetesRouter implements AutoCloseable {
   private final KubernetesClient client;
-  private final ActiveRoute pointer;
+  private final ActiveRoute route;
   private final int slot;
-  private final BalancerUpdater following;
+  private final BalancerUpdater updater;
 
   private KubernetesRouter(
       KubernetesClient client,
-      ActiveRoute pointer,
+      ActiveRoute route,
       List<String> endpoints,
       String group,
       int slot) {
     this.client = client;
-    this.pointer = pointer;
+    this.route = route;
     this.slot = slot;
-    this.following = new BalancerUpdater(endpoints, group, "Kubernetes", this::lead);
+    this.updater = new BalancerUpdater(endpoints, group, "Kubernetes", this::update);
   }
 
   /**
@@ -64,13 +64,13 @@ public final class KubernetesRouter implements AutoCloseable {
         slot);
   }
 
-  private static String namespace(KubernetesClient client, String wanted) {
-    String own = client.getNamespace();
-    return !wanted.isEmpty() ? wanted : own == null ? "default" : own;
+  private static String namespace(KubernetesClient client, String requested) {
+    String clientNamespace = client.getNamespace();
+    return !requested.isEmpty() ? requested : clientNamespace == null ? "default" : clientNamespace;
   }
 
-  private String lead(GroupSnapshot group) {
-    pointer.leadTo(group.ownerOf(slot), group.revision());
+  private String update(GroupSnapshot group) {
+    route.routeTo(group.ownerOf(slot), group.revision());
     return "";
   }
 
@@ -78,7 +78,7 @@ public final class KubernetesRouter implements AutoCloseable {
    * Returns the current problem with the updates or the watch, or empty if none is known.
    */
   public Optional<String> problem() {
-    return following.problem();
+    return updater.problem();
   }
 
   /**
@@ -86,7 +86,7 @@ public final class KubernetesRouter implements AutoCloseable {
    */
   @Override
   public void close() {
-    following.close();
+    updater.close();
     client.close();
   }
 }

@@ -35,34 +35,34 @@ final class PodLabelRoute implements ActiveRoute {
   }
 
   @Override
-  public void leadTo(Optional<ActiveMember> active, long revision) {
+  public void routeTo(Optional<ActiveMember> active, long revision) {
     String name = active.map(ActiveMember::member).orElse("");
     List<Pod> pods = client.pods().inNamespace(namespace).withLabel(key).list().getItems();
     if (pods.stream().anyMatch(pod -> revisionOf(pod) > revision)) {
       return;
     }
-    boolean there = false;
+    boolean alreadyLabelled = false;
     for (Pod pod : pods) {
-      boolean led = value.equals(pod.getMetadata().getLabels().get(key));
+      boolean hasActiveLabel = value.equals(pod.getMetadata().getLabels().get(key));
       if (!pod.getMetadata().getName().equals(name)) {
-        if (led) {
-          withdraw(pod, revision);
+        if (hasActiveLabel) {
+          markPassive(pod, revision);
         }
       } else {
-        there = led;
+        alreadyLabelled = hasActiveLabel;
       }
     }
-    if (!name.isEmpty() && !there) {
+    if (!name.isEmpty() && !alreadyLabelled) {
       label(name, value, revision);
     }
   }
 
   private static long revisionOf(Pod pod) {
-    Map<String, String> notes = pod.getMetadata().getAnnotations();
-    return notes == null ? 0 : Long.parseLong(notes.getOrDefault(REVISION, "0"));
+    Map<String, String> annotations = pod.getMetadata().getAnnotations();
+    return annotations == null ? 0 : Long.parseLong(annotations.getOrDefault(REVISION, "0"));
   }
 
-  private void withdraw(Pod pod, long revision) {
+  private void markPassive(Pod pod, long revision) {
     try {
       label(pod.getMetadata().getName(), PASSIVE, revision);
     } catch (KubernetesClientException e) {
@@ -76,15 +76,15 @@ final class PodLabelRoute implements ActiveRoute {
   /**
    * Sets the label with a merge patch, which touches no other field and so cannot conflict with concurrent changes.
    */
-  private void label(String pod, String to, long revision) {
-    String change =
+  private void label(String pod, String labelValue, long revision) {
+    String patch =
         "{\"metadata\":{\"labels\":{\"%s\":\"%s\"},\"annotations\":{\"%s\":\"%d\"}}}"
-            .formatted(key, to, REVISION, revision);
+            .formatted(key, labelValue, REVISION, revision);
     Pod unused =
         client
             .pods()
             .inNamespace(namespace)
             .withName(pod)
-            .patch(PatchContext.of(PatchType.JSON_MERGE), change);
+            .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 }

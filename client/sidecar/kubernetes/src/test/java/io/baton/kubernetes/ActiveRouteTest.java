@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 final class ActiveRouteTest {
-  private static final String SPACE = "prod";
+  private static final String NAMESPACE = "prod";
 
   /** Injected by the mock server extension. */
   @SuppressWarnings("NullAway.Init")
@@ -37,13 +37,13 @@ final class ActiveRouteTest {
     return Optional.of(new ActiveMember(0, epoch, member, address, Map.of(), true));
   }
 
-  private void service(Map<String, String> selector) {
+  private void createService(Map<String, String> selector) {
     var unused =
         client
             .resource(
                 new ServiceBuilder()
                     .withNewMetadata()
-                    .withNamespace(SPACE)
+                    .withNamespace(NAMESPACE)
                     .withName("jobs")
                     .endMetadata()
                     .withNewSpec()
@@ -58,7 +58,7 @@ final class ActiveRouteTest {
   }
 
   private List<EndpointSlice> slices() {
-    return client.discovery().v1().endpointSlices().inNamespace(SPACE).list().getItems();
+    return client.discovery().v1().endpointSlices().inNamespace(NAMESPACE).list().getItems();
   }
 
   private EndpointSlice slice() {
@@ -73,66 +73,66 @@ final class ActiveRouteTest {
   }
 
   @Test
-  void aServiceLeadsToTheActiveAndNowhereWhileThereIsNone() {
-    service(Map.of());
-    ActiveRoute pointer = new EndpointSliceRoute(client, SPACE, "jobs");
+  void aServiceRoutesToTheActiveMemberAndHasNoEndpointsWithoutOne() {
+    createService(Map.of());
+    ActiveRoute route = new EndpointSliceRoute(client, NAMESPACE, "jobs");
 
-    pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 10);
+    route.routeTo(active(7, "a", "10.1.0.7:8080"), 10);
     assertThat(addresses()).containsExactly("10.1.0.7");
     assertThat(slice().getPorts().get(0).getPort()).isEqualTo(8080);
     assertThat(slice().getPorts().get(0).getName()).isEqualTo("http");
     assertThat(slice().getMetadata().getLabels())
         .containsEntry("kubernetes.io/service-name", "jobs");
 
-    pointer.leadTo(Optional.empty(), 11);
+    route.routeTo(Optional.empty(), 11);
     assertThat(addresses()).isEmpty();
 
-    pointer.leadTo(active(9, "b", "[fd00::9]:8080"), 12);
+    route.routeTo(active(9, "b", "[fd00::9]:8080"), 12);
     assertThat(addresses()).containsExactly("fd00::9");
     assertThat(slices()).extracting(EndpointSlice::getAddressType).containsOnly("IPv4", "IPv6");
   }
 
   @Test
   void anAbortedHandoverRestoresTheHolderUnderTheSameEpoch() {
-    service(Map.of());
+    createService(Map.of());
     var unused =
         client
             .resource(
                 new PodBuilder()
                     .withNewMetadata()
-                    .withNamespace(SPACE)
+                    .withNamespace(NAMESPACE)
                     .withName("a")
                     .addToLabels("app", "jobs")
                     .endMetadata()
                     .build())
             .create();
-    List<ActiveRoute> pointers =
+    List<ActiveRoute> routes =
         List.of(
-            new EndpointSliceRoute(client, SPACE, "jobs"),
-            new PodLabelRoute(client, SPACE, "baton.io/role", "active"));
-    pointers.forEach(pointer -> pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 10));
+            new EndpointSliceRoute(client, NAMESPACE, "jobs"),
+            new PodLabelRoute(client, NAMESPACE, "baton.io/role", "active"));
+    routes.forEach(route -> route.routeTo(active(7, "a", "10.1.0.7:8080"), 10));
 
-    pointers.forEach(pointer -> pointer.leadTo(Optional.empty(), 11));
+    routes.forEach(route -> route.routeTo(Optional.empty(), 11));
     assertThat(addresses()).isEmpty();
-    assertThat(labelled()).isEmpty();
+    assertThat(labelledPods()).isEmpty();
 
-    pointers.forEach(pointer -> pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 12));
+    routes.forEach(route -> route.routeTo(active(7, "a", "10.1.0.7:8080"), 12));
     assertThat(addresses()).containsExactly("10.1.0.7");
-    assertThat(labelled()).containsExactly("a");
+    assertThat(labelledPods()).containsExactly("a");
   }
 
   @Test
-  void whatANewerPictureHasWrittenStays() {
-    service(Map.of());
-    new EndpointSliceRoute(client, SPACE, "jobs").leadTo(active(9, "b", "10.1.0.9:8080"), 12);
-    new EndpointSliceRoute(client, SPACE, "jobs").leadTo(active(7, "a", "10.1.0.7:8080"), 11);
-    new EndpointSliceRoute(client, SPACE, "jobs").leadTo(Optional.empty(), 11);
+  void anOlderRevisionDoesNotOverwriteANewerOne() {
+    createService(Map.of());
+    new EndpointSliceRoute(client, NAMESPACE, "jobs").routeTo(active(9, "b", "10.1.0.9:8080"), 12);
+    new EndpointSliceRoute(client, NAMESPACE, "jobs").routeTo(active(7, "a", "10.1.0.7:8080"), 11);
+    new EndpointSliceRoute(client, NAMESPACE, "jobs").routeTo(Optional.empty(), 11);
     assertThat(addresses()).containsExactly("10.1.0.9");
   }
 
   @Test
-  void severalWritersEndWithTheNewestPicture() throws Exception {
-    service(Map.of());
+  void concurrentWritersConvergeOnTheNewestRevision() throws Exception {
+    createService(Map.of());
     ExecutorService threads = Executors.newFixedThreadPool(4);
     try {
       List<Callable<Boolean>> writers =
@@ -140,8 +140,8 @@ final class ActiveRouteTest {
               .<Callable<Boolean>>mapToObj(
                   epoch ->
                       () -> {
-                        new EndpointSliceRoute(client, SPACE, "jobs")
-                            .leadTo(active(epoch, "m" + epoch, "10.1.0." + epoch + ":8080"), epoch);
+                        new EndpointSliceRoute(client, NAMESPACE, "jobs")
+                            .routeTo(active(epoch, "m" + epoch, "10.1.0." + epoch + ":8080"), epoch);
                         return true;
                       })
               .toList();
@@ -155,48 +155,48 @@ final class ActiveRouteTest {
   }
 
   @Test
-  void aServiceThatKubernetesLeadsItselfIsRefusedAndSoIsANameForAnAddress() {
-    service(Map.of("app", "jobs"));
-    ActiveRoute pointer = new EndpointSliceRoute(client, SPACE, "jobs");
-    assertThatThrownBy(() -> pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 10))
+  void rejectsAServiceWithASelectorAndAnAddressWithAHostName() {
+    createService(Map.of("app", "jobs"));
+    ActiveRoute route = new EndpointSliceRoute(client, NAMESPACE, "jobs");
+    assertThatThrownBy(() -> route.routeTo(active(7, "a", "10.1.0.7:8080"), 10))
         .hasMessageContaining("selector");
-    assertThatThrownBy(() -> pointer.leadTo(active(7, "a", "jobs-0:8080"), 10))
+    assertThatThrownBy(() -> route.routeTo(active(7, "a", "jobs-0:8080"), 10))
         .hasMessageContaining("jobs-0:8080");
   }
 
   @Test
-  void theLabelIsOnTheActivesPodOnly() {
+  void labelsOnlyThePodOfTheActiveMember() {
     for (String name : List.of("jobs-a", "jobs-b")) {
       var unused =
           client
               .resource(
                   new PodBuilder()
                       .withNewMetadata()
-                      .withNamespace(SPACE)
+                      .withNamespace(NAMESPACE)
                       .withName(name)
                       .addToLabels("app", "jobs")
                       .endMetadata()
                       .build())
               .create();
     }
-    ActiveRoute pointer = new PodLabelRoute(client, SPACE, "baton.io/role", "active");
+    ActiveRoute route = new PodLabelRoute(client, NAMESPACE, "baton.io/role", "active");
 
-    pointer.leadTo(active(7, "jobs-a", ""), 10);
-    assertThat(labelled()).containsExactly("jobs-a");
-    pointer.leadTo(active(9, "jobs-b", ""), 12);
-    assertThat(labelled()).containsExactly("jobs-b");
-    pointer.leadTo(active(7, "jobs-a", ""), 10);
-    assertThat(labelled()).containsExactly("jobs-b");
-    pointer.leadTo(Optional.empty(), 13);
-    assertThat(labelled()).isEmpty();
-    assertThat(client.pods().inNamespace(SPACE).withLabel("app", "jobs").list().getItems())
+    route.routeTo(active(7, "jobs-a", ""), 10);
+    assertThat(labelledPods()).containsExactly("jobs-a");
+    route.routeTo(active(9, "jobs-b", ""), 12);
+    assertThat(labelledPods()).containsExactly("jobs-b");
+    route.routeTo(active(7, "jobs-a", ""), 10);
+    assertThat(labelledPods()).containsExactly("jobs-b");
+    route.routeTo(Optional.empty(), 13);
+    assertThat(labelledPods()).isEmpty();
+    assertThat(client.pods().inNamespace(NAMESPACE).withLabel("app", "jobs").list().getItems())
         .hasSize(2);
   }
 
-  private List<String> labelled() {
+  private List<String> labelledPods() {
     return client
         .pods()
-        .inNamespace(SPACE)
+        .inNamespace(NAMESPACE)
         .withLabel("baton.io/role", "active")
         .list()
         .getItems()

@@ -64,25 +64,25 @@ final class ExamplesTest {
     List<HasMetadata> objects = load(file);
     assertThat(objects).isNotEmpty();
     for (HasMetadata object : objects) {
-      requireKnown(object, file + ": " + object.getKind());
+      assertNoUnknownFields(object, file + ": " + object.getKind());
       assertThat(client.resource(object).inNamespace("prod").create()).isNotNull();
     }
   }
 
   @Test
-  void theServiceLeadsToTheActive() throws Exception {
+  void theExampleServiceCanBeRoutedToTheActiveMember() throws Exception {
     for (HasMetadata object : load("kubernetes-address.yaml")) {
       assertThat(client.resource(object).inNamespace("test").create()).isNotNull();
     }
     ActiveMember active = new ActiveMember(0, 7, "a", "10.1.0.7:8080", Map.of(), true);
-    new EndpointSliceRoute(client, "test", "jobs").leadTo(Optional.of(active), 10);
+    new EndpointSliceRoute(client, "test", "jobs").routeTo(Optional.of(active), 10);
     assertThat(client.discovery().v1().endpointSlices().inNamespace("test").list().getItems())
         .hasSize(1);
   }
 
   /** Checks the references between objects, which the schema does not validate. */
   @Test
-  void thePartsOfTheCoordinatorsFitTogether() throws IOException {
+  void theCoordinatorManifestHasConsistentReferences() throws IOException {
     List<HasMetadata> objects = load("kubernetes-coordinators.yaml");
     StatefulSetSpec set = only(StatefulSet.class, objects).getSpec();
     Service service = only(Service.class, objects);
@@ -126,17 +126,17 @@ final class ExamplesTest {
    * Asserts recursively that an object has no unknown fields. The model classes collect such fields
    * in {@code additionalProperties}.
    */
-  private static void requireKnown(Object part, String where) throws Exception {
+  private static void assertNoUnknownFields(Object part, String path) throws Exception {
     if (part instanceof Collection<?> all) {
       for (Object each : all) {
-        requireKnown(each, where);
+        assertNoUnknownFields(each, path);
       }
     } else if (part instanceof KubernetesResource) {
       for (Method method : part.getClass().getMethods()) {
         if (method.getName().equals("getAdditionalProperties")) {
-          assertThat((Map<?, ?>) method.invoke(part)).as(where).isEmpty();
+          assertThat((Map<?, ?>) method.invoke(part)).as(path).isEmpty();
         } else if (method.getName().startsWith("get") && method.getParameterCount() == 0) {
-          requireKnown(method.invoke(part), where + " " + method.getName().substring(3));
+          assertNoUnknownFields(method.invoke(part), path + " " + method.getName().substring(3));
         }
       }
     }

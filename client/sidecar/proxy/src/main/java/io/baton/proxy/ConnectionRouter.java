@@ -17,65 +17,65 @@ final class ConnectionRouter {
   /**
    * A client connection. Neither method blocks.
    */
-  interface Visitor {
+  interface Connection {
     /**
      * Connects to the given backend.
      */
-    void lead(ActiveBackend target);
+    void routeTo(ActiveBackend target);
 
     /**
      * Disconnects from the current backend, which is no longer active.
      */
-    void cut();
+    void disconnect();
   }
 
-  private final Set<Visitor> waiting = new LinkedHashSet<>();
-  private final Map<Visitor, ActiveBackend> led = new LinkedHashMap<>();
-  private @Nullable ActiveBackend present;
+  private final Set<Connection> waiting = new LinkedHashSet<>();
+  private final Map<Connection, ActiveBackend> routed = new LinkedHashMap<>();
+  private @Nullable ActiveBackend current;
 
   /**
    * Registers a connection and routes it, either immediately or as soon as a member is active.
    */
-  synchronized void arrive(Visitor visitor) {
-    ActiveBackend target = present;
+  synchronized void register(Connection connection) {
+    ActiveBackend target = current;
     if (target == null) {
-      waiting.add(visitor);
+      waiting.add(connection);
     } else {
-      lead(visitor, target);
+      routeTo(connection, target);
     }
   }
 
-  private void lead(Visitor visitor, ActiveBackend target) {
-    led.put(visitor, target);
-    visitor.lead(target);
+  private void routeTo(Connection connection, ActiveBackend target) {
+    routed.put(connection, target);
+    connection.routeTo(target);
   }
 
   /**
    * Returns whether the given backend is currently the active one.
    */
-  synchronized boolean leadsTo(ActiveBackend target) {
-    return target.equals(present);
+  synchronized boolean routesTo(ActiveBackend target) {
+    return target.equals(current);
   }
 
-  synchronized void leave(Visitor visitor) {
-    waiting.remove(visitor);
-    led.remove(visitor);
+  synchronized void unregister(Connection connection) {
+    waiting.remove(connection);
+    routed.remove(connection);
   }
 
   /**
    * Sets the active backend. An empty value means that no member is active.
    */
-  synchronized void changed(Optional<ActiveBackend> next) {
-    present = next.orElse(null);
+  synchronized void setActive(Optional<ActiveBackend> next) {
+    current = next.orElse(null);
     if (next.isPresent()) {
       ActiveBackend target = next.get();
-      List<Visitor> outdated = new ArrayList<>(led.keySet());
-      outdated.removeIf(visitor -> Objects.equals(led.get(visitor), target));
-      outdated.forEach(led::remove);
-      outdated.forEach(Visitor::cut);
-      List<Visitor> patient = List.copyOf(waiting);
+      List<Connection> outdated = new ArrayList<>(routed.keySet());
+      outdated.removeIf(connection -> Objects.equals(routed.get(connection), target));
+      outdated.forEach(routed::remove);
+      outdated.forEach(Connection::disconnect);
+      List<Connection> pending = List.copyOf(waiting);
       waiting.clear();
-      patient.forEach(visitor -> lead(visitor, target));
+      pending.forEach(connection -> routeTo(connection, target));
     }
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
  */
 final class MultiCoordinatorWatch implements GroupWatch {
   private final List<GroupWatch> watches = new ArrayList<>();
-  private final CountDownLatch first = new CountDownLatch(1);
+  private final CountDownLatch firstView = new CountDownLatch(1);
   private final GroupListener listener;
   private final Runnable afterClose;
   private volatile GroupSnapshot latest;
@@ -33,7 +33,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
   MultiCoordinatorWatch(
       List<String> endpoints,
       String group,
-      BiFunction<String, GroupListener, GroupWatch> opening,
+      BiFunction<String, GroupListener, GroupWatch> watchFactory,
       GroupListener listener,
       Runnable afterClose) {
     this.listener = listener;
@@ -41,7 +41,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
     this.latest = GroupSnapshot.unknown(group);
     try {
       CoordinatorAddresses.parse(endpoints)
-          .forEach(address -> watches.add(opening.apply(address, this::heard)));
+          .forEach(address -> watches.add(watchFactory.apply(address, this::onView)));
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -57,18 +57,18 @@ final class MultiCoordinatorWatch implements GroupWatch {
     return new MultiCoordinatorWatch(
         endpoints,
         group,
-        (address, told) ->
+        (address, watchListener) ->
             RunningGroupWatch.open(
-                new WatchSettings(List.of(address), group, told, shared), cluster),
+                new WatchSettings(List.of(address), group, watchListener, shared), cluster),
         listener,
         shared::close);
   }
 
-  private synchronized void heard(GroupSnapshot picture) {
-    if (picture.revision() > latest.revision()) {
-      latest = picture;
-      listener.changed(picture);
-      first.countDown();
+  private synchronized void onView(GroupSnapshot view) {
+    if (view.revision() > latest.revision()) {
+      latest = view;
+      listener.changed(view);
+      firstView.countDown();
     }
   }
 
@@ -79,8 +79,8 @@ final class MultiCoordinatorWatch implements GroupWatch {
 
   @Override
   public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
-    boolean unused = first.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    return Optional.of(latest).filter(picture -> picture.revision() > 0);
+    boolean unused = firstView.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return Optional.of(latest).filter(view -> view.revision() > 0);
   }
 
   @Override
@@ -94,15 +94,15 @@ final class MultiCoordinatorWatch implements GroupWatch {
   @Override
   public Optional<String> problem() {
     List<GroupWatch> connected = watches.stream().filter(GroupWatch::isConnected).toList();
-    List<GroupWatch> asked = connected.isEmpty() ? watches : connected;
-    List<String> problems = asked.stream().flatMap(watch -> watch.problem().stream()).toList();
-    return problems.size() == asked.size() ? Optional.of(problems.get(0)) : Optional.empty();
+    List<GroupWatch> relevant = connected.isEmpty() ? watches : connected;
+    List<String> problems = relevant.stream().flatMap(watch -> watch.problem().stream()).toList();
+    return problems.size() == relevant.size() ? Optional.of(problems.get(0)) : Optional.empty();
   }
 
   @Override
   public void close() {
     watches.forEach(GroupWatch::close);
-    first.countDown();
+    firstView.countDown();
     afterClose.run();
   }
 }

@@ -20,47 +20,47 @@ import org.jspecify.annotations.Nullable;
  * A client connection together with its connection to the active member. Nothing is read from the client until the member is connected. Owned by the client channel's event loop.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
-    implements ConnectionRouter.Visitor {
-  private static final int CONNECT_MILLIS = 1_000;
+    implements ConnectionRouter.Connection {
+  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
   private static final long RETRY_MILLIS = 20;
 
   private final Channel client;
-  private final ConnectionRouter destination;
-  private final ChannelGroup open;
-  private final long patienceEnd;
+  private final ConnectionRouter router;
+  private final ChannelGroup openChannels;
+  private final long holdDeadlineNanos;
   private @Nullable Channel server;
   private int attempt;
 
   /**
    * Creates the handler for a newly accepted connection.
-   * @param patienceNanos how long the client may wait for a connection to an active member
-   * @param open the group that tracks all open channels
+   * @param holdTimeoutNanos how long the client may wait for a connection to an active member
+   * @param openChannels the group that tracks all open channels
    */
   ProxyConnection(
-      Channel client, ConnectionRouter destination, long patienceNanos, ChannelGroup open) {
-    this.open = open;
-    open.add(client);
+      Channel client, ConnectionRouter router, long holdTimeoutNanos, ChannelGroup openChannels) {
+    this.openChannels = openChannels;
+    openChannels.add(client);
     this.client = client;
-    this.destination = destination;
-    this.patienceEnd = System.nanoTime() + patienceNanos;
+    this.router = router;
+    this.holdDeadlineNanos = System.nanoTime() + holdTimeoutNanos;
     Future<?> timer =
-        client.eventLoop().schedule(this::endInVain, patienceNanos, TimeUnit.NANOSECONDS);
+        client.eventLoop().schedule(this::onHoldTimeout, holdTimeoutNanos, TimeUnit.NANOSECONDS);
     // A pending timer would keep the closed connection in memory, and every garbage collection
     // would have to copy it.
     var unused = client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
-  private void endInVain() {
+  private void onHoldTimeout() {
     if (server == null) {
-      end();
+      closeBoth();
     }
   }
 
   /**
    * Closes both sides without flushing, because a stalled member would never read the remaining data.
    */
-  private void end() {
-    destination.leave(this);
+  private void closeBoth() {
+    router.unregister(this);
     drop(client);
     if (server != null) {
       drop(server);
@@ -68,23 +68,23 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void lead(ActiveBackend target) {
+  public void routeTo(ActiveBackend target) {
     client.eventLoop().execute(() -> connect(target));
   }
 
   @Override
-  public void cut() {
-    client.eventLoop().execute(this::leave);
+  public void disconnect() {
+    client.eventLoop().execute(this::onBackendInactive);
   }
 
   /**
    * Handles the loss of the backend. If the connection to it was not established yet, no data has been forwarded, so the client can be routed to the next active member.
    */
-  private void leave() {
+  private void onBackendInactive() {
     if (server == null) {
-      arriveAgain();
+      registerAgain();
     } else {
-      end();
+      closeBoth();
     }
   }
 
@@ -92,7 +92,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     if (!client.isActive()) {
       return;
     }
-    int own = ++attempt;
+    int attemptNumber = ++attempt;
     var unused =
         new Bootstrap()
             .group(client.eventLoop())
@@ -100,25 +100,25 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
             .option(ChannelOption.AUTO_READ, false)
             .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .handler(new ChannelInboundHandlerAdapter())
             .connect(target.address())
-            .addListener((ChannelFutureListener) outcome -> connected(outcome, target, own));
+            .addListener((ChannelFutureListener) outcome -> onConnectResult(outcome, target, attemptNumber));
   }
 
   /**
    * Handles the result of a connection attempt. No data is forwarded to a member that was told to stop during the attempt.
    */
-  private void connected(ChannelFuture outcome, ActiveBackend target, int own) {
-    if (own != attempt) {
+  private void onConnectResult(ChannelFuture outcome, ActiveBackend target, int attemptNumber) {
+    if (attemptNumber != attempt) {
       drop(outcome.channel());
     } else if (!outcome.isSuccess()) {
-      tryAgain();
-    } else if (destination.leadsTo(target)) {
-      join(outcome.channel());
+      scheduleRetry();
+    } else if (router.routesTo(target)) {
+      startRelaying(outcome.channel());
     } else {
       drop(outcome.channel());
-      tryAgain();
+      scheduleRetry();
     }
   }
 
@@ -126,9 +126,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     var unused = channel.close();
   }
 
-  private void join(Channel opened) {
+  private void startRelaying(Channel opened) {
     server = opened;
-    open.add(opened);
+    openChannels.add(opened);
     if (!client.isActive()) {
       var unused = opened.close();
       return;
@@ -142,36 +142,36 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   /**
    * Schedules another attempt unless the hold timeout has passed. The active member may not be listening yet, or may have stopped listening.
    */
-  private void tryAgain() {
-    destination.leave(this);
-    if (System.nanoTime() - patienceEnd >= 0 || !client.isActive()) {
-      end();
+  private void scheduleRetry() {
+    router.unregister(this);
+    if (System.nanoTime() - holdDeadlineNanos >= 0 || !client.isActive()) {
+      closeBoth();
       return;
     }
-    int failed = attempt;
+    int failedAttempt = attempt;
     var unused =
-        client.eventLoop().schedule(() -> retry(failed), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        client.eventLoop().schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
    * Retries the connection, unless a handover has already started a newer attempt.
    */
-  private void retry(int failed) {
-    if (failed == attempt) {
-      arriveAgain();
+  private void retry(int failedAttempt) {
+    if (failedAttempt == attempt) {
+      registerAgain();
     }
   }
 
-  private void arriveAgain() {
+  private void registerAgain() {
     attempt++;
     if (client.isActive()) {
-      destination.arrive(this);
+      router.register(this);
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    destination.leave(this);
+    router.unregister(this);
     context.fireChannelInactive();
   }
 
@@ -188,10 +188,10 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       var unused =
-          other.writeAndFlush(message).addListener(written -> goOn(context, written.isSuccess()));
+          other.writeAndFlush(message).addListener(written -> readNextOrClose(context, written.isSuccess()));
     }
 
-    private static void goOn(ChannelHandlerContext context, boolean written) {
+    private static void readNextOrClose(ChannelHandlerContext context, boolean written) {
       var unused = written ? context.read() : context.close();
     }
 
@@ -204,7 +204,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
         var unused =
             other
                 .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> hangUp(context, duplex));
+                .addListener(written -> propagateShutdown(context, duplex));
       }
       context.fireUserEventTriggered(event);
     }
@@ -212,16 +212,16 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     /**
      * Shuts down the output to the receiver, or closes both channels if both sides have finished sending.
      */
-    private static void hangUp(ChannelHandlerContext speaker, DuplexChannel listener) {
-      if (listener.isInputShutdown()) {
-        end(listener);
-        end(speaker.channel());
+    private static void propagateShutdown(ChannelHandlerContext sender, DuplexChannel receiver) {
+      if (receiver.isInputShutdown()) {
+        closeChannel(receiver);
+        closeChannel(sender.channel());
       } else {
-        var unused = listener.shutdownOutput();
+        var unused = receiver.shutdownOutput();
       }
     }
 
-    private static void end(Channel channel) {
+    private static void closeChannel(Channel channel) {
       var unused = channel.close();
     }
 

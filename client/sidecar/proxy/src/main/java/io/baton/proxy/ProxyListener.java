@@ -20,18 +20,18 @@ import java.time.Duration;
 final class ProxyListener implements AutoCloseable {
   private static final int BACKLOG = 1_024;
 
-  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final ChannelGroup openChannels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Channel listener;
 
   /**
    * Binds the socket and starts listening.
-   * @param patience how long a connection waits for a member to become active
+   * @param holdTimeout how long a connection waits for a member to become active
    */
   ProxyListener(
       EventLoopGroup threads,
       InetSocketAddress bind,
-      ConnectionRouter destination,
-      Duration patience)
+      ConnectionRouter router,
+      Duration holdTimeout)
       throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
@@ -41,7 +41,7 @@ final class ProxyListener implements AutoCloseable {
             .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(passages(destination, patience.toNanos()))
+            .childHandler(connectionInitializer(router, holdTimeout.toNanos()))
             .bind(bind)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -50,13 +50,13 @@ final class ProxyListener implements AutoCloseable {
     listener = bound.channel();
   }
 
-  private ChannelInitializer<Channel> passages(ConnectionRouter destination, long patienceNanos) {
+  private ChannelInitializer<Channel> connectionInitializer(ConnectionRouter router, long holdTimeoutNanos) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel client) {
-        ProxyConnection passage = new ProxyConnection(client, destination, patienceNanos, open);
-        client.pipeline().addLast(passage);
-        destination.arrive(passage);
+        ProxyConnection connection = new ProxyConnection(client, router, holdTimeoutNanos, openChannels);
+        client.pipeline().addLast(connection);
+        router.register(connection);
       }
     };
   }
@@ -69,7 +69,7 @@ final class ProxyListener implements AutoCloseable {
    * Returns the number of open connections, to clients and to members.
    */
   int connections() {
-    return open.size();
+    return openChannels.size();
   }
 
   /**
@@ -78,6 +78,6 @@ final class ProxyListener implements AutoCloseable {
   @Override
   public void close() {
     var unusedListener = listener.close().awaitUninterruptibly();
-    var unusedConnections = open.close().awaitUninterruptibly();
+    var unusedConnections = openChannels.close().awaitUninterruptibly();
   }
 }

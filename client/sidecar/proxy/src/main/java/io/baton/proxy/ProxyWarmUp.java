@@ -20,52 +20,52 @@ final class ProxyWarmUp {
   private static final int CLIENTS = 25;
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-  private final ConnectionRouter destination = new ConnectionRouter();
+  private final ConnectionRouter router = new ConnectionRouter();
   private final List<Socket> clients = new ArrayList<>();
-  private final long endNanos;
-  private int answered;
+  private final long deadlineNanos;
+  private int responses;
 
-  private ProxyWarmUp(Duration limit) {
-    endNanos = System.nanoTime() + limit.toNanos();
+  private ProxyWarmUp(Duration timeout) {
+    deadlineNanos = System.nanoTime() + timeout.toNanos();
   }
 
   /**
    * Runs the warm-up, blocking until it finishes or times out.
    * @return the number of clients that received a response
    */
-  static int hold(EventLoopGroup threads, Duration limit) {
-    ProxyWarmUp rehearsal = new ProxyWarmUp(limit);
+  static int run(EventLoopGroup threads, Duration timeout) {
+    ProxyWarmUp warmUp = new ProxyWarmUp(timeout);
     try (ServerSocket member = new ServerSocket(0, CLIENTS, LOOPBACK);
         ProxyListener port =
             new ProxyListener(
-                threads, new InetSocketAddress(LOOPBACK, 0), rehearsal.destination, limit)) {
+                threads, new InetSocketAddress(LOOPBACK, 0), warmUp.router, timeout)) {
       for (int number = 1; number <= HANDOVERS; number++) {
-        rehearsal.handOver(port, member, number);
+        warmUp.handOver(port, member, number);
       }
-    } catch (IOException cutShort) {
+    } catch (IOException ignored) {
       // The warm-up is optional: the proxy also works without it.
     }
-    return rehearsal.answered;
+    return warmUp.responses;
   }
 
   private void handOver(ProxyListener port, ServerSocket member, long number) throws IOException {
     InetSocketAddress advertised =
         InetSocketAddress.createUnresolved(LOOPBACK.getHostAddress(), member.getLocalPort());
     try {
-      destination.changed(Optional.empty());
+      router.setActive(Optional.empty());
       for (int i = 0; i < CLIENTS; i++) {
-        ask(port);
+        sendRequest(port);
       }
-      destination.changed(Optional.of(new ActiveBackend(advertised, 2 * number)));
+      router.setActive(Optional.of(new ActiveBackend(advertised, 2 * number)));
       for (int i = 0; i < CLIENTS; i++) {
-        answer(member);
+        echoRequest(member);
       }
       for (Socket client : clients) {
         client.setSoTimeout(millisLeft());
-        answered += client.getInputStream().readAllBytes().length;
+        responses += client.getInputStream().readAllBytes().length;
       }
       // The clients are still connected, so the next epoch makes the proxy close their connections.
-      destination.changed(Optional.of(new ActiveBackend(advertised, 2 * number + 1)));
+      router.setActive(Optional.of(new ActiveBackend(advertised, 2 * number + 1)));
     } finally {
       for (Socket client : clients) {
         client.close();
@@ -74,23 +74,23 @@ final class ProxyWarmUp {
     }
   }
 
-  private void ask(ProxyListener port) throws IOException {
+  private void sendRequest(ProxyListener port) throws IOException {
     Socket client = new Socket(java.net.Proxy.NO_PROXY);
     clients.add(client);
     client.connect(port.address(), millisLeft());
     client.getOutputStream().write('?');
   }
 
-  private void answer(ServerSocket member) throws IOException {
+  private void echoRequest(ServerSocket member) throws IOException {
     member.setSoTimeout(millisLeft());
-    try (Socket led = member.accept()) {
-      led.setSoTimeout(millisLeft());
-      led.getOutputStream().write(led.getInputStream().read());
+    try (Socket accepted = member.accept()) {
+      accepted.setSoTimeout(millisLeft());
+      accepted.getOutputStream().write(accepted.getInputStream().read());
     }
   }
 
   private int millisLeft() throws SocketTimeoutException {
-    long left = Duration.ofNanos(endNanos - System.nanoTime()).toMillis();
+    long left = Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis();
     if (left <= 0) {
       throw new SocketTimeoutException("the warm-up timed out");
     }

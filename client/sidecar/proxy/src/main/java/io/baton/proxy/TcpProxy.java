@@ -23,32 +23,32 @@ public final class TcpProxy implements AutoCloseable {
   /**
    * The longest time to wait for the warm-up and the first view of the group before opening the port anyway.
    */
-  private static final Duration PREPARATION = Duration.ofSeconds(5);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
 
   private final MultiThreadIoEventLoopGroup threads;
-  private final ConnectionRouter destination = new ConnectionRouter();
+  private final ConnectionRouter router = new ConnectionRouter();
   private final int slot;
   private final ProxyListener port;
   private final GroupWatch watch;
 
   /**
    * Opens a proxy that uses the given watch.
-   * @param opening opens the watch on the group
+   * @param watchFactory opens the watch on the group
    */
   TcpProxy(
-      Function<GroupListener, GroupWatch> opening,
+      Function<GroupListener, GroupWatch> watchFactory,
       int slot,
       InetSocketAddress bind,
-      Duration patience)
+      Duration holdTimeout)
       throws IOException {
     this.slot = slot;
-    watch = opening.apply(this::changed);
+    watch = watchFactory.apply(this::onGroupChanged);
     threads =
         new MultiThreadIoEventLoopGroup(
             0, new DefaultThreadFactory("baton-proxy", true), NioIoHandler.newFactory());
     try {
       prepare();
-      port = new ProxyListener(threads, bind, destination, patience);
+      port = new ProxyListener(threads, bind, router, holdTimeout);
     } catch (IOException | RuntimeException e) {
       stop();
       throw e;
@@ -59,10 +59,10 @@ public final class TcpProxy implements AutoCloseable {
    * Warms up and waits for the first view of the group. This happens before the port opens, because probes take an open port as ready and early clients would pile up.
    */
   private void prepare() {
-    long begun = System.nanoTime();
-    int unusedAnswers = ProxyWarmUp.hold(threads, PREPARATION);
+    long startNanos = System.nanoTime();
+    int unusedResponses = ProxyWarmUp.run(threads, STARTUP_TIMEOUT);
     try {
-      var unusedPicture = watch.await(PREPARATION.minusNanos(System.nanoTime() - begun));
+      var unusedView = watch.await(STARTUP_TIMEOUT.minusNanos(System.nanoTime() - startNanos));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -71,18 +71,18 @@ public final class TcpProxy implements AutoCloseable {
   /**
    * Opens a proxy. Blocks until the state of the group is known and the warm-up has finished, but for at most 5 seconds, and then opens the port.
    * @param slot the slot to route to; 0 in an active-passive group
-   * @param patience how long a connection waits for a member to become active
+   * @param holdTimeout how long a connection waits for a member to become active
    * @throws IOException if the port cannot be opened
    */
   public static TcpProxy open(
-      List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration patience)
+      List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration holdTimeout)
       throws IOException {
     return new TcpProxy(
-        listener -> MultiCoordinatorWatch.open(endpoints, group, listener), slot, bind, patience);
+        listener -> MultiCoordinatorWatch.open(endpoints, group, listener), slot, bind, holdTimeout);
   }
 
-  private void changed(GroupSnapshot snapshot) {
-    destination.changed(snapshot.ownerOf(slot).flatMap(TcpProxy::target));
+  private void onGroupChanged(GroupSnapshot snapshot) {
+    router.setActive(snapshot.ownerOf(slot).flatMap(TcpProxy::target));
   }
 
   private static Optional<ActiveBackend> target(ActiveMember active) {

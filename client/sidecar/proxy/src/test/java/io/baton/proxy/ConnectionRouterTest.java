@@ -12,75 +12,75 @@ final class ConnectionRouterTest {
   private static final ActiveBackend FIRST = target("a", 17);
   private static final ActiveBackend SECOND = target("b", 23);
 
-  private final ConnectionRouter destination = new ConnectionRouter();
-  private final List<String> seen = new ArrayList<>();
+  private final ConnectionRouter router = new ConnectionRouter();
+  private final List<String> events = new ArrayList<>();
 
   @Test
-  void whoComesWhileNobodyIsActiveWaits() {
-    destination.arrive(visitor("x"));
-    assertThat(seen).isEmpty();
+  void holdsANewConnectionWhileNoMemberIsActive() {
+    router.register(connection("x"));
+    assertThat(events).isEmpty();
 
-    destination.changed(Optional.of(FIRST));
+    router.setActive(Optional.of(FIRST));
 
-    assertThat(seen).containsExactly("x to a");
+    assertThat(events).containsExactly("x to a");
   }
 
   @Test
-  void whoIsThereIsCutWhenTheNextOneIsActiveAndNotBefore() {
-    destination.changed(Optional.of(FIRST));
-    destination.arrive(visitor("x"));
+  void disconnectsAConnectionOnlyWhenTheNextMemberIsActive() {
+    router.setActive(Optional.of(FIRST));
+    router.register(connection("x"));
 
-    destination.changed(Optional.empty());
-    destination.arrive(visitor("y"));
-    assertThat(seen).containsExactly("x to a");
+    router.setActive(Optional.empty());
+    router.register(connection("y"));
+    assertThat(events).containsExactly("x to a");
 
-    destination.changed(Optional.of(SECOND));
-    assertThat(seen).containsExactly("x to a", "x disconnected", "y to b");
+    router.setActive(Optional.of(SECOND));
+    assertThat(events).containsExactly("x to a", "x disconnected", "y to b");
   }
 
   @Test
-  void newsThatChangeNothingCutNobody() {
-    destination.changed(Optional.of(FIRST));
-    destination.arrive(visitor("x"));
+  void keepsConnectionsIfTheActiveMemberAndEpochStayTheSame() {
+    router.setActive(Optional.of(FIRST));
+    router.register(connection("x"));
 
-    destination.changed(Optional.of(target("a", 17)));
-    destination.changed(Optional.empty());
-    destination.changed(Optional.of(FIRST));
+    router.setActive(Optional.of(target("a", 17)));
+    router.setActive(Optional.empty());
+    router.setActive(Optional.of(FIRST));
 
-    assertThat(seen).containsExactly("x to a");
+    assertThat(events).containsExactly("x to a");
   }
 
   @Test
-  void theSameAddressUnderAnotherEpochIsAnotherProcess() {
-    destination.changed(Optional.of(FIRST));
-    destination.arrive(visitor("x"));
+  void disconnectsIfTheEpochChangesAtTheSameAddress() {
+    router.setActive(Optional.of(FIRST));
+    router.register(connection("x"));
 
-    destination.changed(Optional.of(target("a", 42)));
+    router.setActive(Optional.of(target("a", 42)));
 
-    assertThat(seen).containsExactly("x to a", "x disconnected");
+    assertThat(events).containsExactly("x to a", "x disconnected");
   }
 
   @Test
-  void whoHasLeftHearsNothingMore() {
-    ConnectionRouter.Visitor gone = visitor("x");
-    destination.arrive(gone);
-    destination.leave(gone);
+  void doesNotRouteAnUnregisteredConnection() {
+    ConnectionRouter.Connection closed = connection("x");
+    router.register(closed);
+    router.unregister(closed);
 
-    destination.changed(Optional.of(FIRST));
+    router.setActive(Optional.of(FIRST));
 
-    assertThat(seen).isEmpty();
+    assertThat(events).isEmpty();
   }
 
-  private ConnectionRouter.Visitor visitor(String name) {
-    return new ConnectionRouter.Visitor() {
+  private ConnectionRouter.Connection connection(String name) {
+    return new ConnectionRouter.Connection() {
       @Override
-      public void lead(ActiveBackend target) {
-        seen.add(name + " to " + target.address().getHostString());
+      public void routeTo(ActiveBackend target) {
+        events.add(name + " to " + target.address().getHostString());
       }
 
       @Override
-      public void cut() {
-        seen.add(name + " disconnected");
+      public void disconnect() {
+        events.add(name + " disconnected");
       }
     };
   }

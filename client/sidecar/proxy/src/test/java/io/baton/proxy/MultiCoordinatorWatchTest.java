@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 final class MultiCoordinatorWatchTest {
   private final Map<String, GroupListener> coordinators = new TreeMap<>();
   private final List<StandInWatch> watches = new ArrayList<>();
-  private final List<Long> told = new ArrayList<>();
-  private final GroupWatch news =
+  private final List<Long> deliveredRevisions = new ArrayList<>();
+  private final GroupWatch combined =
       new MultiCoordinatorWatch(
           List.of("n1:7000, n2:7000,", "n3:7000"),
           "jobs",
           this::open,
-          picture -> told.add(picture.revision()),
+          view -> deliveredRevisions.add(view.revision()),
           () -> {});
 
   private GroupWatch open(String address, GroupListener listener) {
@@ -33,47 +33,47 @@ final class MultiCoordinatorWatchTest {
     return watch;
   }
 
-  private void says(String host, long revision) {
+  private void publish(String host, long revision) {
     Objects.requireNonNull(coordinators.get(host + ":7000"))
         .changed(new GroupSnapshot("jobs", revision, true, 1, new TreeMap<>(), new TreeMap<>()));
   }
 
   @Test
-  void whoeverTellsFirstIsHeardAndWhoLagsTurnsNothingBack() {
-    says("n1", 5);
-    says("n2", 7);
-    says("n1", 6);
-    says("n1", 7);
-    says("n3", 8);
+  void deliversEachNewRevisionOnceAndIgnoresLaggingCoordinators() {
+    publish("n1", 5);
+    publish("n2", 7);
+    publish("n1", 6);
+    publish("n1", 7);
+    publish("n3", 8);
 
-    assertThat(told).containsExactly(5L, 7L, 8L);
+    assertThat(deliveredRevisions).containsExactly(5L, 7L, 8L);
   }
 
   @Test
-  void theGroupIsKnownWhenOneHasToldOfIt() throws InterruptedException {
-    assertThat(news.await(Duration.ZERO)).isEmpty();
+  void awaitReturnsOnceAnyCoordinatorHasSentAView() throws InterruptedException {
+    assertThat(combined.await(Duration.ZERO)).isEmpty();
 
-    says("n3", 5);
+    publish("n3", 5);
 
-    assertThat(news.await(Duration.ofMinutes(1)).map(GroupSnapshot::revision)).contains(5L);
+    assertThat(combined.await(Duration.ofMinutes(1)).map(GroupSnapshot::revision)).contains(5L);
   }
 
   @Test
-  void aCoordinatorThatIsAwayIsNoProblemWhileAnotherAnswers() {
+  void ignoresAnUnreachableCoordinatorWhileAnotherIsConnected() {
     watches.forEach(watch -> watch.problem = Optional.of("away"));
-    assertThat(news.problem()).contains("away");
+    assertThat(combined.problem()).contains("away");
 
     watches.get(1).connected = true;
     watches.get(1).problem = Optional.empty();
-    assertThat(news.problem()).isEmpty();
+    assertThat(combined.problem()).isEmpty();
 
     watches.get(1).problem = Optional.of("group jobs does not exist");
-    assertThat(news.problem()).contains("group jobs does not exist");
+    assertThat(combined.problem()).contains("group jobs does not exist");
   }
 
   @Test
-  void itsEndIsThatOfAllWatches() {
-    news.close();
+  void closesAllUnderlyingWatches() {
+    combined.close();
 
     assertThat(watches).hasSize(3).allMatch(watch -> watch.closed);
   }

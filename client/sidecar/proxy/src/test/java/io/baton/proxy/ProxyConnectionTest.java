@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Timeout;
 /** Tests handovers that race with a connection whose client has already sent its request. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ProxyConnectionTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration FOR_EVER = Duration.ofDays(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration FOREVER = Duration.ofDays(1);
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int REQUEST = '?';
 
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final ConnectionRouter destination = new ConnectionRouter();
+  private final ConnectionRouter router = new ConnectionRouter();
   private ProxyListener port;
   private Socket client;
   private ServerSocket former;
@@ -44,10 +44,10 @@ final class ProxyConnectionTest {
   void open() throws IOException {
     former = new ServerSocket(0, 5, LOOPBACK);
     next = new ServerSocket(0, 5, LOOPBACK);
-    port = new ProxyListener(loop, new InetSocketAddress(LOOPBACK, 0), destination, FOR_EVER);
+    port = new ProxyListener(loop, new InetSocketAddress(LOOPBACK, 0), router, FOREVER);
     client = new Socket(LOOPBACK, port.address().getPort());
     client.getOutputStream().write(REQUEST);
-    await().atMost(PATIENCE).until(() -> loop.submit(port::connections).get() == 1);
+    await().atMost(TIMEOUT).until(() -> loop.submit(port::connections).get() == 1);
   }
 
   @AfterEach
@@ -59,42 +59,42 @@ final class ProxyConnectionTest {
     var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
-  private void active(ServerSocket member, long epoch) {
-    destination.changed(
+  private void setActive(ServerSocket member, long epoch) {
+    router.setActive(
         Optional.of(
             new ActiveBackend(new InetSocketAddress(LOOPBACK, member.getLocalPort()), epoch)));
   }
 
   @Test
-  void nothingGoesToAMemberThatWasToldToStopWhileItWasDialled() throws IOException {
+  void sendsNothingToAMemberThatIsDemotedDuringTheConnect() throws IOException {
     loop.execute(
         () -> {
-          active(former, 7);
-          destination.changed(Optional.empty());
+          setActive(former, 7);
+          router.setActive(Optional.empty());
         });
-    try (Socket led = former.accept()) {
-      assertThat(led.getInputStream().read()).isEqualTo(-1);
+    try (Socket accepted = former.accept()) {
+      assertThat(accepted.getInputStream().read()).isEqualTo(-1);
     }
 
-    active(next, 9);
+    setActive(next, 9);
 
-    try (Socket led = next.accept()) {
-      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+    try (Socket accepted = next.accept()) {
+      assertThat(accepted.getInputStream().read()).isEqualTo(REQUEST);
     }
   }
 
   @Test
-  void whoIsRefusedAtTheMomentOfAHandoverIsLedToTheNextOnce() throws Exception {
+  void aConnectionRefusedDuringAHandoverIsRoutedToTheNextMemberOnce() throws Exception {
     Thread thread = loop.submit(Thread::currentThread).get();
     former.close();
-    synchronized (destination) {
-      active(former, 7);
-      await().atMost(PATIENCE).until(() -> thread.getState() == Thread.State.BLOCKED);
-      active(next, 9);
+    synchronized (router) {
+      setActive(former, 7);
+      await().atMost(TIMEOUT).until(() -> thread.getState() == Thread.State.BLOCKED);
+      setActive(next, 9);
     }
 
-    try (Socket led = next.accept()) {
-      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+    try (Socket accepted = next.accept()) {
+      assertThat(accepted.getInputStream().read()).isEqualTo(REQUEST);
       // The event loop runs its timers in order, so the retry has run before this task.
       int connections = loop.schedule(port::connections, 200, TimeUnit.MILLISECONDS).get();
       assertThat(connections).isEqualTo(2);
@@ -102,22 +102,22 @@ final class ProxyConnectionTest {
   }
 
   @Test
-  void theNextActiveEndsBothConnectionsOfTheFormer() throws IOException {
-    active(former, 7);
-    try (Socket led = former.accept()) {
-      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+  void aNewActiveMemberClosesBothSidesOfAnExistingConnection() throws IOException {
+    setActive(former, 7);
+    try (Socket accepted = former.accept()) {
+      assertThat(accepted.getInputStream().read()).isEqualTo(REQUEST);
 
-      active(next, 9);
+      setActive(next, 9);
 
       assertThat(client.getInputStream().read()).isEqualTo(-1);
-      assertThat(led.getInputStream().read()).isEqualTo(-1);
+      assertThat(accepted.getInputStream().read()).isEqualTo(-1);
     }
   }
 
   @Test
-  void aMemberThatTakesNothingMoreIsCutAllTheSame() throws IOException {
+  void disconnectsAFormerActiveMemberThatHasStoppedReading() throws IOException {
     client.close();
-    active(former, 7);
+    setActive(former, 7);
     former.accept().close();
     try (SocketChannel upload = SocketChannel.open(port.address());
         Socket frozen = former.accept()) {
@@ -127,43 +127,43 @@ final class ProxyConnectionTest {
       assertThat(frozen.getInputStream().read()).isEqualTo(REQUEST);
       frozen.setReceiveBufferSize(1 << 16);
       upload.configureBlocking(false);
-      await().atMost(PATIENCE).until(() -> upload.write(ByteBuffer.allocate(1 << 22)) == 0);
+      await().atMost(TIMEOUT).until(() -> upload.write(ByteBuffer.allocate(1 << 22)) == 0);
 
-      active(next, 9);
+      setActive(next, 9);
 
-      await().atMost(PATIENCE).until(() -> port.connections() == 0);
+      await().atMost(TIMEOUT).until(() -> port.connections() == 0);
     }
   }
 
   @Test
-  void whoHasWaitedInVainIsSentAway() throws IOException {
-    try (ProxyListener impatient =
+  void closesAHeldConnectionAfterTheHoldTimeout() throws IOException {
+    try (ProxyListener shortTimeoutListener =
             new ProxyListener(
-                loop, new InetSocketAddress(LOOPBACK, 0), destination, Duration.ofMillis(1));
-        Socket waiting = new Socket(LOOPBACK, impatient.address().getPort())) {
+                loop, new InetSocketAddress(LOOPBACK, 0), router, Duration.ofMillis(1));
+        Socket waiting = new Socket(LOOPBACK, shortTimeoutListener.address().getPort())) {
       assertThat(waiting.getInputStream().read()).isEqualTo(-1);
     }
   }
 
   @Test
-  void whatHasEndedDoesNotStayInMemory() throws InterruptedException {
-    WeakReference<ProxyConnection> passage = endedPassage();
+  void aClosedConnectionIsGarbageCollected() throws InterruptedException {
+    WeakReference<ProxyConnection> connection = createClosedConnection();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               System.gc();
-              return passage.refersTo(null);
+              return connection.refersTo(null);
             });
   }
 
-  private WeakReference<ProxyConnection> endedPassage() throws InterruptedException {
+  private WeakReference<ProxyConnection> createClosedConnection() throws InterruptedException {
     Channel channel = loop.register(new NioSocketChannel()).sync().channel();
-    ProxyConnection passage =
+    ProxyConnection connection =
         new ProxyConnection(
-            channel, destination, FOR_EVER.toNanos(), new DefaultChannelGroup(loop.next()));
+            channel, router, FOREVER.toNanos(), new DefaultChannelGroup(loop.next()));
     var unused = channel.close().sync();
-    return new WeakReference<>(passage);
+    return new WeakReference<>(connection);
   }
 }

@@ -20,12 +20,12 @@ final class ProxyWarmUpTest {
   }
 
   @Test
-  void everyClientHasItsAnswer() {
-    assertThat(ProxyWarmUp.hold(threads, Duration.ofMinutes(2))).isEqualTo(500);
+  void everyWarmUpRequestGetsAResponse() {
+    assertThat(ProxyWarmUp.run(threads, Duration.ofMinutes(2))).isEqualTo(500);
   }
 
   @Test
-  void itEndsWhenItsTimeIsUp() {
-    assertThat(ProxyWarmUp.hold(threads, Duration.ZERO)).isZero();
+  void stopsAtTheTimeout() {
+    assertThat(ProxyWarmUp.run(threads, Duration.ZERO)).isZero();
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests connections through a real proxy port, to backends that respond with their names. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class TcpProxyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
   private final StandInWatch watch = new StandInWatch();
@@ -46,7 +46,7 @@ final class TcpProxyTest {
             },
             0,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            PATIENCE);
+            TIMEOUT);
   }
 
   @AfterEach
@@ -54,7 +54,7 @@ final class TcpProxyTest {
     proxy.close();
   }
 
-  private void active(long epoch, String address) {
+  private void setActive(long epoch, String address) {
     TreeMap<Integer, ActiveMember> actives = new TreeMap<>();
     if (!address.isEmpty()) {
       actives.put(0, new ActiveMember(0, epoch, "m" + epoch, address, Map.of(), true));
@@ -80,9 +80,9 @@ final class TcpProxyTest {
     private void serve() {
       while (true) {
         try (Socket client = socket.accept()) {
-          byte[] heard = client.getInputStream().readAllBytes();
+          byte[] request = client.getInputStream().readAllBytes();
           client.getOutputStream().write((name + " ").getBytes(StandardCharsets.UTF_8));
-          client.getOutputStream().write(heard);
+          client.getOutputStream().write(request);
         } catch (IOException closed) {
           return;
         }
@@ -99,9 +99,9 @@ final class TcpProxyTest {
     }
   }
 
-  private String ask(String words) {
+  private String send(String text) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
-      socket.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
+      socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
       socket.shutdownOutput();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -110,44 +110,44 @@ final class TcpProxyTest {
   }
 
   @Test
-  void connectionsGoWhereTheActiveListensAndLeaveNothingBehind() throws IOException {
+  void routesToTheActiveMemberWithoutLeakingConnections() throws IOException {
     try (Service one = Service.start("one");
         Service two = Service.start("two")) {
-      active(7, one.address());
+      setActive(7, one.address());
       for (int i = 0; i < 20; i++) {
-        assertThat(ask("hello")).isEqualTo("one hello");
+        assertThat(send("hello")).isEqualTo("one hello");
       }
-      active(9, two.address());
-      assertThat(ask("hello")).isEqualTo("two hello");
+      setActive(9, two.address());
+      assertThat(send("hello")).isEqualTo("two hello");
     }
-    await().atMost(PATIENCE).until(() -> proxy.connections() == 0);
+    await().atMost(TIMEOUT).until(() -> proxy.connections() == 0);
   }
 
   @Test
-  void whoComesDuringAHandoverWaitsForItsEnd() throws Exception {
-    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> ask("hello"));
-    await().atMost(PATIENCE).until(() -> proxy.connections() == 1);
-    active(7, "");
+  void holdsANewConnectionUntilTheHandoverCompletes() throws Exception {
+    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> send("hello"));
+    await().atMost(TIMEOUT).until(() -> proxy.connections() == 1);
+    setActive(7, "");
     try (Service one = Service.start("one")) {
-      active(9, one.address());
+      setActive(9, one.address());
       assertThat(early.get()).isEqualTo("one hello");
     }
   }
 
   @Test
-  void aReleaseHoldsNewConnectionsAndAnAbortResumesWithoutCuttingAny() throws Exception {
+  void aReleaseHoldsNewConnectionsAndAnAbortResumesWithoutClosingAny() throws Exception {
     try (Service one = Service.start("one");
         Socket open = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
-      active(7, one.address());
+      setActive(7, one.address());
       open.getOutputStream().write("before".getBytes(StandardCharsets.UTF_8));
-      await().atMost(PATIENCE).until(() -> proxy.connections() == 2);
+      await().atMost(TIMEOUT).until(() -> proxy.connections() == 2);
 
-      active(7, "");
-      CompletableFuture<String> held = CompletableFuture.supplyAsync(() -> ask("hello"));
-      await().atMost(PATIENCE).until(() -> proxy.connections() == 3);
+      setActive(7, "");
+      CompletableFuture<String> held = CompletableFuture.supplyAsync(() -> send("hello"));
+      await().atMost(TIMEOUT).until(() -> proxy.connections() == 3);
       open.getOutputStream().write(" during".getBytes(StandardCharsets.UTF_8));
 
-      active(7, one.address());
+      setActive(7, one.address());
       open.getOutputStream().write(" after".getBytes(StandardCharsets.UTF_8));
       open.shutdownOutput();
       assertThat(open.getInputStream()).hasContent("one before during after");
@@ -156,24 +156,24 @@ final class TcpProxyTest {
   }
 
   @Test
-  void whoWasOnTheWayToADeadOneIsLedToTheNext() throws Exception {
-    String nobody;
+  void reroutesAConnectionFromADeadMemberToTheNextOne() throws Exception {
+    String deadAddress;
     try (Service dead = Service.start("dead")) {
-      nobody = dead.address();
+      deadAddress = dead.address();
     }
-    active(7, nobody);
-    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> ask("hello"));
-    await().atMost(PATIENCE).until(() -> proxy.connections() > 0);
+    setActive(7, deadAddress);
+    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> send("hello"));
+    await().atMost(TIMEOUT).until(() -> proxy.connections() > 0);
     try (Service one = Service.start("one")) {
-      active(9, one.address());
+      setActive(9, one.address());
       assertThat(early.get()).isEqualTo("one hello");
     }
   }
 
   @Test
-  void whatIsNoAddressIsNamed() {
-    active(7, "http://somewhere/x");
-    assertThat(proxy.problem()).hasValueSatisfying(why -> assertThat(why).contains("m7", "/x"));
+  void reportsAnInvalidAdvertisedAddress() {
+    setActive(7, "http://somewhere/x");
+    assertThat(proxy.problem()).hasValueSatisfying(message -> assertThat(message).contains("m7", "/x"));
   }
 
   @Test
@@ -188,20 +188,20 @@ final class TcpProxyTest {
             }
           };
       InetSocketAddress address = (InetSocketAddress) taken.getLocalSocketAddress();
-      try (TcpProxy late = new TcpProxy(listener -> freesThePort, 0, address, PATIENCE)) {
+      try (TcpProxy late = new TcpProxy(listener -> freesThePort, 0, address, TIMEOUT)) {
         assertThat(late.port()).isEqualTo(address.getPort());
       }
     }
   }
 
   @Test
-  void aPortThatIsTakenIsNamedAndLeavesNoWatchBehind() {
-    StandInWatch own = new StandInWatch();
+  void reportsAPortThatIsInUseAndClosesTheWatch() {
+    StandInWatch newWatch = new StandInWatch();
     InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
-    assertThatThrownBy(() -> new TcpProxy(listener -> own, 0, taken, PATIENCE).close())
+    assertThatThrownBy(() -> new TcpProxy(listener -> newWatch, 0, taken, TIMEOUT).close())
         .isInstanceOf(IOException.class)
         .hasMessageContaining(":" + proxy.port());
-    assertThat(own.closed).isTrue();
+    assertThat(newWatch.closed).isTrue();
   }
 }

@@ -168,7 +168,7 @@ final class CommandKeeper {
 
   /** Waits until the command may be restarted, or gives up and returns false. */
   private boolean awaitRestart(ProgramExit exit) throws InterruptedException {
-    OptionalLong delayNanos = restarts.next(System.nanoTime());
+    OptionalLong delayNanos = restarts.nextDelayNanos(System.nanoTime());
     if (delayNanos.isEmpty()) {
       giveUp(exit.describe("the command"));
       return false;
@@ -182,7 +182,7 @@ final class CommandKeeper {
   }
 
   private void giveUp(String reason) {
-    Duration absence = Duration.ofNanos(restarts.absence(System.nanoTime()));
+    Duration absence = Duration.ofNanos(restarts.backoffNanos(System.nanoTime()));
     retryAt = Deadline.after(absence);
     metrics.handovers.incrementAndGet();
     status.failed(reason, absence);

@@ -9,51 +9,51 @@ import java.util.concurrent.TimeUnit;
  * Decides whether and when a command that has exited is restarted on this member. It allows a limited number of restarts within a time window: the first immediately, and the others after delays that double. Beyond that limit the member gives up, so that another member can try, and is not a candidate for a backoff period that also doubles. This class does no I/O. All times are nanoseconds of the same clock.
  */
 final class RestartPolicy {
-  private static final long FIRST_PAUSE = TimeUnit.SECONDS.toNanos(1);
-  private static final long LONGEST_PAUSE = TimeUnit.SECONDS.toNanos(30);
+  private static final long INITIAL_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final int most;
-  private final long window;
+  private final int maxRestarts;
+  private final long windowNanos;
   private final Deque<Long> restarts = new ArrayDeque<>();
-  private long absence = FIRST_PAUSE;
-  private long gaveUpAt = Long.MIN_VALUE;
+  private long backoffNanos = INITIAL_DELAY_NANOS;
+  private long gaveUpAtNanos = Long.MIN_VALUE;
 
   /**
    * Creates a policy with no recorded restarts.
-   * @param most the maximum number of restarts within the window, or 0 to never restart
+   * @param maxRestarts the maximum number of restarts within the window, or 0 to never restart
    */
-  RestartPolicy(int most, long window) {
-    this.most = most;
-    this.window = window;
+  RestartPolicy(int maxRestarts, long windowNanos) {
+    this.maxRestarts = maxRestarts;
+    this.windowNanos = windowNanos;
   }
 
   /**
    * Records that the command has exited. Returns the delay before the restart, or empty if the restart limit is reached.
    */
-  OptionalLong next(long now) {
-    while (!restarts.isEmpty() && now - restarts.peekFirst() > window) {
+  OptionalLong nextDelayNanos(long nowNanos) {
+    while (!restarts.isEmpty() && nowNanos - restarts.peekFirst() > windowNanos) {
       restarts.removeFirst();
     }
-    if (restarts.size() >= most) {
+    if (restarts.size() >= maxRestarts) {
       return OptionalLong.empty();
     }
-    long pause = restarts.isEmpty() ? 0 : doubled(FIRST_PAUSE, restarts.size() - 1);
-    restarts.addLast(now);
-    return OptionalLong.of(pause);
+    long delayNanos = restarts.isEmpty() ? 0 : doubled(INITIAL_DELAY_NANOS, restarts.size() - 1);
+    restarts.addLast(nowNanos);
+    return OptionalLong.of(delayNanos);
   }
 
   /**
    * Records that this member has given up. Returns how long it must not be a candidate.
    */
-  long absence(long now) {
-    boolean again = gaveUpAt != Long.MIN_VALUE && now - gaveUpAt <= window + absence;
-    absence = again ? Math.min(2 * absence, LONGEST_PAUSE) : FIRST_PAUSE;
-    gaveUpAt = now;
+  long backoffNanos(long nowNanos) {
+    boolean repeated = gaveUpAtNanos != Long.MIN_VALUE && nowNanos - gaveUpAtNanos <= windowNanos + backoffNanos;
+    backoffNanos = repeated ? Math.min(2 * backoffNanos, MAX_DELAY_NANOS) : INITIAL_DELAY_NANOS;
+    gaveUpAtNanos = nowNanos;
     restarts.clear();
-    return absence;
+    return backoffNanos;
   }
 
-  private static long doubled(long pause, int times) {
-    return Math.min(pause << Math.min(times, 10), LONGEST_PAUSE);
+  private static long doubled(long delayNanos, int times) {
+    return Math.min(delayNanos << Math.min(times, 10), MAX_DELAY_NANOS);
   }
 }

@@ -57,7 +57,7 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     this.log = log;
     // Notifications to systemd are the supervisor's task.
-    Inheritance inheritance = Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET));
+    Inheritance inheritance = Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
@@ -85,7 +85,7 @@ public final class Supervisor implements AutoCloseable {
         .addToPage(
             meters ->
                 metrics.register(
-                    meters.part("group", settings.group(), "member", settings.member()),
+                    meters.child("group", settings.group(), "member", settings.member()),
                     listener::isCommandRunning));
     if (Inheritance.wasSavedByLauncher()) {
       SignalForwarder.start(inheritance, listener::forward, finished::countDown);
@@ -165,7 +165,7 @@ public final class Supervisor implements AutoCloseable {
     if (!systemd.problem().isEmpty()) {
       log.accept(systemd.problem());
     }
-    systemd.say("READY=1\nSTATUS=passive");
+    systemd.send("READY=1\nSTATUS=passive");
     probeStart();
     every(DEADLINE_REFRESH, listener::refreshDeadline);
     every(ONE_SECOND, new GuardMonitor(guard, log));
@@ -197,7 +197,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void reportLiveness() {
-    systemd.say("WATCHDOG=1");
+    systemd.send("WATCHDOG=1");
     String problem = agent.problem().orElse("");
     if (!problem.equals(lastProblem)) {
       log.accept(problem.isEmpty() ? "no longer reported: " + lastProblem : problem);
@@ -206,7 +206,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void logStatus(String line) {
-    systemd.say("STATUS=" + line);
+    systemd.send("STATUS=" + line);
     log.accept(line);
   }
 
@@ -222,7 +222,7 @@ public final class Supervisor implements AutoCloseable {
       return;
     }
     closed = true;
-    systemd.say("STOPPING=1");
+    systemd.send("STOPPING=1");
     agent.close();
     listener.close();
     timers.shutdownNow();

@@ -22,7 +22,7 @@ final class SystemdNotifier implements AutoCloseable {
   /**
    * The environment variable that names systemd's socket. It is unset if systemd does not expect notifications.
    */
-  static final String SOCKET = "NOTIFY_SOCKET";
+  static final String SOCKET_VARIABLE = "NOTIFY_SOCKET";
 
   private final @Nullable Socket socket;
   private final String problem;
@@ -31,16 +31,16 @@ final class SystemdNotifier implements AutoCloseable {
    * Connects to the socket that the environment names. If it names none, notifications are discarded.
    */
   SystemdNotifier(Map<String, String> environment) {
-    String path = environment.getOrDefault(SOCKET, "");
+    String path = environment.getOrDefault(SOCKET_VARIABLE, "");
     Socket opened = null;
-    String why = "";
+    String error = "";
     try {
       opened = path.isEmpty() ? null : new Socket(path);
     } catch (Exception | LinkageError e) {
-      why = "cannot send notifications to systemd: " + e.getMessage();
+      error = "cannot send notifications to systemd: " + e.getMessage();
     }
     socket = opened;
-    problem = why;
+    problem = error;
   }
 
   /**
@@ -53,7 +53,7 @@ final class SystemdNotifier implements AutoCloseable {
   /**
    * Sends one or more sd_notify lines, such as {@code READY=1}, without blocking.
    */
-  void say(String state) {
+  void send(String state) {
     if (socket != null) {
       var unused =
           socket.channel.writeAndFlush(Unpooled.copiedBuffer(state, StandardCharsets.UTF_8));
@@ -71,7 +71,7 @@ final class SystemdNotifier implements AutoCloseable {
    * Wraps the Netty channel, so that Netty's classes are loaded only if there is a socket.
    */
   private static final class Socket {
-    private final MultiThreadIoEventLoopGroup thread =
+    private final MultiThreadIoEventLoopGroup eventLoop =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("baton-notice", true), EpollIoHandler.newFactory());
     private final Channel channel;
@@ -82,7 +82,7 @@ final class SystemdNotifier implements AutoCloseable {
     }
 
     private void stop() {
-      Future<?> unused = thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      Future<?> unused = eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
     Socket(String path) {
@@ -91,7 +91,7 @@ final class SystemdNotifier implements AutoCloseable {
       String name = path.startsWith("@") ? "\0" + path.substring(1) : path;
       channel =
           new Bootstrap()
-              .group(thread)
+              .group(eventLoop)
               .channel(EpollDomainDatagramChannel.class)
               .handler(new ChannelInboundHandlerAdapter())
               .connect(new DomainSocketAddress(name))

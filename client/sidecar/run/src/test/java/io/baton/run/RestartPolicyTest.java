@@ -14,39 +14,39 @@ final class RestartPolicyTest {
   void theFirstRestartIsAtOnceAndPausesDouble() {
     RestartPolicy restarts = new RestartPolicy(4, MINUTE);
 
-    assertThat(restarts.next(0)).hasValue(0);
-    assertThat(restarts.next(SECOND)).hasValue(SECOND);
-    assertThat(restarts.next(3 * SECOND)).hasValue(2 * SECOND);
-    assertThat(restarts.next(6 * SECOND)).hasValue(4 * SECOND);
-    assertThat(restarts.next(11 * SECOND)).isEmpty();
+    assertThat(restarts.nextDelayNanos(0)).hasValue(0);
+    assertThat(restarts.nextDelayNanos(SECOND)).hasValue(SECOND);
+    assertThat(restarts.nextDelayNanos(3 * SECOND)).hasValue(2 * SECOND);
+    assertThat(restarts.nextDelayNanos(6 * SECOND)).hasValue(4 * SECOND);
+    assertThat(restarts.nextDelayNanos(11 * SECOND)).isEmpty();
   }
 
   @Test
   void whatWasLongAgoIsForgotten() {
     RestartPolicy restarts = new RestartPolicy(1, MINUTE);
-    OptionalLong unused = restarts.next(0);
+    OptionalLong unused = restarts.nextDelayNanos(0);
 
-    assertThat(restarts.next(MINUTE)).isEmpty();
-    assertThat(restarts.next(MINUTE + 1)).hasValue(0);
+    assertThat(restarts.nextDelayNanos(MINUTE)).isEmpty();
+    assertThat(restarts.nextDelayNanos(MINUTE + 1)).hasValue(0);
   }
 
   @Test
   void noneIsAllowedWhereNoneIsWanted() {
-    assertThat(new RestartPolicy(0, MINUTE).next(0)).isEmpty();
+    assertThat(new RestartPolicy(0, MINUTE).nextDelayNanos(0)).isEmpty();
   }
 
   @Test
   void whoFailsAgainAndAgainStaysAwayForLonger() {
     RestartPolicy restarts = new RestartPolicy(0, MINUTE);
 
-    assertThat(restarts.absence(0)).isEqualTo(SECOND);
-    assertThat(restarts.absence(5 * SECOND)).isEqualTo(2 * SECOND);
-    assertThat(restarts.absence(10 * SECOND)).isEqualTo(4 * SECOND);
+    assertThat(restarts.backoffNanos(0)).isEqualTo(SECOND);
+    assertThat(restarts.backoffNanos(5 * SECOND)).isEqualTo(2 * SECOND);
+    assertThat(restarts.backoffNanos(10 * SECOND)).isEqualTo(4 * SECOND);
     long last = 0;
     for (int i = 0; i < 10; i++) {
-      last = restarts.absence((20 + i) * SECOND);
+      last = restarts.backoffNanos((20 + i) * SECOND);
     }
     assertThat(last).isEqualTo(30 * SECOND);
-    assertThat(restarts.absence(10 * MINUTE)).isEqualTo(SECOND);
+    assertThat(restarts.backoffNanos(10 * MINUTE)).isEqualTo(SECOND);
   }
 }

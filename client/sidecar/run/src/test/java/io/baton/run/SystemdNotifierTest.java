@@ -48,8 +48,8 @@ class SystemdNotifierTest {
               .sync()
               .channel();
       try (SystemdNotifier notice =
-          new SystemdNotifier(Map.of(SystemdNotifier.SOCKET, socket.toString()))) {
-        notice.say("READY=1\nSTATUS=passive");
+          new SystemdNotifier(Map.of(SystemdNotifier.SOCKET_VARIABLE, socket.toString()))) {
+        notice.send("READY=1\nSTATUS=passive");
         assertThat(heard.poll(30, TimeUnit.SECONDS)).isEqualTo("READY=1\nSTATUS=passive");
       }
       var unused = systemd.close().sync();
@@ -63,7 +63,7 @@ class SystemdNotifierTest {
   @Test
   void whereNobodyAskedNobodyIsTold() {
     try (SystemdNotifier notice = new SystemdNotifier(Map.of())) {
-      notice.say("READY=1");
+      notice.send("READY=1");
     }
   }
 }

@@ -53,13 +53,13 @@ public final class Authority {
   private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9][A-Za-z0-9.-]*");
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final String trusted;
+  private final String trustedPem;
   private final X509Certificate certificate;
   private final PrivateKey key;
 
   private Authority(Path directory) throws IOException, GeneralSecurityException {
-    trusted = Files.readString(directory.resolve("ca.crt"));
-    certificate = Pem.certificates(trusted).get(0);
+    trustedPem = Files.readString(directory.resolve("ca.crt"));
+    certificate = Pem.certificates(trustedPem).get(0);
     key = Pem.key(Files.readString(directory.resolve("ca.key")), certificate);
   }
 
@@ -79,15 +79,15 @@ public final class Authority {
     if (Files.exists(directory.resolve("ca.key")) || Files.exists(directory.resolve("ca.crt"))) {
       throw new FileAlreadyExistsException(directory.toString());
     }
-    KeyPair pair = pair();
-    X500Name name = named("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
-    X509v3CertificateBuilder draft =
-        draft(name, name, pair, until)
+    KeyPair keyPair = keyPair();
+    X500Name name = distinguishedName("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+    X509v3CertificateBuilder certificateBuilder =
+        certificateBuilder(name, name, keyPair, until)
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
     PrivateFile.write(
-        directory.resolve("ca.key"), Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    PrivateFile.write(directory.resolve("ca.crt"), signed(draft, pair.getPrivate()));
+        directory.resolve("ca.key"), Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
+    PrivateFile.write(directory.resolve("ca.crt"), sign(certificateBuilder, keyPair.getPrivate()));
     return in(directory);
   }
 
@@ -96,21 +96,21 @@ public final class Authority {
    * @param hosts the host names and IP addresses that the certificate is valid for, or an empty list for a client-only certificate
    * @return the expiry time of the certificate, which is never later than that of the CA
    */
-  public Instant issue(String name, List<String> hosts, Instant until, Path into)
+  public Instant issue(String name, List<String> hosts, Instant until, Path targetDirectory)
       throws IOException, GeneralSecurityException {
     certificate.checkValidity();
-    KeyPair pair = pair();
-    Instant end = Collections.min(List.of(until, certificate.getNotAfter().toInstant()));
+    KeyPair keyPair = keyPair();
+    Instant expiry = Collections.min(List.of(until, certificate.getNotAfter().toInstant()));
     KeyPurposeId[] purposes =
         hosts.isEmpty()
             ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
             : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
-    X509v3CertificateBuilder draft =
-        draft(
+    X509v3CertificateBuilder certificateBuilder =
+        certificateBuilder(
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
-                named(name),
-                pair,
-                end)
+                distinguishedName(name),
+                keyPair,
+                expiry)
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
             .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
@@ -120,17 +120,17 @@ public final class Authority {
                 new JcaX509ExtensionUtils()
                     .createAuthorityKeyIdentifier(certificate.getPublicKey()));
     if (!hosts.isEmpty()) {
-      draft.addExtension(
+      certificateBuilder.addExtension(
           Extension.subjectAlternativeName,
           false,
           new GeneralNames(hosts.stream().map(Authority::host).toArray(GeneralName[]::new)));
     }
-    String issued = signed(draft, key);
+    String issued = sign(certificateBuilder, key);
     PrivateFile.write(
-        into.resolve("tls.key"), Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    PrivateFile.write(into.resolve("tls.crt"), issued);
-    PrivateFile.write(into.resolve("ca.crt"), trusted);
-    return end;
+        targetDirectory.resolve("tls.key"), Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
+    PrivateFile.write(targetDirectory.resolve("tls.crt"), issued);
+    PrivateFile.write(targetDirectory.resolve("ca.crt"), trustedPem);
+    return expiry;
   }
 
   /**
@@ -162,18 +162,18 @@ public final class Authority {
     return new GeneralName(GeneralName.dNSName, host);
   }
 
-  private static X500Name named(String name) {
+  private static X500Name distinguishedName(String name) {
     return new X500NameBuilder().addRDN(BCStyle.CN, name).build();
   }
 
-  private static KeyPair pair() throws GeneralSecurityException {
+  private static KeyPair keyPair() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     return generator.generateKeyPair();
   }
 
-  private static X509v3CertificateBuilder draft(
-      X500Name issuer, X500Name subject, KeyPair pair, Instant until)
+  private static X509v3CertificateBuilder certificateBuilder(
+      X500Name issuer, X500Name subject, KeyPair keyPair, Instant until)
       throws IOException, GeneralSecurityException {
     return new JcaX509v3CertificateBuilder(
             issuer,
@@ -181,20 +181,20 @@ public final class Authority {
             Date.from(Instant.now().minus(BACKDATED)),
             Date.from(until),
             subject,
-            pair.getPublic())
+            keyPair.getPublic())
         .addExtension(
             Extension.subjectKeyIdentifier,
             false,
-            new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+            new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keyPair.getPublic()));
   }
 
-  private static String signed(X509v3CertificateBuilder draft, PrivateKey by)
+  private static String sign(X509v3CertificateBuilder certificateBuilder, PrivateKey signingKey)
       throws IOException, GeneralSecurityException {
-    String algorithm = by.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+    String algorithm = signingKey.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
     try {
       return Pem.block(
           "CERTIFICATE",
-          draft.build(new JcaContentSignerBuilder(algorithm).build(by)).getEncoded());
+          certificateBuilder.build(new JcaContentSignerBuilder(algorithm).build(signingKey)).getEncoded());
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);
     }

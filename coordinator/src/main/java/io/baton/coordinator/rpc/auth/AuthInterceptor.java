@@ -34,18 +34,18 @@ import org.slf4j.LoggerFactory;
  * Intercepts every call on the API port. It authenticates the caller, enforces the per-client limits, and wraps the call in an {@link AuthorizedCall}. A client certificate is verified once per connection, as in a TLS handshake. Thread-safe.
  */
 public final class AuthInterceptor extends ServerTransportFilter implements ServerInterceptor {
-  private static final Attributes.Key<Visit> VISIT = Attributes.Key.create("baton-visit");
+  private static final Attributes.Key<ConnectionState> CONNECTION_STATE = Attributes.Key.create("baton-visit");
   private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
 
   /**
    * The limit on open calls for an unauthenticated client when authentication is required. Such a client can only be a health probe.
    */
-  private static final int CALLS_OF_PROBES = 32;
+  private static final int MAX_PROBE_CALLS = 32;
 
   /**
    * How long a failed certificate verification is cached. Verifying a chain is expensive, but a rejected chain may become valid when the CA certificates are reloaded.
    */
-  private static final long DISTRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long FAILURE_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TrustSettings trust;
   private final ClientLimits limits;
@@ -55,21 +55,21 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   private volatile boolean caughtUp;
   private volatile AccessIndex index = AccessIndex.of(AccessControl.NONE);
 
-  private record Distrust(ErrorDetail why, long atNanos) {}
+  private record VerificationFailure(ErrorDetail why, long atNanos) {}
 
   /**
    * The authentication and quota state of one connection.
    */
-  private static final class Visit {
-    final Caller unproven;
+  private static final class ConnectionState {
+    final Caller anonymous;
     volatile @Nullable Caller certified;
-    volatile @Nullable Distrust distrust;
-    volatile boolean noted;
-    final ClientQuotas.Place place;
+    volatile @Nullable VerificationFailure lastFailure;
+    volatile boolean anonymousAudited;
+    final ClientQuotas.ConnectionPermit permit;
 
-    Visit(String address, ClientQuotas.Place place) {
-      this.place = place;
-      unproven = Caller.unproven(address);
+    ConnectionState(String address, ClientQuotas.ConnectionPermit permit) {
+      this.permit = permit;
+      anonymous = Caller.anonymous(address);
     }
   }
 
@@ -107,20 +107,20 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   @Override
   public Attributes transportReady(Attributes attributes) {
     String address = Audit.host(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-    ClientQuotas.Place place =
+    ClientQuotas.ConnectionPermit permit =
         quotas
             .connect(address)
             .orElseThrow(
-                () -> refused(Caller.unproven(address), "connect", quotas.tooManyConnections()));
-    Visit visit = new Visit(address, place);
-    return attributes.toBuilder().set(VISIT, visit).build();
+                () -> reject(Caller.anonymous(address), "connect", quotas.tooManyConnections()));
+    ConnectionState state = new ConnectionState(address, permit);
+    return attributes.toBuilder().set(CONNECTION_STATE, state).build();
   }
 
   @Override
   public void transportTerminated(@Nullable Attributes attributes) {
-    Visit visit = attributes == null ? null : attributes.get(VISIT);
-    if (visit != null) {
-      visit.place.leave();
+    ConnectionState state = attributes == null ? null : attributes.get(CONNECTION_STATE);
+    if (state != null) {
+      state.permit.release();
     }
   }
 
@@ -130,21 +130,21 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     String method = call.getMethodDescriptor().getFullMethodName();
     try {
       Caller caller = admit(call.getAttributes(), headers, method);
-      String client = caller.isProven() ? caller.name() : "@" + caller.address();
-      Optional<ErrorDetail> tooMuch =
-          quotas.begin(
+      String client = caller.isAuthenticated() ? caller.name() : "@" + caller.address();
+      Optional<ErrorDetail> quotaError =
+          quotas.beginCall(
               client,
-              caller.isProven() || !trust.requiresProof() ? limits.streams() : CALLS_OF_PROBES);
-      if (tooMuch.isPresent()) {
-        throw refused(caller, method, tooMuch.get());
+              caller.isAuthenticated() || !trust.requiresAuthentication() ? limits.streams() : MAX_PROBE_CALLS);
+      if (quotaError.isPresent()) {
+        throw reject(caller, method, quotaError.get());
       }
-      AuthorizedCall<Q, A> guarded = new AuthorizedCall<>(call, this, caller);
-      return guarded.before(
+      AuthorizedCall<Q, A> authorizedCall = new AuthorizedCall<>(call, this, caller);
+      return authorizedCall.wrapListener(
           Contexts.interceptCall(
-              Context.current().withValue(CALLER, caller), guarded, headers, next),
-          () -> quotas.end(client));
-    } catch (StatusRuntimeException refusal) {
-      GrpcErrors.close(call, refusal);
+              Context.current().withValue(CALLER, caller), authorizedCall, headers, next),
+          () -> quotas.endCall(client));
+    } catch (StatusRuntimeException rejection) {
+      GrpcErrors.close(call, rejection);
       return new ServerCall.Listener<>() {};
     }
   }
@@ -153,49 +153,49 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
    * Authenticates the caller, and rejects it if it may not call the method with any request. This happens before the first message, so that an unauthorized client cannot hold a call open by sending nothing. Rejected calls have a separate rate limit, so they do not use up the quota of a health probe at the same address.
    */
   private Caller admit(Attributes connection, Metadata headers, String method) {
-    Visit visit = Objects.requireNonNull(connection.get(VISIT));
+    ConnectionState state = Objects.requireNonNull(connection.get(CONNECTION_STATE));
     try {
-      Caller caller = identify(visit, connection, headers, method);
+      Caller caller = authenticate(state, connection, headers, method);
       Optional<ErrorDetail> why =
-          Permissions.ofStranger(access(), trust.requiresProof(), caller, method);
+          Permissions.checkCaller(access(), trust.requiresAuthentication(), caller, method);
       if (why.isPresent()) {
         throw denied(caller, method, why.get());
       }
       return caller;
-    } catch (StatusRuntimeException refusal) {
-      throw quotas.count("!" + visit.unproven.address()).map(GrpcErrors::of).orElse(refusal);
+    } catch (StatusRuntimeException rejection) {
+      throw quotas.count("!" + state.anonymous.address()).map(GrpcErrors::of).orElse(rejection);
     }
   }
 
-  private Caller identify(Visit visit, Attributes connection, Metadata headers, String method) {
-    if (!visit.place.isServed()) {
-      throw refused(visit.unproven, method, quotas.tooManyConnections());
+  private Caller authenticate(ConnectionState state, Attributes connection, Metadata headers, String method) {
+    if (!state.permit.isWithinLimit()) {
+      throw reject(state.anonymous, method, quotas.tooManyConnections());
     }
     SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    if (!trust.credentials().isSecure() || Permissions.isOpen(method)) {
-      return visit.unproven;
+    if (!trust.credentials().isSecure() || Permissions.isPublic(method)) {
+      return state.anonymous;
     }
-    Caller caller = tls == null ? visit.unproven : byCertificate(visit, tls, method);
+    Caller caller = tls == null ? state.anonymous : byCertificate(state, tls, method);
     String token = headers.get(Dialer.AUTHORIZATION);
     if (tls != null && token != null) {
-      return byToken(visit, token, method);
+      return byToken(state, token, method);
     }
-    if (!caller.isProven() && trust.requiresProof()) {
-      throw refused(caller, method, Permissions.unproven());
+    if (!caller.isAuthenticated() && trust.requiresAuthentication()) {
+      throw reject(caller, method, Permissions.missingCredentials());
     }
-    if (!caller.isProven() && trust.mode() == TlsMode.PREFER && !visit.noted) {
-      visit.noted = true;
+    if (!caller.isAuthenticated() && trust.mode() == TlsMode.PREFER && !state.anonymousAudited) {
+      state.anonymousAudited = true;
       audit.unproven(caller.address(), method);
     }
     return caller;
   }
 
-  private Caller byCertificate(Visit visit, SSLSession tls, String method) {
-    Caller known = visit.certified;
+  private Caller byCertificate(ConnectionState state, SSLSession tls, String method) {
+    Caller known = state.certified;
     if (known == null) {
-      Distrust last = visit.distrust;
-      if (last != null && System.nanoTime() - last.atNanos() < DISTRUST_NANOS) {
-        throw refused(visit.unproven, method, last.why());
+      VerificationFailure last = state.lastFailure;
+      if (last != null && System.nanoTime() - last.atNanos() < FAILURE_CACHE_NANOS) {
+        throw reject(state.anonymous, method, last.why());
       }
       try {
         known =
@@ -205,25 +205,25 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
                 .proven(tls)
                 .map(
                     name ->
-                        new Caller(name, "", trust.isCoordinator(name), visit.unproven.address()))
-                .orElse(visit.unproven);
+                        new Caller(name, "", trust.isCoordinator(name), state.anonymous.address()))
+                .orElse(state.anonymous);
       } catch (CertificateException e) {
         ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
-        visit.distrust = new Distrust(why, System.nanoTime());
-        throw refused(visit.unproven, method, why);
+        state.lastFailure = new VerificationFailure(why, System.nanoTime());
+        throw reject(state.anonymous, method, why);
       }
-      visit.certified = known;
+      state.certified = known;
     }
     return known;
   }
 
-  private Caller byToken(Visit visit, String header, String method) {
+  private Caller byToken(ConnectionState state, String header, String method) {
     String hash = Tokens.hash(header.substring(header.indexOf(' ') + 1));
     String name = index().namesByTokenHash().get(hash);
     if (name == null) {
-      throw caughtUp ? refused(visit.unproven, method, Permissions.unknownToken()) : notCaughtUp();
+      throw caughtUp ? reject(state.anonymous, method, Permissions.unknownToken()) : notCaughtUp();
     }
-    return new Caller(name, hash, false, visit.unproven.address());
+    return new Caller(name, hash, false, state.anonymous.address());
   }
 
   /**
@@ -244,22 +244,22 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   /**
    * Returns whether a client with a certificate for the given name may learn this coordinator's identity.
    */
-  public boolean greets(String name) {
-    return Permissions.mayGreet(access(), new Caller(name, "", trust.isCoordinator(name), ""));
+  public boolean canSeeIdentity(String name) {
+    return Permissions.canSeeIdentity(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
   /**
    * Returns whether a client with a certificate for the given name may read all groups.
    */
-  public boolean mayView(String name) {
-    return Permissions.mayView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
+  public boolean canView(String name) {
+    return Permissions.canView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
   /**
    * Records that this coordinator has caught up with a leader at least once, so its accounts are reasonably recent.
    */
   public void caughtUp() {
-    if (!caughtUp && access().enforced() && !trust.requiresProof()) {
+    if (!caughtUp && access().enforced() && !trust.requiresAuthentication()) {
       LoggerFactory.getLogger(AuthInterceptor.class)
           .warn(
               "Access control is enabled, but this coordinator accepts unauthenticated peer connections; configure its certificate and set tls.mode to require");
@@ -270,8 +270,8 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   /**
    * Returns whether the caller cannot be authorized yet, because access control may be enabled in log entries that this coordinator has not applied.
    */
-  public boolean doubts(Caller caller) {
-    return trust.requiresProof() && !caughtUp && !caller.coordinator() && !access().enforced();
+  public boolean mayHaveStaleAccounts(Caller caller) {
+    return trust.requiresAuthentication() && !caughtUp && !caller.coordinator() && !access().enforced();
   }
 
   public static StatusRuntimeException notCaughtUp() {
@@ -286,26 +286,26 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
    * Returns the error for a call that the accounts do not allow. An agent that is denied stops serving its peers, so a coordinator that may only have the accounts of its last snapshot returns a retryable error to agents instead.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
-    return !caughtUp && caller.isProven() && Permissions.isOfAgents(method)
+    return !caughtUp && caller.isAuthenticated() && Permissions.isAgentMethod(method)
         ? notCaughtUp()
-        : refused(caller, method, why);
+        : reject(caller, method, why);
   }
 
   /**
    * Writes a rejected action to the audit log, and returns the error for the caller.
    */
-  StatusRuntimeException refused(Caller caller, String what, ErrorDetail why) {
+  StatusRuntimeException reject(Caller caller, String action, ErrorDetail why) {
     StatusRuntimeException error = GrpcErrors.of(why);
-    audit.refused(caller.words(), caller.address(), what, String.valueOf(error.getMessage()));
+    audit.refused(caller.displayName(), caller.address(), action, String.valueOf(error.getMessage()));
     return error;
   }
 
   /**
    * Writes an allowed action of an authenticated caller to the audit log. Used for actions that the history omits, or records without the authenticated name.
    */
-  public void allowed(Caller caller, String what) {
-    if (caller.isProven()) {
-      audit.allowed(caller.words(), caller.address(), what);
+  public void auditAllowed(Caller caller, String action) {
+    if (caller.isAuthenticated()) {
+      audit.allowed(caller.displayName(), caller.address(), action);
     }
   }
 

@@ -18,51 +18,51 @@ import org.jspecify.annotations.Nullable;
  * A server call that stays open only while its caller is authorized. Authorization is checked against the first request message. After the accounts change, it is checked again at the next message in either direction. To the service, a denied call looks cancelled. <p>The mutable state is guarded by this object's monitor.
  */
 final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-  private static final int CLAIM_CHARS = 128;
+  private static final int MAX_CLAIMED_NAME_CHARS = 128;
 
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final Caller caller;
-  private @Nullable Object first;
-  private @Nullable AccessControl judgedBy;
-  private boolean refused;
+  private @Nullable Object firstRequest;
+  private @Nullable AccessControl checkedAccess;
+  private boolean denied;
   private boolean closed;
 
-  AuthorizedCall(ServerCall<Q, A> call, AuthInterceptor gate, Caller caller) {
+  AuthorizedCall(ServerCall<Q, A> call, AuthInterceptor auth, Caller caller) {
     super(call);
-    this.gate = gate;
+    this.auth = auth;
     this.caller = caller;
   }
 
   /**
    * Wraps the service's listener so that it receives only authorized messages.
-   * @param ended runs exactly once, when the call completes or is cancelled
+   * @param onEnd runs exactly once, when the call completes or is cancelled
    */
-  ServerCall.Listener<Q> before(ServerCall.Listener<Q> service, Runnable ended) {
+  ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> service, Runnable onEnd) {
     return new SimpleForwardingServerCallListener<>(service) {
       @Override
       public void onMessage(Q message) {
-        if (admits(message)) {
-          super.onMessage(signed(message));
+        if (authorizeRequest(message)) {
+          super.onMessage(withAuthenticatedActor(message));
         }
       }
 
       @Override
       public void onHalfClose() {
-        if (!isRefused()) {
+        if (!isDenied()) {
           super.onHalfClose();
         }
       }
 
       @Override
       public void onCancel() {
-        ended.run();
+        onEnd.run();
         super.onCancel();
       }
 
       @Override
       public void onComplete() {
-        ended.run();
-        if (isRefused()) {
+        onEnd.run();
+        if (isDenied()) {
           super.onCancel();
         } else {
           super.onComplete();
@@ -71,49 +71,49 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     };
   }
 
-  private synchronized boolean isRefused() {
-    return refused;
+  private synchronized boolean isDenied() {
+    return denied;
   }
 
-  private synchronized boolean admits(Q message) {
-    if (first == null) {
-      first = message;
+  private synchronized boolean authorizeRequest(Q message) {
+    if (firstRequest == null) {
+      firstRequest = message;
     }
-    return goesOn();
+    return checkAuthorized();
   }
 
   @SuppressWarnings("ReferenceEquality") // every change creates a new instance, and equals() may compare thousands of accounts
-  private boolean goesOn() {
-    AccessControl now = gate.access();
-    if (now != judgedBy && first != null && !refused) {
-      judgedBy = now;
+  private boolean checkAuthorized() {
+    AccessControl now = auth.access();
+    if (now != checkedAccess && firstRequest != null && !denied) {
+      checkedAccess = now;
       String method = getMethodDescriptor().getFullMethodName();
       Optional<ErrorDetail> why =
-          Permissions.refusal(now, gate.trust().requiresProof(), caller, method, first);
+          Permissions.checkCall(now, auth.trust().requiresAuthentication(), caller, method, firstRequest);
       if (why.isPresent()) {
-        refused = true;
-        GrpcErrors.close(this, gate.denied(caller, method, why.get()));
+        denied = true;
+        GrpcErrors.close(this, auth.denied(caller, method, why.get()));
       }
     }
-    return !refused;
+    return !denied;
   }
 
   /**
    * Prefixes the request's actor name with the authenticated name if TLS is configured, so that the history never relies on a client's own claim alone.
    */
   @SuppressWarnings("unchecked") // a message's builder builds the same type
-  private Q signed(Q request) {
-    if (!gate.trust().credentials().isSecure() || !(request instanceof Message message)) {
+  private Q withAuthenticatedActor(Q request) {
+    if (!auth.trust().credentials().isSecure() || !(request instanceof Message message)) {
       return request;
     }
     FieldDescriptor field = message.getDescriptorForType().findFieldByName("actor");
-    if (field == null || !(message.getField(field) instanceof Actor said)) {
+    if (field == null || !(message.getField(field) instanceof Actor claimedActor)) {
       return request;
     }
-    String claim = said.getName().substring(0, Math.min(CLAIM_CHARS, said.getName().length()));
+    String claimedName = claimedActor.getName().substring(0, Math.min(MAX_CLAIMED_NAME_CHARS, claimedActor.getName().length()));
     String name =
-        (caller.isProven() ? caller.words() : "unproven") + (claim.isEmpty() ? "" : " as " + claim);
-    return (Q) message.toBuilder().setField(field, said.toBuilder().setName(name).build()).build();
+        (caller.isAuthenticated() ? caller.displayName() : "unproven") + (claimedName.isEmpty() ? "" : " as " + claimedName);
+    return (Q) message.toBuilder().setField(field, claimedActor.toBuilder().setName(name).build()).build();
   }
 
   @Override
@@ -128,7 +128,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
    */
   @Override
   public synchronized void sendMessage(A message) {
-    if (!closed && (getMethodDescriptor().getType().serverSendsOneMessage() || goesOn())) {
+    if (!closed && (getMethodDescriptor().getType().serverSendsOneMessage() || checkAuthorized())) {
       super.sendMessage(message);
     }
   }

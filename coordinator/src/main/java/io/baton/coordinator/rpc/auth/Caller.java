@@ -11,11 +11,11 @@ import java.util.Optional;
  * @param coordinator whether the client presented a coordinator's certificate
  */
 public record Caller(String name, String tokenHash, boolean coordinator, String address) {
-  static Caller unproven(String address) {
+  static Caller anonymous(String address) {
     return new Caller("", "", false, address);
   }
 
-  public boolean isProven() {
+  public boolean isAuthenticated() {
     return !name.isEmpty();
   }
 
@@ -23,7 +23,7 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
    * Returns the caller's account. The result is empty if there is none, or if the caller's token no longer belongs to that account.
    */
   public Optional<Account> account(AccessControl access) {
-    return isProven()
+    return isAuthenticated()
         ? access
             .of(name)
             .filter(account -> tokenHash.isEmpty() || tokenHash.equals(account.tokenHash()))
@@ -33,7 +33,7 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
   /**
    * Returns the caller's name as it appears in the history and the audit log.
    */
-  public String words() {
-    return isProven() ? name + (tokenHash.isEmpty() ? " (certificate)" : " (token)") : "";
+  public String displayName() {
+    return isAuthenticated() ? name + (tokenHash.isEmpty() ? " (certificate)" : " (token)") : "";
   }
 }

@@ -17,56 +17,56 @@ public final class ClientQuotas {
   /**
    * The number of connections per address that are accepted beyond the limit, only so that their calls can fail with a clear error.
    */
-  static final int SURPLUS = 16;
+  static final int MAX_EXCESS_CONNECTIONS = 16;
 
   private final ClientLimits limits;
   private final Ticker ticker;
   private final Map<String, Integer> connections = new HashMap<>();
-  private final Map<String, Integer> surplus = new HashMap<>();
+  private final Map<String, Integer> excessConnections = new HashMap<>();
   private final Map<String, Integer> streams = new HashMap<>();
-  private final Map<String, Integer> begun = new HashMap<>();
-  private long secondNanos;
+  private final Map<String, Integer> callsThisSecond = new HashMap<>();
+  private long windowStartNanos;
 
   ClientQuotas(ClientLimits limits, Ticker ticker) {
     this.limits = limits;
     this.ticker = ticker;
-    this.secondNanos = ticker.nanos();
+    this.windowStartNanos = ticker.nanos();
   }
 
   /**
    * One connection's share of the quota of its address.
    */
-  final class Place {
+  final class ConnectionPermit {
     private final String address;
-    private volatile boolean served;
-    private boolean left;
+    private volatile boolean withinLimit;
+    private boolean released;
 
-    private Place(String address, boolean served) {
+    private ConnectionPermit(String address, boolean withinLimit) {
       this.address = address;
-      this.served = served;
+      this.withinLimit = withinLimit;
     }
 
     /**
      * Returns whether the connection is within the limit. An excess connection is promoted here if another connection has closed in the meantime.
      */
-    boolean isServed() {
-      return served || moveUp();
+    boolean isWithinLimit() {
+      return withinLimit || tryPromote();
     }
 
-    private boolean moveUp() {
+    private boolean tryPromote() {
       synchronized (ClientQuotas.this) {
-        if (!served && !left && take(connections, address, limits.connections())) {
-          giveBack(surplus, address);
-          served = true;
+        if (!withinLimit && !released && tryIncrement(connections, address, limits.connections())) {
+          decrement(excessConnections, address);
+          withinLimit = true;
         }
-        return served;
+        return withinLimit;
       }
     }
 
-    void leave() {
+    void release() {
       synchronized (ClientQuotas.this) {
-        left = true;
-        giveBack(served ? connections : surplus, address);
+        released = true;
+        decrement(withinLimit ? connections : excessConnections, address);
       }
     }
   }
@@ -74,16 +74,16 @@ public final class ClientQuotas {
   /**
    * Counts a new connection. Returns empty if the address has also used up its excess connections.
    */
-  synchronized Optional<Place> connect(String address) {
-    boolean served = take(connections, address, limits.connections());
-    return served || take(surplus, address, SURPLUS)
-        ? Optional.of(new Place(address, served))
+  synchronized Optional<ConnectionPermit> connect(String address) {
+    boolean withinLimit = tryIncrement(connections, address, limits.connections());
+    return withinLimit || tryIncrement(excessConnections, address, MAX_EXCESS_CONNECTIONS)
+        ? Optional.of(new ConnectionPermit(address, withinLimit))
         : Optional.empty();
   }
 
   ErrorDetail tooManyConnections() {
     return GrpcErrors.detail(
-        reached("connections", limits.connections(), "connections per address"));
+        limitReached("connections", limits.connections(), "connections per address"));
   }
 
   /**
@@ -91,53 +91,53 @@ public final class ClientQuotas {
    */
   synchronized Optional<ErrorDetail> count(String client) {
     long now = ticker.nanos();
-    if (now - secondNanos >= TimeUnit.SECONDS.toNanos(1)) {
-      secondNanos = now;
-      begun.clear();
+    if (now - windowStartNanos >= TimeUnit.SECONDS.toNanos(1)) {
+      windowStartNanos = now;
+      callsThisSecond.clear();
     }
-    return take(begun, client, limits.rate())
+    return tryIncrement(callsThisSecond, client, limits.rate())
         ? Optional.empty()
         : Optional.of(
-            GrpcErrors.detail(reached("rate", limits.rate(), "calls per second per client")));
+            GrpcErrors.detail(limitReached("rate", limits.rate(), "calls per second per client")));
   }
 
   /**
    * Counts a call against the rate limit and the limit on open calls. Returns the error if either is exceeded.
    */
-  synchronized Optional<ErrorDetail> begin(String client, int mostStreams) {
-    Optional<ErrorDetail> tooFast = count(client);
-    if (tooFast.isPresent()) {
-      return tooFast;
+  synchronized Optional<ErrorDetail> beginCall(String client, int maxStreams) {
+    Optional<ErrorDetail> rateError = count(client);
+    if (rateError.isPresent()) {
+      return rateError;
     }
-    return take(streams, client, mostStreams)
+    return tryIncrement(streams, client, maxStreams)
         ? Optional.empty()
         : Optional.of(
-            GrpcErrors.detail(reached("streams", mostStreams, "open calls per client")));
+            GrpcErrors.detail(limitReached("streams", maxStreams, "open calls per client")));
   }
 
-  synchronized void end(String client) {
-    giveBack(streams, client);
+  synchronized void endCall(String client) {
+    decrement(streams, client);
   }
 
-  private static boolean take(Map<String, Integer> counts, String whose, int most) {
-    int count = counts.getOrDefault(whose, 0);
-    if (count < most) {
-      counts.put(whose, count + 1);
+  private static boolean tryIncrement(Map<String, Integer> counts, String key, int max) {
+    int count = counts.getOrDefault(key, 0);
+    if (count < max) {
+      counts.put(key, count + 1);
     }
-    return count < most;
+    return count < max;
   }
 
-  private static void giveBack(Map<String, Integer> counts, String whose) {
-    counts.computeIfPresent(whose, (same, count) -> count == 1 ? null : count - 1);
+  private static void decrement(Map<String, Integer> counts, String key) {
+    counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
   }
 
   /**
    * Returns the rejection for an exceeded limit. The rejection's field is the limit's configuration key.
    */
-  public static Outcome.Rejected reached(String limit, int most, String what) {
+  public static Outcome.Rejected limitReached(String limit, int max, String unit) {
     return new Outcome.Rejected(
         Outcome.Code.LIMIT,
         "limits." + limit,
-        "the limit of " + most + " " + what + " has been reached; the request was not executed");
+        "the limit of " + max + " " + unit + " has been reached; the request was not executed");
   }
 }

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 public final class Permissions {
   private static final String PEERS = "baton.internal.v1.Peer/";
   private static final String ADMIN = "baton.v1.AdminService/";
-  private static final Set<String> OF_ANY_ROLE =
+  private static final Set<String> ALLOWED_FOR_ANY_ROLE =
       Set.of(
           ADMIN + "Hello",
           "baton.v1.SessionService/WatchLeader",
           "grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
-  private static final Map<String, Account.Role> NEEDED = needed();
+  private static final Map<String, Account.Role> REQUIRED_ROLES = needed();
 
   private Permissions() {}
 
@@ -69,14 +69,14 @@ public final class Permissions {
   /**
    * Returns whether the method is one that only agents call.
    */
-  static boolean isOfAgents(String method) {
-    return NEEDED.get(method) == Account.Role.AGENT;
+  static boolean isAgentMethod(String method) {
+    return REQUIRED_ROLES.get(method) == Account.Role.AGENT;
   }
 
   /**
    * Returns whether the method needs no authentication. This applies to health checks, because probes have no credentials.
    */
-  static boolean isOpen(String method) {
+  static boolean isPublic(String method) {
     return method.equals("grpc.health.v1.Health/Check");
   }
 
@@ -84,30 +84,30 @@ public final class Permissions {
    * Checks whether the caller may call the method with the given first request message.
    * @return the error, or empty if the call is allowed
    */
-  public static Optional<ErrorDetail> refusal(
-      AccessControl access, boolean proofRequired, Caller caller, String method, Object request) {
-    Optional<ErrorDetail> stranger = ofStranger(access, proofRequired, caller, method);
-    return stranger.isPresent() || isOpen(method) || caller.coordinator() || !access.enforced()
-        ? stranger
-        : caller.account(access).flatMap(account -> byRole(caller, account, method, request));
+  public static Optional<ErrorDetail> checkCall(
+      AccessControl access, boolean authenticationRequired, Caller caller, String method, Object request) {
+    Optional<ErrorDetail> callerError = checkCaller(access, authenticationRequired, caller, method);
+    return callerError.isPresent() || isPublic(method) || caller.coordinator() || !access.enforced()
+        ? callerError
+        : caller.account(access).flatMap(account -> checkRole(caller, account, method, request));
   }
 
   /**
    * Runs the checks that do not depend on the request message.
    * @return the error, or empty if the decision depends on the caller's role
    */
-  static Optional<ErrorDetail> ofStranger(
-      AccessControl access, boolean proofRequired, Caller caller, String method) {
-    boolean amongPeers = method.startsWith(PEERS);
-    if (isOpen(method) || caller.coordinator()) {
+  static Optional<ErrorDetail> checkCaller(
+      AccessControl access, boolean authenticationRequired, Caller caller, String method) {
+    boolean peerMethod = method.startsWith(PEERS);
+    if (isPublic(method) || caller.coordinator()) {
       return Optional.empty();
     }
-    if (!caller.isProven()) {
-      return proofRequired || (access.enforced() && !amongPeers)
-          ? Optional.of(unproven())
+    if (!caller.isAuthenticated()) {
+      return authenticationRequired || (access.enforced() && !peerMethod)
+          ? Optional.of(missingCredentials())
           : Optional.empty();
     }
-    if (amongPeers) {
+    if (peerMethod) {
       return denied(caller.name() + " is not a coordinator: the name does not match tls.coordinator-names");
     }
     Optional<Account> account = caller.account(access);
@@ -125,40 +125,40 @@ public final class Permissions {
   /**
    * Returns whether the caller may learn this coordinator's identity.
    */
-  static boolean mayGreet(AccessControl access, Caller caller) {
-    return refusal(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
+  static boolean canSeeIdentity(AccessControl access, Caller caller) {
+    return checkCall(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
         .isEmpty();
   }
 
   /**
    * Returns whether the caller may read all groups.
    */
-  static boolean mayView(AccessControl access, Caller caller) {
-    return refusal(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
+  static boolean canView(AccessControl access, Caller caller) {
+    return checkCall(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
   }
 
-  private static Optional<ErrorDetail> byRole(
+  private static Optional<ErrorDetail> checkRole(
       Caller caller, Account account, String method, Object request) {
     if (account.role() == Account.Role.AGENT && request instanceof WatchGroupRequest watch) {
-      return ofGroup(caller, account, watch.getGroup());
+      return checkGroup(caller, account, watch.getGroup());
     }
     Account.Role needed =
         request instanceof RaiseLevelRequest raise && raise.getValidateOnly()
             ? Account.Role.VIEWER
-            : NEEDED.getOrDefault(method, Account.Role.ADMIN);
-    return OF_ANY_ROLE.contains(method)
+            : REQUIRED_ROLES.getOrDefault(method, Account.Role.ADMIN);
+    return ALLOWED_FOR_ANY_ROLE.contains(method)
             || method.startsWith("grpc.health.")
             || account.role().includes(needed)
         ? Optional.empty()
         : denied(
-            caller.name() + " has the role " + account.role().word() + ", but this request requires the role " + needed.word());
+            caller.name() + " has the role " + account.role().label() + ", but this request requires the role " + needed.label());
   }
 
   /**
    * Checks whether the caller may act as the given member.
    * @return the error, or empty if it may
    */
-  static Optional<ErrorDetail> ofMember(
+  static Optional<ErrorDetail> checkMember(
       AccessControl access, Caller caller, String group, String member) {
     if (!access.enforced()) {
       return Optional.empty();
@@ -168,23 +168,23 @@ public final class Permissions {
     if (account == null) {
       return denied("only an account with the role agent can be a member of a group");
     }
-    return ofGroup(caller, account, group)
+    return checkGroup(caller, account, group)
         .or(
             () ->
-                account.mayBe(caller.name(), member)
+                account.mayActAs(caller.name(), member)
                     ? Optional.empty()
                     : denied(
                         caller.name() + " may not act as member " + member + ", only as " + (account.members().isEmpty() ? caller.name() : account.members())));
   }
 
-  private static Optional<ErrorDetail> ofGroup(Caller caller, Account account, String group) {
+  private static Optional<ErrorDetail> checkGroup(Caller caller, Account account, String group) {
     return account.covers(group)
         ? Optional.empty()
         : denied(
             caller.name() + " is not authorized for group " + group + ", only for " + String.join(", ", account.groups()));
   }
 
-  static ErrorDetail unproven() {
+  static ErrorDetail missingCredentials() {
     return unauthenticated(
         "this cluster requires TLS with a client certificate or a token; see BATON_CREDENTIALS");
   }
@@ -193,11 +193,11 @@ public final class Permissions {
     return unauthenticated("the token is unknown or has been revoked");
   }
 
-  static ErrorDetail unauthenticated(String why) {
-    return GrpcErrors.detail(ErrorCode.ERROR_CODE_UNAUTHENTICATED, "", why);
+  static ErrorDetail unauthenticated(String message) {
+    return GrpcErrors.detail(ErrorCode.ERROR_CODE_UNAUTHENTICATED, "", message);
   }
 
-  private static Optional<ErrorDetail> denied(String why) {
-    return Optional.of(GrpcErrors.detail(ErrorCode.ERROR_CODE_DENIED, "", why));
+  private static Optional<ErrorDetail> denied(String message) {
+    return Optional.of(GrpcErrors.detail(ErrorCode.ERROR_CODE_DENIED, "", message));
   }
 }

@@ -26,54 +26,54 @@ public final class PortAccessLists {
     List<Account> all =
         access.accounts().values().stream()
             .sorted(PRECEDENCE)
-            .map(account -> reduced(account, groups))
+            .map(account -> reduceForAgent(account, groups))
             .toList();
-    List<String> admitting =
+    List<String> allowedPatterns =
         all.stream()
             .filter(account -> account.role() != Account.Role.NONE)
             .map(Account::name)
             .filter(PortAccessLists::isPattern)
             .toList();
     return Stream.concat(
-            coordinatorNames.stream().map(name -> bare(name, Account.Role.VIEWER)),
+            coordinatorNames.stream().map(name -> roleOnlyAccount(name, Account.Role.VIEWER)),
             all.stream()
                 .filter(
                     account ->
                         account.role() != Account.Role.NONE
-                            || mayOverlap(account.name(), admitting)))
+                            || mayOverlap(account.name(), allowedPatterns)))
         .toList();
   }
 
-  private static Account reduced(Account account, List<String> groups) {
+  private static Account reduceForAgent(Account account, List<String> groups) {
     if (account.role().includes(Account.Role.VIEWER)) {
-      return bare(account.name(), Account.Role.VIEWER);
+      return roleOnlyAccount(account.name(), Account.Role.VIEWER);
     }
     List<String> shared =
         account.groups().stream().filter(group -> mayOverlap(group, groups)).toList();
     return shared.isEmpty()
-        ? bare(account.name(), Account.Role.NONE)
+        ? roleOnlyAccount(account.name(), Account.Role.NONE)
         : new Account(account.name(), account.role(), shared, account.members(), "");
   }
 
-  private static Account bare(String name, Account.Role role) {
+  private static Account roleOnlyAccount(String name, Account.Role role) {
     return new Account(name, role, List.of(), "", "");
   }
 
-  private static boolean mayOverlap(String one, List<String> others) {
-    return others.stream().anyMatch(other -> mayOverlap(one, other));
+  private static boolean mayOverlap(String pattern, List<String> others) {
+    return others.stream().anyMatch(other -> mayOverlap(pattern, other));
   }
 
   /**
    * Returns whether some name might match both arguments. False positives are possible, false negatives are not.
    */
-  private static boolean mayOverlap(String one, String other) {
-    if (isPattern(one) && isPattern(other)) {
-      return one.startsWith(beginning(other)) || other.startsWith(beginning(one));
+  private static boolean mayOverlap(String pattern, String other) {
+    if (isPattern(pattern) && isPattern(other)) {
+      return pattern.startsWith(literalPrefix(other)) || other.startsWith(literalPrefix(pattern));
     }
-    return NamePattern.matches(one, other) || NamePattern.matches(other, one);
+    return NamePattern.matches(pattern, other) || NamePattern.matches(other, pattern);
   }
 
-  private static String beginning(String pattern) {
+  private static String literalPrefix(String pattern) {
     return pattern.substring(0, pattern.indexOf('*'));
   }
 

@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionAuthorizer {
   private final CoordinatorApi api;
-  private final AuthInterceptor gate;
+  private final AuthInterceptor auth;
   private final Caller caller;
-  private @Nullable AccessControl judgedBy;
-  private long judgedSession;
-  private String audited = "";
+  private @Nullable AccessControl checkedAccess;
+  private long checkedSession;
+  private String lastAudited = "";
 
-  public SessionAuthorizer(CoordinatorApi api, AuthInterceptor gate, Caller caller) {
+  public SessionAuthorizer(CoordinatorApi api, AuthInterceptor auth, Caller caller) {
     this.api = api;
-    this.gate = gate;
+    this.auth = auth;
     this.caller = caller;
   }
 
@@ -40,17 +40,17 @@ public final class SessionAuthorizer {
    * Checks whether the caller may open the stream.
    * @return the error, or empty if it may
    */
-  public Optional<StatusRuntimeException> ofOpen(OpenRequest open) {
-    int most = gate.limits().sessions();
+  public Optional<StatusRuntimeException> checkOpen(OpenRequest open) {
+    int max = auth.limits().sessions();
     if (open.session() == 0
-        && LocalRead.of(api, view -> view.state().sessions().size(), 0) >= most) {
+        && LocalRead.of(api, view -> view.state().sessions().size(), 0) >= max) {
       return Optional.of(
-          gate.refused(
+          auth.reject(
               caller,
               "open a session",
-              GrpcErrors.detail(ClientQuotas.reached("sessions", most, "sessions"))));
+              GrpcErrors.detail(ClientQuotas.limitReached("sessions", max, "sessions"))));
     }
-    return ofSession(open.session());
+    return checkSession(open.session());
   }
 
   /**
@@ -59,28 +59,28 @@ public final class SessionAuthorizer {
    */
   @SuppressWarnings("ReferenceEquality")
   public // every change creates a new instance, and equals() may compare thousands of accounts
-  Optional<StatusRuntimeException> ofSession(long id) {
-    AccessControl access = gate.access();
-    if (!access.enforced() || (access == judgedBy && id == judgedSession)) {
+  Optional<StatusRuntimeException> checkSession(long id) {
+    AccessControl access = auth.access();
+    if (!access.enforced() || (access == checkedAccess && id == checkedSession)) {
       return Optional.empty();
     }
     Optional<ErrorDetail> why =
         LocalRead.of(
-            api, view -> ofMemberships(access, view.state().session(id)), Optional.empty());
+            api, view -> checkMemberships(access, view.state().session(id)), Optional.empty());
     if (why.isEmpty()) {
-      judgedBy = access;
-      judgedSession = id;
+      checkedAccess = access;
+      checkedSession = id;
     }
-    return why.map(detail -> gate.refused(caller, "speak for session " + id, detail));
+    return why.map(detail -> auth.reject(caller, "speak for session " + id, detail));
   }
 
-  private Optional<ErrorDetail> ofMemberships(AccessControl access, @Nullable Session session) {
+  private Optional<ErrorDetail> checkMemberships(AccessControl access, @Nullable Session session) {
     return session == null
         ? Optional.empty()
         : session.memberships().entrySet().stream()
             .flatMap(
                 each ->
-                    Permissions.ofMember(access, caller, each.getKey(), each.getValue()).stream())
+                    Permissions.checkMember(access, caller, each.getKey(), each.getValue()).stream())
             .findFirst();
   }
 
@@ -88,48 +88,48 @@ public final class SessionAuthorizer {
    * Checks whether the caller may join the group.
    * @return the rejection, or null if it may
    */
-  public Outcome.@Nullable Rejected ofJoin(FromAgent.Join join) {
-    String what = "join " + join.group() + " as " + join.member();
+  public Outcome.@Nullable Rejected checkJoin(FromAgent.Join join) {
+    String action = "join " + join.group() + " as " + join.member();
     Optional<Outcome.Rejected> why =
-        Permissions.ofMember(gate.access(), caller, join.group(), join.member())
+        Permissions.checkMember(auth.access(), caller, join.group(), join.member())
             .map(denied -> new Outcome.Rejected(Outcome.Code.DENIED, "", denied.getMessage()))
             .or(
                 () ->
                     LocalRead.of(
                         api,
-                        view -> crowded(view.state().group(join.group()), join),
+                        view -> checkMemberLimit(view.state().group(join.group()), join),
                         Optional.empty()));
     if (why.isEmpty()) {
-      audit(what, join.group());
+      audit(action, join.group());
       return null;
     }
-    var unused = gate.refused(caller, what, GrpcErrors.detail(why.get()));
+    var unused = auth.reject(caller, action, GrpcErrors.detail(why.get()));
     return why.get();
   }
 
   /**
    * Writes an allowed join to the audit log. Repeated attempts are skipped, since an agent retries while it waits for its group to be created or for its predecessor's session to end.
    */
-  private void audit(String what, String group) {
-    if (!what.equals(audited)
+  private void audit(String action, String group) {
+    if (!action.equals(lastAudited)
         && LocalRead.of(api, view -> view.state().group(group) != null, false)) {
-      audited = what;
-      gate.allowed(caller, what);
+      lastAudited = action;
+      auth.auditAllowed(caller, action);
     }
   }
 
-  private Optional<Outcome.Rejected> crowded(@Nullable Group group, FromAgent.Join join) {
-    int most = gate.limits().members();
-    return group != null && group.members().size() >= most && group.member(join.member()) == null
-        ? Optional.of(ClientQuotas.reached("members", most, "members per group"))
+  private Optional<Outcome.Rejected> checkMemberLimit(@Nullable Group group, FromAgent.Join join) {
+    int max = auth.limits().members();
+    return group != null && group.members().size() >= max && group.member(join.member()) == null
+        ? Optional.of(ClientQuotas.limitReached("members", max, "members per group"))
         : Optional.empty();
   }
 
   /**
    * Checks whether the agent has seen a later revision than the cluster has reached, and if so records that the cluster's data was rolled back. The agent's report affects only the groups of its own account.
    */
-  public void witness(OpenRequest open, long seen, ResponseHandler<Boolean> oldCopy) {
-    AccessControl access = gate.access();
+  public void checkForRollback(OpenRequest open, long seenRevision, ResponseHandler<Boolean> onRolledBack) {
+    AccessControl access = auth.access();
     List<String> groups =
         access.enforced()
             ? caller.account(access).map(Account::groups).orElse(List.of())
@@ -137,8 +137,8 @@ public final class SessionAuthorizer {
     RollbackDetector.check(
         api,
         open.clusterId(),
-        new ClusterCommand.Witness(seen, groups),
-        caller.isProven() ? caller.words() : "an agent at " + caller.address(),
-        oldCopy);
+        new ClusterCommand.Witness(seenRevision, groups),
+        caller.isAuthenticated() ? caller.displayName() : "an agent at " + caller.address(),
+        onRolledBack);
   }
 }

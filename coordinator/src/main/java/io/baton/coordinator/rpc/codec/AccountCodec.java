@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
  */
 public final class AccountCodec {
   private static final Pattern NAME = Pattern.compile("[!-~]([ -~]{0,251}[!-~])?");
-  private static final Pattern IDS = Pattern.compile("[a-z0-9._*-]{1,63}");
+  private static final Pattern ID_PATTERN = Pattern.compile("[a-z0-9._*-]{1,63}");
   private static final Pattern HASH = Pattern.compile("([0-9a-f]{64})?");
-  private static final int MOST_GROUPS = 64;
-  private static final int SHOWN_DIGITS = 8;
+  private static final int MAX_GROUPS = 64;
+  private static final int SHOWN_HASH_DIGITS = 8;
 
   private AccountCodec() {}
 
@@ -23,7 +23,7 @@ public final class AccountCodec {
       case GRANT -> new AccessCommand.GrantAccess(decode(request.getGrant()));
       case REVOKE ->
           new AccessCommand.RevokeAccess(
-              FieldValidation.textThatIsThere("revoke", request.getRevoke()));
+              FieldValidation.requiredText("revoke", request.getRevoke()));
       case ENFORCE -> new AccessCommand.EnforceAccess(request.getEnforce());
       case CHANGE_NOT_SET -> throw InvalidRequestException.field("change", "is missing");
     };
@@ -32,7 +32,7 @@ public final class AccountCodec {
   private static Account decode(io.baton.proto.v1.Account wire) {
     Account.Role role = role(wire.getRole());
     boolean agent = role == Account.Role.AGENT;
-    String ids = "must be 1 to 63 characters from a-z, 0-9, '.', '_', '-' and '*'";
+    String idRule = "must be 1 to 63 characters from a-z, 0-9, '.', '_', '-' and '*'";
     require(
         NAME.matcher(wire.getName()).matches(),
         "name",
@@ -42,12 +42,12 @@ public final class AccountCodec {
         "groups",
         agent ? "the role agent requires at least one group; use '*' for all groups" : "can be set only for the role agent");
     require(
-        wire.getGroupsCount() <= MOST_GROUPS, "groups", "must not have more than " + MOST_GROUPS + " entries");
+        wire.getGroupsCount() <= MAX_GROUPS, "groups", "must not have more than " + MAX_GROUPS + " entries");
     require(
-        wire.getGroupsList().stream().allMatch(IDS.asMatchPredicate()), "groups", "each entry " + ids);
+        wire.getGroupsList().stream().allMatch(ID_PATTERN.asMatchPredicate()), "groups", "each entry " + idRule);
     require(agent || wire.getMembers().isEmpty(), "members", "can be set only for the role agent");
     require(
-        wire.getMembers().isEmpty() || IDS.matcher(wire.getMembers()).matches(), "members", ids);
+        wire.getMembers().isEmpty() || ID_PATTERN.matcher(wire.getMembers()).matches(), "members", idRule);
     require(
         HASH.matcher(wire.getTokenHash()).matches(),
         "token_hash",
@@ -72,8 +72,8 @@ public final class AccountCodec {
     };
   }
 
-  private static void require(boolean holds, String field, String rule) {
-    if (!holds) {
+  private static void require(boolean condition, String field, String rule) {
+    if (!condition) {
       throw InvalidRequestException.field("grant." + field, rule);
     }
   }
@@ -85,7 +85,7 @@ public final class AccountCodec {
         .addAllGroups(account.groups())
         .setMembers(account.members())
         .setTokenHash(
-            account.tokenHash().substring(0, Math.min(SHOWN_DIGITS, account.tokenHash().length())))
+            account.tokenHash().substring(0, Math.min(SHOWN_HASH_DIGITS, account.tokenHash().length())))
         .build();
   }
 }

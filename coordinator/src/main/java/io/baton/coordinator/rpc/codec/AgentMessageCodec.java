@@ -54,7 +54,7 @@ public final class AgentMessageCodec {
           "this coordinator supports protocol version " + PROTOCOL + ", but the agent supports versions " + Integer.toUnsignedString(open.getProtocolMin()) + " to " + Integer.toUnsignedString(open.getProtocolMax()) + "; upgrade the older of the two");
     }
     return new OpenRequest(
-        FieldValidation.textThatIsThere("open.agent_id", open.getAgentId()),
+        FieldValidation.requiredText("open.agent_id", open.getAgentId()),
         FieldValidation.positive("open.stream_number", open.getStreamNumber()),
         FieldValidation.number("open.session", open.getSession()),
         FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS));
@@ -85,26 +85,26 @@ public final class AgentMessageCodec {
   }
 
   private static SortedMap<String, ReplicationProgress> progress(
-      Map<String, io.baton.proto.v1.Progress> said) {
-    if (said.size() > MAX_REPORTED) {
+      Map<String, io.baton.proto.v1.Progress> reported) {
+    if (reported.size() > MAX_REPORTED) {
       throw InvalidRequestException.field(
           "keep_alive.progress",
-          "has " + said.size() + " entries; the maximum is " + MAX_REPORTED);
+          "has " + reported.size() + " entries; the maximum is " + MAX_REPORTED);
     }
     SortedMap<String, ReplicationProgress> progress = new TreeMap<>();
-    said.forEach(
-        (group, of) ->
-            progress.put(FieldValidation.name("keep_alive.progress", group), progress(of)));
+    reported.forEach(
+        (group, wire) ->
+            progress.put(FieldValidation.name("keep_alive.progress", group), progress(wire)));
     return progress;
   }
 
-  private static ReplicationProgress progress(io.baton.proto.v1.Progress of) {
-    int permille = of.hasResyncPermille() ? of.getResyncPermille() : -1;
+  private static ReplicationProgress progress(io.baton.proto.v1.Progress wire) {
+    int permille = wire.hasResyncPermille() ? wire.getResyncPermille() : -1;
     if (permille < -1 || permille > 1_000) {
       throw InvalidRequestException.field("keep_alive.progress.resync_permille", "must not exceed 1000");
     }
     return new ReplicationProgress(
-        FieldValidation.number("keep_alive.progress.position", of.getPosition()), permille);
+        FieldValidation.number("keep_alive.progress.position", wire.getPosition()), permille);
   }
 
   private static FromAgent join(Join message) {
@@ -144,7 +144,7 @@ public final class AgentMessageCodec {
         FieldValidation.name("report.group", message.getGroup()),
         FieldValidation.number("report.join_revision", message.getJoinRevision()),
         WireEnums.readiness("report.readiness", message.getReadiness()),
-        shorten(message.getReadinessDetail()),
+        truncate(message.getReadinessDetail()),
         slots("report.started", message.getStartedList()),
         bounded("report.lapsed", message.getLapsedList()).stream()
             .map(lapse -> lapse("report.lapsed", lapse))
@@ -159,12 +159,12 @@ public final class AgentMessageCodec {
   private static FromAgent.Releases releases(Report message) {
     List<FromAgent.Lapse> releasing = new ArrayList<>();
     for (Lapse entry : bounded("report.releasing", message.getReleasingList())) {
-      FromAgent.Lapse own = lapse("report.releasing", entry);
-      if (!GracefulRelease.isVoluntary(own.cause())) {
+      FromAgent.Lapse release = lapse("report.releasing", entry);
+      if (!GracefulRelease.isVoluntary(release.cause())) {
         throw InvalidRequestException.field(
             "report.releasing.cause", "must be CLOSING or RESIGNED");
       }
-      releasing.add(own);
+      releasing.add(release);
     }
     for (FromAgent.SlotEpoch entry : slots("report.demoting", message.getDemotingList())) {
       releasing.add(new FromAgent.Lapse(entry.slot(), entry.epoch(), Cause.HANDOVER_ABORTED, ""));
@@ -175,7 +175,7 @@ public final class AgentMessageCodec {
           new FromAgent.SlotEpoch(
               FieldValidation.number("report.forced.slot", stop.getSlot()),
               FieldValidation.number("report.forced.epoch", stop.getEpoch())),
-          shorten(stop.getDetail()));
+          truncate(stop.getDetail()));
     }
     return new FromAgent.Releases(message.getHandlesReleaseRequests(), releasing, forced);
   }
@@ -205,14 +205,14 @@ public final class AgentMessageCodec {
         FieldValidation.number(field + ".slot", lapse.getSlot()),
         FieldValidation.number(field + ".epoch", lapse.getEpoch()),
         failed ? Cause.SERVICE_FAILED : cause,
-        shorten(
-            lapse.getDetail().isEmpty() && !failed ? seen(lapse.getCause()) : lapse.getDetail()));
+        truncate(
+            lapse.getDetail().isEmpty() && !failed ? defaultDetail(lapse.getCause()) : lapse.getDetail()));
   }
 
   /**
    * Returns the default detail text for a lapse. It preserves distinctions that the state machine's {@link Cause} does not make.
    */
-  private static String seen(LapseCause cause) {
+  private static String defaultDetail(LapseCause cause) {
     return switch (cause) {
       case LAPSE_CAUSE_DEADLINE -> "no renewal was acknowledged in time";
       case LAPSE_CAUSE_PROMOTION_TIMEOUT -> "onActive did not return in time";
@@ -224,7 +224,7 @@ public final class AgentMessageCodec {
   /**
    * Truncates a long detail text instead of rejecting it, so that a long exception message cannot prevent a lapse from being recorded.
    */
-  private static String shorten(String detail) {
+  private static String truncate(String detail) {
     return detail.length() <= FieldValidation.MAX_REASON_CHARS
         ? detail
         : detail.substring(0, FieldValidation.MAX_REASON_CHARS);

@@ -98,8 +98,8 @@ public final class CoordinatorMessageCodec {
    */
   public StatusRuntimeException encode(RequestFailure why) {
     ErrorDetail detail = hints.encode(why);
-    if (devCluster && why instanceof RequestFailure.WrongCluster own) {
-      detail = detail.toBuilder().setDevClusterId(own.clusterId()).build();
+    if (devCluster && why instanceof RequestFailure.WrongCluster wrongCluster) {
+      detail = detail.toBuilder().setDevClusterId(wrongCluster.clusterId()).build();
     }
     return GrpcErrors.of(detail);
   }
@@ -217,8 +217,8 @@ public final class CoordinatorMessageCodec {
    * Encodes the rejection of a join. The state machine uses bare field names, whereas the gRPC API prefixes them with {@code join.}.
    */
   private static ErrorDetail refusedJoin(Outcome.Rejected refused) {
-    boolean ofTheJoin = Join.getDescriptor().findFieldByName(refused.field()) != null;
-    String field = ofTheJoin ? "join." + refused.field() : refused.field();
+    boolean isJoinField = Join.getDescriptor().findFieldByName(refused.field()) != null;
+    String field = isJoinField ? "join." + refused.field() : refused.field();
     return GrpcErrors.detail(GrpcErrors.code(refused.code()), field, refused.message());
   }
 
@@ -229,7 +229,7 @@ public final class CoordinatorMessageCodec {
   private GroupView groupView(ToAgent.GroupView view) {
     if (view.active() != lastActive || !view.group().equals(lastView.getGroup())) {
       lastActive = view.active();
-      lastView = bounded(view);
+      lastView = encodeWithinLimit(view);
     }
     return lastView.toBuilder()
         .setSession(view.session())
@@ -241,10 +241,10 @@ public final class CoordinatorMessageCodec {
   /**
    * Encodes a view within the size limit. If the view is too large, the metadata is omitted first, and then the addresses as well.
    */
-  private static GroupView bounded(ToAgent.GroupView view) {
-    GroupView whole = groupView(view, true, true);
-    if (whole.getSerializedSize() <= MAX_VIEW_BYTES) {
-      return whole;
+  private static GroupView encodeWithinLimit(ToAgent.GroupView view) {
+    GroupView complete = groupView(view, true, true);
+    if (complete.getSerializedSize() <= MAX_VIEW_BYTES) {
+      return complete;
     }
     GroupView addresses = groupView(view, true, false);
     return addresses.getSerializedSize() <= MAX_VIEW_BYTES

@@ -9,20 +9,20 @@ import java.util.Map;
  * Caches the protobuf form of recent events, so that each event is encoded once for all watches. A small cache is enough, because watches that keep up deliver the same few events at the same time. Owned by the core thread.
  */
 public final class EncodedEventCache {
-  private static final int KEPT = 256;
+  private static final int CAPACITY = 256;
 
   /**
    * The most recently encoded events, keyed by revision.
    */
-  private final Map<Long, Event> newest =
+  private final Map<Long, Event> byRevision =
       new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Event> eldest) {
-          return size() > KEPT;
+          return size() > CAPACITY;
         }
       };
 
   public Event of(HistoryEvent event) {
-    return newest.computeIfAbsent(event.revision(), revision -> EventCodec.encode(event));
+    return byRevision.computeIfAbsent(event.revision(), revision -> EventCodec.encode(event));
   }
 }

@@ -73,7 +73,7 @@ public final class EventCodec {
     return io.baton.proto.v1.Candidate.newBuilder()
         .setMember(candidate.member())
         .setRule(candidate.rule().name())
-        .setChosen(candidate.rule().chosen())
+        .setChosen(candidate.rule().choosesMember())
         .setPosition(candidate.position())
         .build();
   }

@@ -36,28 +36,28 @@ public final class EventText {
           "Agent " + detail(event, "agent") + " opened session " + event.session() + ".";
       case SESSION_SUPERSEDED ->
           "Session " + event.session() + " was superseded because its agent restarted.";
-      case SESSION_ENDED -> "Session " + event.session() + " ended" + (event.cause() == Cause.LEFT ? " because its agent closed it" : because(event.cause())) + ".";
+      case SESSION_ENDED -> "Session " + event.session() + " ended" + (event.cause() == Cause.LEFT ? " because its agent closed it" : causeClause(event.cause())) + ".";
       case MEMBER_JOINED ->
           "Member " + member + " joined group " + group + " with readiness " + detail(event, "readiness") + ".";
       case MEMBER_GONE ->
-          "Member " + member + " of group " + group + " is gone" + because(event.cause()) + ".";
+          "Member " + member + " of group " + group + " is gone" + causeClause(event.cause()) + ".";
       case READINESS_CHANGED ->
           "Member " + member + " of group " + group + " is now " + detail(event, "readiness") + ".";
       case LEASE_GRANTED ->
-          member + " was granted " + lease(event) + instead(event) + because(event.cause()) + ".";
+          member + " was granted " + lease(event) + previousHolderClause(event) + causeClause(event.cause()) + ".";
       case LEASE_STARTED -> member + " is active for " + slot(event) + "." + handover(event);
       case LEASE_RELEASE_REQUESTED -> ReleaseText.begun(event);
       case LEASE_RELEASE_ABORTED -> ReleaseText.aborted(event);
       case LEASE_REVOKED ->
           event.details().containsKey("trigger")
               ? ReleaseText.revoked(event)
-              : member + " was ordered to give up " + slot(event) + because(event.cause()) + ".";
+              : member + " was ordered to give up " + slot(event) + causeClause(event.cause()) + ".";
       case LEASE_ENDED ->
-          member + " no longer holds " + lease(event) + because(event.cause()) + "." + ReleaseText.stop(event);
-      case GROUP_PAUSED -> "Group " + group + " was paused" + forMillis(event) + ".";
-      case GROUP_RESUMED -> "Group " + group + " was resumed" + because(event.cause()) + ".";
-      case CLUSTER_PAUSED -> "The cluster was paused" + forMillis(event) + ".";
-      case CLUSTER_RESUMED -> "The cluster was resumed" + because(event.cause()) + ".";
+          member + " no longer holds " + lease(event) + causeClause(event.cause()) + "." + ReleaseText.stop(event);
+      case GROUP_PAUSED -> "Group " + group + " was paused" + durationClause(event) + ".";
+      case GROUP_RESUMED -> "Group " + group + " was resumed" + causeClause(event.cause()) + ".";
+      case CLUSTER_PAUSED -> "The cluster was paused" + durationClause(event) + ".";
+      case CLUSTER_RESUMED -> "The cluster was resumed" + causeClause(event.cause()) + ".";
       case GROUP_FLAPPING ->
           "Group " + group + " is flapping: it has used up its flap budget with " + detail(event, "failovers") + " failovers. An operator must acknowledge them before automatic failover continues.";
       case GROUP_ACKNOWLEDGED -> "The failovers of group " + group + " were acknowledged.";
@@ -66,12 +66,12 @@ public final class EventText {
       case HOST_DRAINED -> "Host " + detail(event, "host") + " was marked as drained.";
       case HOST_UNDRAINED -> "Host " + detail(event, "host") + " is no longer drained.";
       case SWITCHOVER_PLANNED ->
-          "A switchover of " + slot(event) + " from " + member + to(event) + " is pending. It waits up to " + DurationText.of(Long.parseLong(detail(event, "millis"))) + (detail(event, "target").isEmpty() ? " for another member" : " for the target") + " to become eligible.";
+          "A switchover of " + slot(event) + " from " + member + targetClause(event) + " is pending. It waits up to " + DurationText.of(Long.parseLong(detail(event, "millis"))) + (detail(event, "target").isEmpty() ? " for another member" : " for the target") + " to become eligible.";
       case SWITCHOVER_DROPPED ->
-          "The pending switchover of " + slot(event) + " was cancelled" + because(event.cause()) + ".";
-      case FAILOVER_APPROVED -> "An operator requested a failover of " + slot(event) + to(event) + ".";
+          "The pending switchover of " + slot(event) + " was cancelled" + causeClause(event.cause()) + ".";
+      case FAILOVER_APPROVED -> "An operator requested a failover of " + slot(event) + targetClause(event) + ".";
       case FAILOVER_WITHHELD ->
-          detail(event, "previous") + " would have been replaced on " + slot(event) + because(event.cause()) + ", but the group's failover policy leaves that decision to an operator." + would(event);
+          detail(event, "previous") + " would have been replaced on " + slot(event) + causeClause(event.cause()) + ", but the group's failover policy leaves that decision to an operator." + candidateSentence(event);
       case WAIT_PASSED ->
           "The " + detail(event, "wait") + " timer" + (group.isEmpty() ? "" : " of group " + group) + " expired after " + DurationText.of(Long.parseLong(detail(event, "millis"))) + ".";
       case PEERS_OFFERED ->
@@ -80,15 +80,15 @@ public final class EventText {
       case PEER_SUCCEEDED ->
           "Peer " + member + " of group " + group + " restarted; its new process replaces the old one in the peer list.";
       case AGREEMENT_ENDED ->
-          member + " of group " + group + " is confirmed to be passive" + because(event.cause()) + ".";
-      default -> filled(event);
+          member + " of group " + group + " is confirmed to be passive" + causeClause(event.cause()) + ".";
+      default -> fromTemplate(event);
     };
   }
 
   /**
    * Fills the description template of the event's type with the event's values.
    */
-  private static String filled(HistoryEvent event) {
+  private static String fromTemplate(HistoryEvent event) {
     String sentence =
         event
             .type()
@@ -107,7 +107,7 @@ public final class EventText {
     return record == null ? "" : " " + HandoverText.of(record);
   }
 
-  private static String forMillis(HistoryEvent event) {
+  private static String durationClause(HistoryEvent event) {
     String millis = event.details().getOrDefault("millis", "");
     return millis.isEmpty() ? "" : " for " + DurationText.of(Long.parseLong(millis));
   }
@@ -117,14 +117,14 @@ public final class EventText {
     return peers.isEmpty() ? "no peers" : peers.replace(",", ", ");
   }
 
-  static String to(HistoryEvent event) {
+  static String targetClause(HistoryEvent event) {
     String target = event.details().getOrDefault("target", "");
     return target.isEmpty() ? "" : " to " + target;
   }
 
-  private static String would(HistoryEvent event) {
+  private static String candidateSentence(HistoryEvent event) {
     return event.candidates().stream()
-        .filter(c -> c.rule().chosen())
+        .filter(c -> c.rule().choosesMember())
         .map(c -> " The best candidate was " + c.member() + ".")
         .findFirst()
         .orElse("");
@@ -142,7 +142,7 @@ public final class EventText {
     return DurationText.of(Long.parseLong(detail(event, "ttl_millis")));
   }
 
-  private static String instead(HistoryEvent event) {
+  private static String previousHolderClause(HistoryEvent event) {
     String previous = event.details().getOrDefault("previous", "");
     return previous.isEmpty() ? "" : " after " + previous + " lost the slot";
   }
@@ -151,11 +151,11 @@ public final class EventText {
     return event.details().getOrDefault(name, "?");
   }
 
-  static String because(@Nullable Cause cause) {
-    return cause == null ? "" : reason(cause);
+  static String causeClause(@Nullable Cause cause) {
+    return cause == null ? "" : describeCause(cause);
   }
 
-  private static String reason(Cause cause) {
+  private static String describeCause(Cause cause) {
     return switch (cause) {
       case REQUESTED -> " on request";
       case SWITCHOVER -> " because of a switchover";

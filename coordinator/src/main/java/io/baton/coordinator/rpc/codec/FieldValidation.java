@@ -88,7 +88,7 @@ public final class FieldValidation {
   /**
    * Validates that a text is not empty and has at most {@link StateLimits#MAX_TEXT_CHARS} characters.
    */
-  static String textThatIsThere(String field, String value) {
+  static String requiredText(String field, String value) {
     if (value.isEmpty()) {
       throw InvalidRequestException.field(field, "is missing");
     }
@@ -99,7 +99,7 @@ public final class FieldValidation {
    * Validates a {@code host:port} address. The host is a name, an IPv4 address, or an IPv6 address in brackets.
    */
   static String address(String field, String value) {
-    textThatIsThere(field, value);
+    requiredText(field, value);
     Matcher parts = ADDRESS.matcher(value);
     if (!parts.matches() || !isPort(parts.group(1))) {
       throw InvalidRequestException.field(field, "'" + value + "' is not a valid host:port address");

@@ -18,22 +18,22 @@ import io.baton.proto.v1.WatchGroupResponse;
 public final class GroupViewCodec {
   private GroupViewCodec() {}
 
-  public static WatchGroupResponse encode(GroupViewUpdate news) {
-    WatchGroupResponse.Builder wire = WatchGroupResponse.newBuilder().setRevision(news.revision());
-    if (news instanceof GroupViewUpdate.Snapshot snapshot) {
+  public static WatchGroupResponse encode(GroupViewUpdate update) {
+    WatchGroupResponse.Builder wire = WatchGroupResponse.newBuilder().setRevision(update.revision());
+    if (update instanceof GroupViewUpdate.Snapshot snapshot) {
       wire.setMore(snapshot.more()).setSnapshot(snapshot(snapshot));
-    } else if (news instanceof GroupViewUpdate.Update changes) {
+    } else if (update instanceof GroupViewUpdate.Update changes) {
       wire.setMore(changes.more()).setChanges(changes(changes));
-    } else if (news instanceof GroupViewUpdate.Bookmark bookmark) {
+    } else if (update instanceof GroupViewUpdate.Bookmark bookmark) {
       wire.setBookmark(GroupBookmark.newBuilder().setLeaderKnown(bookmark.leaderKnown()));
     } else {
-      throw new IllegalArgumentException("no protobuf encoding is defined for " + news);
+      throw new IllegalArgumentException("no protobuf encoding is defined for " + update);
     }
     return wire.build();
   }
 
   private static GroupSnapshot snapshot(GroupViewUpdate.Snapshot snapshot) {
-    GroupViewUpdate.Things present = snapshot.present();
+    GroupViewUpdate.Contents present = snapshot.contents();
     GroupSnapshot.Builder wire =
         GroupSnapshot.newBuilder().setBegins(snapshot.begins()).setClusterId(snapshot.clusterId());
     GroupInfo info = present.group();
@@ -46,7 +46,7 @@ public final class GroupViewCodec {
   }
 
   private static GroupChanges changes(GroupViewUpdate.Update changes) {
-    GroupViewUpdate.Things present = changes.present();
+    GroupViewUpdate.Contents present = changes.contents();
     GroupChanges.Builder wire =
         GroupChanges.newBuilder()
             .setDeleted(changes.deleted())
@@ -79,12 +79,12 @@ public final class GroupViewCodec {
         .setMember(lease.member())
         .setJoinRevision(lease.joinRevision())
         .setStarted(lease.started())
-        .setRevoked(lease.leaving())
+        .setRevoked(lease.isLeaving())
         .setReleasing(lease.pendingRelease() != null)
         .build();
   }
 
-  private static PresentMember member(GroupViewUpdate.Present present) {
+  private static PresentMember member(GroupViewUpdate.MemberEntry present) {
     Member member = present.member();
     return PresentMember.newBuilder()
         .setId(member.id())

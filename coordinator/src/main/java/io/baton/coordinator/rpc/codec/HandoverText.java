@@ -17,7 +17,7 @@ final class HandoverText {
    * Returns the summary. For example: {@code Failover from db-1 (session expired, no renewal for 5.012 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms, granted +0 ms, active +340 ms.}
    */
   static String of(HandoverRecord record) {
-    return kind(record) + " from " + record.from() + " (" + seen(record) + "). Timeline: " + phases(record) + ".";
+    return kind(record) + " from " + record.from() + " (" + circumstances(record) + "). Timeline: " + phases(record) + ".";
   }
 
   private static String kind(HandoverRecord record) {
@@ -27,34 +27,34 @@ final class HandoverText {
     return record.cause() == Cause.SWITCHOVER ? "Switchover" : "Handover";
   }
 
-  private static String seen(HandoverRecord record) {
-    StringJoiner seen = new StringJoiner(", ");
-    seen.add(words(record.cause()));
+  private static String circumstances(HandoverRecord record) {
+    StringJoiner circumstances = new StringJoiner(", ");
+    circumstances.add(causeName(record.cause()));
     if (record.silentMillis() > 0) {
-      seen.add("no renewal for " + DurationText.of(record.silentMillis()));
+      circumstances.add("no renewal for " + DurationText.of(record.silentMillis()));
     }
     if (!record.detail().isEmpty()) {
-      seen.add('"' + record.detail() + '"');
+      circumstances.add('"' + record.detail() + '"');
     }
     Actor operator = record.orderedBy();
     if (operator != null) {
       String reason = operator.reason();
-      seen.add("requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
+      circumstances.add("requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
     }
     if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
-      seen.add("lease ended: " + words(record.ended()));
+      circumstances.add("lease ended: " + causeName(record.ended()));
     }
     StopRecord stop = record.stop();
     if (stop != null && stop.forced()) {
-      seen.add("forced stop" + (stop.detail().isEmpty() ? "" : ": " + stop.detail()));
+      circumstances.add("forced stop" + (stop.detail().isEmpty() ? "" : ": " + stop.detail()));
     }
     if (record.failedAttempts() > 0) {
-      seen.add("failed attempts: " + record.failedAttempts());
+      circumstances.add("failed attempts: " + record.failedAttempts());
     }
-    return seen.toString();
+    return circumstances.toString();
   }
 
-  private static String words(Cause cause) {
+  private static String causeName(Cause cause) {
     return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
@@ -72,7 +72,7 @@ final class HandoverText {
    * Formats the time of a phase relative to the detection. The offset can be negative if leadership moved to a coordinator whose clock is behind.
    */
   private static String phase(HandoverRecord record, String name, long atMillis) {
-    long after = atMillis - record.detectedMillis();
-    return name + (after < 0 ? " " : " +") + after + " ms";
+    long offsetMillis = atMillis - record.detectedMillis();
+    return name + (offsetMillis < 0 ? " " : " +") + offsetMillis + " ms";
   }
 }

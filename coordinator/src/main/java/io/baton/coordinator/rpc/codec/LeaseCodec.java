@@ -67,7 +67,7 @@ public final class LeaseCodec {
     }
     PendingDelay deadline =
         view.state()
-            .waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+            .pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
     if (deadline != null) {
       OnDemoteDeadline policy =
           release.isRequest() ? OnDemoteDeadline.of(group.info().spec()) : OnDemoteDeadline.FORCE;

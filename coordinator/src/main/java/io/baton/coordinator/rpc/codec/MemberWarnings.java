@@ -63,7 +63,7 @@ final class MemberWarnings {
     members().forEach(member -> empty.remove(member.site().zone()));
     if (empty.size() < spec.preference().zones().size()) {
       // The list has an effect, and a zone whose members have failed is not a mistake in it.
-      group.gone().forEach(member -> empty.remove(member.site().zone()));
+      group.formerMembers().forEach(member -> empty.remove(member.site().zone()));
     }
     return warn(
         !empty.isEmpty(),
@@ -77,7 +77,7 @@ final class MemberWarnings {
     SpreadPolicy spread = SpreadPolicy.of(spec);
     return warn(
         spread != SpreadPolicy.NONE
-            && members().allMatch(member -> spread.placeOf(member).isEmpty()),
+            && members().allMatch(member -> spread.failureDomainOf(member).isEmpty()),
         () ->
             "spread has no effect: no present member reports its "
                 + spread.name().toLowerCase(Locale.ROOT));
@@ -101,7 +101,7 @@ final class MemberWarnings {
     Set<String> named = spec.preference().members().keySet();
     return warn(
         !named.isEmpty()
-            && Stream.concat(members(), group.gone().stream())
+            && Stream.concat(members(), group.formerMembers().stream())
                 .map(Member::id)
                 .noneMatch(named::contains),
         () -> "members has no effect: the group has no member named " + names(named));
@@ -135,7 +135,7 @@ final class MemberWarnings {
     if (!aborts && !waits) {
       return Optional.empty();
     }
-    if (!state.cluster().hasReleases()) {
+    if (!state.cluster().supportsGracefulReleases()) {
       return Optional.of(
           "a demote-deadline above the TTL has no effect below feature level 3; run baton cluster"
               + " raise-level");

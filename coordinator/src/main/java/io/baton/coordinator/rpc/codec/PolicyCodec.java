@@ -30,29 +30,29 @@ final class PolicyCodec {
   /**
    * Decodes a failover policy. An unset field keeps its current value.
    */
-  static FailoverPolicy decode(io.baton.proto.v1.FailoverPolicy policy, FailoverPolicy present) {
+  static FailoverPolicy decode(io.baton.proto.v1.FailoverPolicy policy, FailoverPolicy current) {
     return new FailoverPolicy(
-        WireEnums.kind(FAILOVER + "kind", policy.getKind(), present.kind()),
+        WireEnums.kind(FAILOVER + "kind", policy.getKind(), current.kind()),
         policy.hasDisconnectGraceMillis()
             ? millis("disconnect_grace_millis", policy.getDisconnectGraceMillis())
-            : present.disconnectGraceMillis(),
+            : current.disconnectGraceMillis(),
         policy.hasLockDelayMillis()
             ? millis("lock_delay_millis", policy.getLockDelayMillis())
-            : present.lockDelayMillis(),
+            : current.lockDelayMillis(),
         policy.hasCoolDownMillis()
             ? millis("cool_down_millis", policy.getCoolDownMillis())
-            : present.coolDownMillis(),
+            : current.coolDownMillis(),
         policy.hasFlapBudget()
             ? FieldValidation.number(FAILOVER + "flap_budget", policy.getFlapBudget())
-            : present.flapBudget(),
+            : current.flapBudget(),
         policy.hasFlapWindowMillis()
             ? millis("flap_window_millis", policy.getFlapWindowMillis())
-            : present.flapWindowMillis(),
-        WireEnums.failback(FAILOVER + "failback", policy.getFailback(), present.failback()),
+            : current.flapWindowMillis(),
+        WireEnums.failback(FAILOVER + "failback", policy.getFailback(), current.failback()),
         WireEnums.loss(
             FAILOVER + "on_coordinator_loss",
             policy.getOnCoordinatorLoss(),
-            present.onCoordinatorLoss()));
+            current.onCoordinatorLoss()));
   }
 
   private static long millis(String field, long value) {
@@ -68,12 +68,12 @@ final class PolicyCodec {
     preference
         .members()
         .forEach(
-            (member, of) ->
+            (member, settings) ->
                 wire.putMembers(
                     member,
                     MemberPreference.newBuilder()
-                        .setPriority(of.priority())
-                        .setWeight(of.weight())
+                        .setPriority(settings.priority())
+                        .setWeight(settings.weight())
                         .build()));
     return wire.build();
   }
@@ -83,13 +83,13 @@ final class PolicyCodec {
     preference
         .getMembersMap()
         .forEach(
-            (member, of) ->
+            (member, settings) ->
                 members.put(
                     member,
                     new Preference.MemberPreference(
-                        of.getPriority(),
+                        settings.getPriority(),
                         FieldValidation.number(
-                            PREFERENCE + "members." + member + ".weight", of.getWeight()))));
+                            PREFERENCE + "members." + member + ".weight", settings.getWeight()))));
     return new Preference(
         preference.getZonesList(),
         preference.hasMaxLag()

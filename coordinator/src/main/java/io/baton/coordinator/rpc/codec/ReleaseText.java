@@ -24,8 +24,8 @@ final class ReleaseText {
         : event.member()
             + " was asked to finish its work and release "
             + slot
-            + EventText.to(event)
-            + EventText.because(cause)
+            + EventText.targetClause(event)
+            + EventText.causeClause(cause)
             + ".";
   }
 
@@ -54,13 +54,13 @@ final class ReleaseText {
     Cause trigger = Cause.valueOf(detail(event, "trigger"));
     String slot = EventText.slot(event);
     if (trigger == Cause.STOPPED) {
-      return event.member() + " released " + slot + EventText.because(event.cause()) + ".";
+      return event.member() + " released " + slot + EventText.causeClause(event.cause()) + ".";
     }
     String why =
         switch (trigger) {
           case DEADLINE_PASSED -> " because it did not stop within demote-deadline";
           case REQUESTED -> " because an operator forced the handover";
-          default -> EventText.because(trigger);
+          default -> EventText.causeClause(trigger);
         };
     return "The coordinator stopped waiting for "
         + event.member()

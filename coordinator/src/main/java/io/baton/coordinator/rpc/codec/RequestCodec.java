@@ -40,9 +40,9 @@ public final class RequestCodec {
    * Decodes a group update. Fields that the request leaves unset keep their values from the current spec.
    */
   public static CommandRequest update(
-      UpdateGroupRequest request, GroupSpec present, long ifRevision) {
+      UpdateGroupRequest request, GroupSpec current, long ifRevision) {
     String name = FieldValidation.name("name", request.getName());
-    GroupSpec spec = SpecCodec.decode(request.getSpec(), present);
+    GroupSpec spec = SpecCodec.decode(request.getSpec(), current);
     return request(
         request.getId(), request.getActor(), new GroupCommand.UpdateGroup(name, spec, ifRevision));
   }
@@ -96,7 +96,7 @@ public final class RequestCodec {
                   drained);
           case HOST ->
               new OperatorCommand.DrainHost(
-                  FieldValidation.textThatIsThere("host", request.getHost()), drained);
+                  FieldValidation.requiredText("host", request.getHost()), drained);
           case WHAT_NOT_SET ->
               throw InvalidRequestException.field("what", "is missing; specify a member or a host");
         };
@@ -129,7 +129,7 @@ public final class RequestCodec {
               FieldValidation.name("selector.member.member", selector.getMember().getMember()));
       case HOST ->
           new HandoverSelector.OfHost(
-              FieldValidation.textThatIsThere("selector.host", selector.getHost()));
+              FieldValidation.requiredText("selector.host", selector.getHost()));
       case LEASES_NOT_SET ->
           throw InvalidRequestException.field("selector", "is missing; specify a slot, a member or a host");
     };
@@ -199,7 +199,7 @@ public final class RequestCodec {
   }
 
   private static String uuid(String field, String value) {
-    FieldValidation.textThatIsThere(field, value);
+    FieldValidation.requiredText(field, value);
     try {
       return UUID.fromString(value).toString();
     } catch (IllegalArgumentException e) {

@@ -25,12 +25,12 @@ final class SettingFields {
   static void encode(GroupSpec spec, io.baton.proto.v1.GroupSpec.Builder wire) {
     for (Map.Entry<GroupSetting, FieldDescriptor> entry : FIELDS.entrySet()) {
       GroupSetting setting = entry.getKey();
-      if (setting.isFor(spec.mode())) {
+      if (setting.appliesTo(spec.mode())) {
         FieldDescriptor field = entry.getValue();
         long value = spec.setting(setting);
         wire.setField(
             field,
-            isChoice(field) ? field.getEnumType().findValueByNumber((int) value) : (Object) value);
+            isEnum(field) ? field.getEnumType().findValueByNumber((int) value) : (Object) value);
       }
     }
   }
@@ -38,9 +38,9 @@ final class SettingFields {
   /**
    * Decodes the settings. An unset field keeps its current value.
    */
-  static Map<GroupSetting, Long> decode(io.baton.proto.v1.GroupSpec wire, GroupSpec present) {
+  static Map<GroupSetting, Long> decode(io.baton.proto.v1.GroupSpec wire, GroupSpec current) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
-    settings.putAll(present.settings());
+    settings.putAll(current.settings());
     for (Map.Entry<GroupSetting, FieldDescriptor> entry : FIELDS.entrySet()) {
       FieldDescriptor field = entry.getValue();
       if (wire.hasField(field) && !isUnspecified(wire.getField(field))) {
@@ -51,20 +51,20 @@ final class SettingFields {
   }
 
   private static boolean isUnspecified(Object value) {
-    return value instanceof EnumValueDescriptor choice && choice.getNumber() == 0;
+    return value instanceof EnumValueDescriptor enumValue && enumValue.getNumber() == 0;
   }
 
   private static long value(String name, Object value) {
-    if (value instanceof EnumValueDescriptor choice) {
-      if (choice.getIndex() < 0) {
+    if (value instanceof EnumValueDescriptor enumValue) {
+      if (enumValue.getIndex() < 0) {
         throw InvalidRequestException.field(name, "has a value that this coordinator version does not support");
       }
-      return choice.getNumber();
+      return enumValue.getNumber();
     }
     return FieldValidation.number(name, (long) value);
   }
 
-  private static boolean isChoice(FieldDescriptor field) {
+  private static boolean isEnum(FieldDescriptor field) {
     return field.getJavaType() == FieldDescriptor.JavaType.ENUM;
   }
 

@@ -39,58 +39,58 @@ public final class SpecCodec {
   /**
    * Decodes a spec. Fields that are unset, including unknown fields, keep their values from the current spec.
    */
-  public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec present) {
+  public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec current) {
     if (spec.getSerializedSize() > StateLimits.MAX_SPEC_BYTES) {
       throw InvalidRequestException.field(
           "spec",
           "has " + spec.getSerializedSize() + " bytes; the maximum is " + StateLimits.MAX_SPEC_BYTES);
     }
-    refuseUnknown(spec, present);
-    GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), present.mode());
+    rejectUnknownFields(spec, current);
+    GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), current.mode());
     return new GroupSpec(
         mode,
-        slots(spec, mode, present),
+        slots(spec, mode, current),
         spec.hasMinActive()
             ? FieldValidation.number("spec.min_active", spec.getMinActive())
-            : present.minActive(),
-        millis("spec.ttl_millis", spec.getTtlMillis(), present.ttlMillis()),
+            : current.minActive(),
+        millis("spec.ttl_millis", spec.getTtlMillis(), current.ttlMillis()),
         spec.hasKeepaliveMillis()
             ? FieldValidation.number("spec.keepalive_millis", spec.getKeepaliveMillis())
-            : present.keepaliveMillis(),
-        millis("spec.promote_millis", spec.getPromoteMillis(), present.promoteMillis()),
-        millis("spec.demote_millis", spec.getDemoteMillis(), present.demoteMillis()),
+            : current.keepaliveMillis(),
+        millis("spec.promote_millis", spec.getPromoteMillis(), current.promoteMillis()),
+        millis("spec.demote_millis", spec.getDemoteMillis(), current.demoteMillis()),
         spec.getMaxMoves() == 0
-            ? present.maxMoves()
+            ? current.maxMoves()
             : FieldValidation.number("spec.max_moves", spec.getMaxMoves()),
-        PolicyCodec.decode(spec.getFailover(), present.failover()),
-        spec.hasPreference() ? PolicyCodec.decode(spec.getPreference()) : present.preference(),
-        spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : present.checks(),
-        SettingFields.decode(spec, present),
-        merge(unknownFields(present), spec.getUnknownFields()));
+        PolicyCodec.decode(spec.getFailover(), current.failover()),
+        spec.hasPreference() ? PolicyCodec.decode(spec.getPreference()) : current.preference(),
+        spec.hasChecks() ? CheckCodec.decode(spec.getChecks()) : current.checks(),
+        SettingFields.decode(spec, current),
+        merge(unknownFields(current), spec.getUnknownFields()));
   }
 
   /**
    * Returns the number of slots. An all-active group has one slot per member, so its spec has 0.
    */
-  private static int slots(io.baton.proto.v1.GroupSpec spec, GroupMode mode, GroupSpec present) {
+  private static int slots(io.baton.proto.v1.GroupSpec spec, GroupMode mode, GroupSpec current) {
     if (spec.getSlots() != 0) {
       return FieldValidation.number("spec.slots", spec.getSlots());
     }
-    if (mode == present.mode()) {
-      return present.slots();
+    if (mode == current.mode()) {
+      return current.slots();
     }
-    return mode.growsWithMembers() ? 0 : 1;
+    return mode.hasSlotPerMember() ? 0 : 1;
   }
 
-  private static long millis(String field, long value, long present) {
-    return value == 0 ? present : FieldValidation.number(field, value);
+  private static long millis(String field, long value, long current) {
+    return value == 0 ? current : FieldValidation.number(field, value);
   }
 
   /**
    * Rejects fields that this version does not recognize, since they would have no effect. A field that an earlier version has stored is accepted if its value is unchanged.
    */
-  private static void refuseUnknown(io.baton.proto.v1.GroupSpec spec, GroupSpec present) {
-    UnknownFieldSet stored = unknownFields(present);
+  private static void rejectUnknownFields(io.baton.proto.v1.GroupSpec spec, GroupSpec current) {
+    UnknownFieldSet stored = unknownFields(current);
     spec.getUnknownFields()
         .asMap()
         .forEach(
@@ -103,11 +103,11 @@ public final class SpecCodec {
             });
   }
 
-  private static String merge(UnknownFieldSet present, UnknownFieldSet next) {
-    if (next.asMap().isEmpty() && present.asMap().isEmpty()) {
+  private static String merge(UnknownFieldSet current, UnknownFieldSet next) {
+    if (next.asMap().isEmpty() && current.asMap().isEmpty()) {
       return "";
     }
-    UnknownFieldSet.Builder merged = present.toBuilder();
+    UnknownFieldSet.Builder merged = current.toBuilder();
     next.asMap().forEach(merged::addField);
     return merged.build().toByteString().toString(ISO_8859_1);
   }

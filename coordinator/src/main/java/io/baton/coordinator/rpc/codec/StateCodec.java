@@ -49,14 +49,14 @@ public final class StateCodec {
             .setCreatedRevision(info.createdRevision())
             .setDeleting(info.deleting())
             .setMembersPresent(group.members().size())
-            .setMembersReady(ready(group))
-            .setCandidates(candidates(group));
+            .setMembersReady(countReady(group))
+            .setCandidates(countCandidates(group));
     group.leases().forEach(lease -> wire.addLeases(leases.encode(group, lease)));
     wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     PeerAgreement agreement = view.state().agreement(info.name());
-    if (agreement != null && agreement.binds()) {
+    if (agreement != null && agreement.hasAcknowledgedPeers()) {
       wire.setAgreement(encode(agreement, group));
     }
     return wire.build();
@@ -67,7 +67,7 @@ public final class StateCodec {
         io.baton.proto.v1.Agreement.newBuilder()
             .setHolder(agreement.holder().member())
             .setEpoch(agreement.epoch())
-            .setOpen(agreement.isOpen(group));
+            .setOpen(agreement.mayBeRunningWithoutLease(group));
     agreement.acknowledged().peers().forEach(peer -> wire.addPeers(peer.member()));
     return wire.build();
   }
@@ -75,7 +75,7 @@ public final class StateCodec {
   private static void encode(OperatingState operating, io.baton.proto.v1.Group.Builder wire) {
     PauseRecord pause = operating.pause();
     if (pause != null) {
-      wire.setPaused(noted(pause));
+      wire.setPaused(encodePause(pause));
     }
     wire.setFlappingSinceRevision(operating.flappingSince())
         .setFailoversCounted(operating.failovers().size())
@@ -84,7 +84,7 @@ public final class StateCodec {
         .addAllDrained(operating.drained().keySet());
   }
 
-  public static Noted noted(PauseRecord pause) {
+  public static Noted encodePause(PauseRecord pause) {
     return Noted.newBuilder()
         .setRevision(pause.revision())
         .setActor(EventCodec.actor(pause.actor()))
@@ -96,25 +96,25 @@ public final class StateCodec {
     PlacementExplanation.heldBack(view.state(), group)
         .forEach(
             (slot, rule) -> {
-              HeldBack.Builder one =
+              HeldBack.Builder entry =
                   HeldBack.newBuilder().setSlot(slot.index()).setRule(rule.name());
               Slot.Handover handover = slot.handover();
               if (handover != null) {
-                one.setPrevious(handover.from()).setCause(WireEnums.cause(handover.cause()));
+                entry.setPrevious(handover.from()).setCause(WireEnums.cause(handover.cause()));
               }
-              all.add(one.build());
+              all.add(entry.build());
             });
     return all;
   }
 
-  private static int ready(Group group) {
+  private static int countReady(Group group) {
     return (int)
         group.members().values().stream().filter(m -> m.readiness() == Readiness.READY).count();
   }
 
-  private int candidates(Group group) {
+  private int countCandidates(Group group) {
     Function<Member, Optional<FailoverRule>> excluding =
-        PlacementExplanation.excluding(view.state(), group);
+        PlacementExplanation.exclusionRules(view.state(), group);
     return (int)
         group.members().values().stream().filter(m -> excluding.apply(m).isEmpty()).count();
   }
@@ -124,21 +124,21 @@ public final class StateCodec {
    */
   public Function<Member, io.baton.proto.v1.Member> members(Group group) {
     Function<Member, Optional<FailoverRule>> excluding =
-        PlacementExplanation.excluding(view.state(), group);
+        PlacementExplanation.exclusionRules(view.state(), group);
     return member ->
-        encode(group, member, member.present() ? excluding.apply(member) : Optional.empty());
+        encode(group, member, member.isCurrent() ? excluding.apply(member) : Optional.empty());
   }
 
   private io.baton.proto.v1.Member encode(
       Group group, Member member, Optional<FailoverRule> excludedBy) {
     List<Lease> held = leasesOf(group, member);
     boolean started = held.stream().anyMatch(Lease::started);
-    boolean stopping = !held.isEmpty() && held.stream().allMatch(Lease::leaving);
+    boolean stopping = !held.isEmpty() && held.stream().allMatch(Lease::isLeaving);
     io.baton.proto.v1.Member.Builder wire =
         io.baton.proto.v1.Member.newBuilder()
             .setGroup(member.group())
             .setId(member.id())
-            .setPresence(member.present() ? Presence.PRESENCE_PRESENT : Presence.PRESENCE_GONE)
+            .setPresence(member.isCurrent() ? Presence.PRESENCE_PRESENT : Presence.PRESENCE_GONE)
             .setReadiness(WireEnums.readiness(member.readiness()))
             .setRole(started ? Role.ROLE_ACTIVE : Role.ROLE_PASSIVE)
             .setStarting(!held.isEmpty() && !started && !stopping)
@@ -156,9 +156,9 @@ public final class StateCodec {
                 .setZone(member.site().zone())
                 .setPeerAddress(member.site().peerAddress())
                 .setWeight(group.info().spec().preference().weight(member)))
-        .setDrained(PlacementExplanation.drained(view.state(), group, member))
+        .setDrained(PlacementExplanation.isDrained(view.state(), group, member))
         .setReadinessDetail(member.readinessDetail())
-        .setStartFailed(member.present() && member.startFailed())
+        .setStartFailed(member.isCurrent() && member.startFailed())
         .setSlotsHeld(slotsHeld(group, member))
         .setProgress(progress(member));
     excludedBy
@@ -173,13 +173,13 @@ public final class StateCodec {
 
   private int slotsHeld(Group group, Member member) {
     Session session = view.state().session(member.session());
-    return session == null || !member.present() ? 0 : session.slotsIn(group.info().name()).size();
+    return session == null || !member.isCurrent() ? 0 : session.slotsIn(group.info().name()).size();
   }
 
   private Progress progress(Member member) {
     Session session = view.state().session(member.session());
     io.baton.coordinator.state.model.ReplicationProgress known =
-        session == null || !member.present()
+        session == null || !member.isCurrent()
             ? io.baton.coordinator.state.model.ReplicationProgress.NONE
             : session.progress(member.group());
     Progress.Builder wire = Progress.newBuilder().setPosition(known.position());

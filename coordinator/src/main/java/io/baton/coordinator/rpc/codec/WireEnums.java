@@ -18,10 +18,10 @@ final class WireEnums {
   private WireEnums() {}
 
   static io.baton.proto.v1.Cause cause(@Nullable Cause cause) {
-    return cause == null ? io.baton.proto.v1.Cause.CAUSE_UNSPECIFIED : known(cause);
+    return cause == null ? io.baton.proto.v1.Cause.CAUSE_UNSPECIFIED : encodeCause(cause);
   }
 
-  private static io.baton.proto.v1.Cause known(Cause cause) {
+  private static io.baton.proto.v1.Cause encodeCause(Cause cause) {
     return switch (cause) {
       case REQUESTED -> io.baton.proto.v1.Cause.CAUSE_REQUESTED;
       case SWITCHOVER -> io.baton.proto.v1.Cause.CAUSE_SWITCHOVER;
@@ -95,13 +95,13 @@ final class WireEnums {
   /**
    * Decodes a group mode. An unspecified value keeps the current one.
    */
-  static GroupMode mode(String field, io.baton.proto.v1.Mode mode, GroupMode present) {
+  static GroupMode mode(String field, io.baton.proto.v1.Mode mode, GroupMode current) {
     return switch (mode) {
       case MODE_ACTIVE_PASSIVE -> GroupMode.ACTIVE_PASSIVE;
       case MODE_N_ACTIVE -> GroupMode.N_ACTIVE;
       case MODE_SHARDED -> GroupMode.SHARDED;
       case MODE_ALL_ACTIVE -> GroupMode.ALL_ACTIVE;
-      case MODE_UNSPECIFIED -> present;
+      case MODE_UNSPECIFIED -> current;
       case UNRECOGNIZED -> throw unknown(field);
     };
   }
@@ -117,12 +117,12 @@ final class WireEnums {
   /**
    * Decodes a failover kind. An unspecified value keeps the current one.
    */
-  static FailoverPolicy.Kind kind(String field, FailoverKind kind, FailoverPolicy.Kind present) {
+  static FailoverPolicy.Kind kind(String field, FailoverKind kind, FailoverPolicy.Kind current) {
     return switch (kind) {
       case FAILOVER_KIND_AUTOMATIC -> FailoverPolicy.Kind.AUTOMATIC;
       case FAILOVER_KIND_MANUAL -> FailoverPolicy.Kind.MANUAL;
       case FAILOVER_KIND_OBSERVE -> FailoverPolicy.Kind.OBSERVE;
-      case FAILOVER_KIND_UNSPECIFIED -> present;
+      case FAILOVER_KIND_UNSPECIFIED -> current;
       case UNRECOGNIZED -> throw unknown(field);
     };
   }
@@ -138,11 +138,11 @@ final class WireEnums {
    * Decodes a failback policy. An unspecified value keeps the current one.
    */
   static FailoverPolicy.Failback failback(
-      String field, Failback failback, FailoverPolicy.Failback present) {
+      String field, Failback failback, FailoverPolicy.Failback current) {
     return switch (failback) {
       case FAILBACK_STAY -> FailoverPolicy.Failback.STAY;
       case FAILBACK_PREFERRED -> FailoverPolicy.Failback.PREFERRED;
-      case FAILBACK_UNSPECIFIED -> present;
+      case FAILBACK_UNSPECIFIED -> current;
       case UNRECOGNIZED -> throw unknown(field);
     };
   }
@@ -159,13 +159,13 @@ final class WireEnums {
    * Decodes the policy for the loss of all coordinators. An unspecified value keeps the current one.
    */
   static FailoverPolicy.CoordinatorLoss loss(
-      String field, CoordinatorLoss loss, FailoverPolicy.CoordinatorLoss present) {
+      String field, CoordinatorLoss loss, FailoverPolicy.CoordinatorLoss current) {
     return switch (loss) {
       case COORDINATOR_LOSS_STOP -> FailoverPolicy.CoordinatorLoss.STOP;
       case COORDINATOR_LOSS_HOLD_IF_FENCED -> FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED;
       case COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE ->
           FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
-      case COORDINATOR_LOSS_UNSPECIFIED -> present;
+      case COORDINATOR_LOSS_UNSPECIFIED -> current;
       case UNRECOGNIZED -> throw unknown(field);
     };
   }

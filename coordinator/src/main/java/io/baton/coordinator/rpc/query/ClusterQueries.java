@@ -103,7 +103,7 @@ public final class ClusterQueries {
             .setFeatureLevel(state.cluster().featureLevel())
             .setGroupsOfOldCopy(
                 (int)
-                    state.waits().stream()
+                    state.pendingDelays().stream()
                         .filter(
                             wait ->
                                 wait.kind() == PendingDelay.Kind.OLD_COPY
@@ -115,7 +115,7 @@ public final class ClusterQueries {
     }
     PauseRecord pause = state.cluster().pause();
     if (pause != null) {
-      status.setPaused(StateCodec.noted(pause));
+      status.setPaused(StateCodec.encodePause(pause));
     }
     if (request.getWithStateHash()) {
       status.setStateHash(stateHash.apply(state));
@@ -133,14 +133,14 @@ public final class ClusterQueries {
       if (status.getGroupsCount() < FieldValidation.MAX_PAGE) {
         status.addGroups(codec.encode(group));
       }
-      int room = FieldValidation.MAX_PAGE - status.getMembersCount();
-      present(group).limit(room).map(codec.members(group)).forEach(status::addMembers);
-      omitted += Math.max(0, group.members().size() - room);
+      int remaining = FieldValidation.MAX_PAGE - status.getMembersCount();
+      presentMembers(group).limit(remaining).map(codec.members(group)).forEach(status::addMembers);
+      omitted += Math.max(0, group.members().size() - remaining);
     }
     status.setMembersOmitted(omitted);
   }
 
-  private static Stream<Member> present(Group group) {
+  private static Stream<Member> presentMembers(Group group) {
     return group.members().values().stream();
   }
 
@@ -172,7 +172,7 @@ public final class ClusterQueries {
                 .setRaftRole(known.id().equals(log.leaderId()) ? "LEADER" : "UNKNOWN"));
       }
     }
-    for (LogStatus.LogCopy peer : log.peers()) {
+    for (LogStatus.PeerStatus peer : log.peers()) {
       Coordinator.Builder coordinator =
           byId.computeIfAbsent(peer.id(), id -> Coordinator.newBuilder().setId(id));
       coordinator.setVoter(peer.voter()).setRaftAddress(peer.raftAddress());
@@ -192,7 +192,7 @@ public final class ClusterQueries {
     return byId.values().stream().map(Coordinator.Builder::build).toList();
   }
 
-  private static String role(LogStatus.LogCopy peer) {
+  private static String role(LogStatus.PeerStatus peer) {
     if (peer.silentMillis() > UNREACHABLE_MILLIS) {
       return "UNREACHABLE";
     }

@@ -35,16 +35,16 @@ public final class EventQueries {
     ListEventsResponse.Builder page = page(view, group);
     long compacted = view.state().cluster().compactedRevision();
     if (from <= compacted) {
-      List<HistoryEvent> lasting =
-          view.store().lastingFrom(group, from, FieldValidation.MAX_PAGE).stream()
+      List<HistoryEvent> retained =
+          view.store().retainedFrom(group, from, FieldValidation.MAX_PAGE).stream()
               .filter(event -> event.revision() <= compacted)
               .toList();
-      if (!lasting.isEmpty()) {
-        return page.setNextRevision(take(lasting, group, limit, page) + 1).build();
+      if (!retained.isEmpty()) {
+        return page.setNextRevision(fillPage(retained, group, limit, page) + 1).build();
       }
     }
-    List<HistoryEvent> seen = view.store().eventsFrom(from, FieldValidation.MAX_PAGE);
-    long last = take(seen, group, limit, page);
+    List<HistoryEvent> scanned = view.store().eventsFrom(from, FieldValidation.MAX_PAGE);
+    long last = fillPage(scanned, group, limit, page);
     long next = last == 0 || last >= view.state().revision() ? 0 : last + 1;
     return page.setNextRevision(next).build();
   }
@@ -53,22 +53,22 @@ public final class EventQueries {
       StateView view, String group, long from, int limit) {
     ListEventsResponse.Builder page = page(view, group);
     long compacted = view.state().cluster().compactedRevision();
-    List<HistoryEvent> seen =
+    List<HistoryEvent> scanned =
         from > compacted
             ? view.store().eventsBackFrom(from, FieldValidation.MAX_PAGE)
-            : view.store().lastingBackFrom(group, from, FieldValidation.MAX_PAGE);
-    long last = take(seen, group, limit, page);
+            : view.store().retainedBackFrom(group, from, FieldValidation.MAX_PAGE);
+    long last = fillPage(scanned, group, limit, page);
     long next = last == 0 ? Math.min(from - 1, compacted) : last - 1;
-    return page.setNextRevision(next > compacted ? next : lastingUpTo(view, group, next)).build();
+    return page.setNextRevision(next > compacted ? next : newestRetainedRevision(view, group, next)).build();
   }
 
   /**
    * Returns the revision of the newest retained event at or below the given revision, or 0 if there is none.
    */
-  private static long lastingUpTo(StateView view, String group, long revision) {
+  private static long newestRetainedRevision(StateView view, String group, long revision) {
     return revision <= 0
         ? 0
-        : view.store().lastingBackFrom(group, revision, 1).stream()
+        : view.store().retainedBackFrom(group, revision, 1).stream()
             .mapToLong(HistoryEvent::revision)
             .findFirst()
             .orElse(0);
@@ -79,9 +79,9 @@ public final class EventQueries {
         .setRevision(view.state().revision())
         .setCompactedRevision(view.state().cluster().compactedRevision())
         .setLastingRevision(
-            view.state().chronicles().values().stream()
-                .filter(chronicle -> group.isEmpty() || group.equals(chronicle.group()))
-                .mapToLong(chronicle -> chronicle.oldest().revision())
+            view.state().historyRetentions().values().stream()
+                .filter(retention -> group.isEmpty() || group.equals(retention.group()))
+                .mapToLong(retention -> retention.oldest().revision())
                 .min()
                 .orElse(0));
   }
@@ -90,11 +90,11 @@ public final class EventQueries {
    * Adds the matching events to the page, until it is full.
    * @return the revision of the last event that was scanned, or 0 if there was none
    */
-  static long take(
-      List<HistoryEvent> seen, String group, int limit, ListEventsResponse.Builder page) {
+  static long fillPage(
+      List<HistoryEvent> scanned, String group, int limit, ListEventsResponse.Builder page) {
     long last = 0;
     int bytes = 0;
-    for (HistoryEvent event : seen) {
+    for (HistoryEvent event : scanned) {
       if (page.getEventsCount() == limit || bytes > MAX_PAGE_BYTES) {
         break;
       }

@@ -32,29 +32,29 @@ public final class ExplainQuery {
   /**
    * The result of the query: either a response or a rejection.
    */
-  public record Explained(@Nullable ExplainResponse response, Outcome.@Nullable Rejected refusal) {
-    private static Explained of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
+  public record Result(@Nullable ExplainResponse response, Outcome.@Nullable Rejected rejection) {
+    private static Result of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
       return found
-          .map(r -> new Explained(r, null))
-          .orElseGet(() -> new Explained(null, none.get()));
+          .map(r -> new Result(r, null))
+          .orElseGet(() -> new Result(null, none.get()));
     }
 
     public void send(StreamObserver<ExplainResponse> out) {
       if (response != null) {
         UnaryResponse.send(out, response);
-      } else if (refusal != null) {
-        out.onError(GrpcErrors.of(refusal));
+      } else if (rejection != null) {
+        out.onError(GrpcErrors.of(rejection));
       }
     }
   }
 
-  public static Function<StateView, Explained> of(ExplainRequest request) {
+  public static Function<StateView, Result> of(ExplainRequest request) {
     String group = FieldValidation.name("group", request.getGroup());
     int slot = FieldValidation.number("slot", request.getSlot());
-    long at = FieldValidation.number("at_revision", request.getAtRevision());
-    return at == 0
-        ? view -> Explained.of(present(view, group, slot), () -> noSlot(view, group, slot))
-        : view -> Explained.of(past(view, group, at), () -> noDecision(view, group, at));
+    long atRevision = FieldValidation.number("at_revision", request.getAtRevision());
+    return atRevision == 0
+        ? view -> Result.of(explainCurrent(view, group, slot), () -> noSlot(view, group, slot))
+        : view -> Result.of(explainPast(view, group, atRevision), () -> noDecision(view, group, atRevision));
   }
 
   private static Outcome.Rejected noSlot(StateView view, String groupName, int slot) {
@@ -83,25 +83,25 @@ public final class ExplainQuery {
     return text.toString();
   }
 
-  private static Outcome.Rejected noDecision(StateView view, String group, long at) {
+  private static Outcome.Rejected noDecision(StateView view, String group, long atRevision) {
     long compacted = view.state().cluster().compactedRevision();
-    if (at <= compacted) {
+    if (atRevision <= compacted) {
       return notFound(
           "at_revision",
-          view.state().chronicles().isEmpty()
-              ? "revision %d has been compacted; the history starts after revision %d".formatted(at, compacted)
-              : "revision %d has been compacted; up to revision %d, the history retains only which member was active and why, and only for a limited time".formatted(at, compacted));
+          view.state().historyRetentions().isEmpty()
+              ? "revision %d has been compacted; the history starts after revision %d".formatted(atRevision, compacted)
+              : "revision %d has been compacted; up to revision %d, the history retains only which member was active and why, and only for a limited time".formatted(atRevision, compacted));
     }
     return notFound(
         "at_revision",
-        "the history has no placement decision for group " + group + " at revision " + at + "; use the revision of an event that lists candidates");
+        "the history has no placement decision for group " + group + " at revision " + atRevision + "; use the revision of an event that lists candidates");
   }
 
   private static Outcome.Rejected notFound(String field, String message) {
     return new Outcome.Rejected(Outcome.Code.NOT_FOUND, field, message);
   }
 
-  private static Optional<ExplainResponse> present(StateView view, String group, int slot) {
+  private static Optional<ExplainResponse> explainCurrent(StateView view, String group, int slot) {
     return PlacementExplanation.of(view.state(), group, slot)
         .map(
             explanation -> {
@@ -131,11 +131,11 @@ public final class ExplainQuery {
         .map(lease -> new LeaseCodec(view).encode(group, lease));
   }
 
-  private static Optional<ExplainResponse> past(StateView view, String group, long revision) {
+  private static Optional<ExplainResponse> explainPast(StateView view, String group, long revision) {
     boolean compacted = revision <= view.state().cluster().compactedRevision();
     List<HistoryEvent> found =
         compacted
-            ? view.store().lastingFrom(group, revision, 1)
+            ? view.store().retainedFrom(group, revision, 1)
             : view.store().eventsFrom(revision, 1);
     return found.stream()
         .filter(event -> event.revision() == revision && event.group().equals(group))
@@ -146,7 +146,7 @@ public final class ExplainQuery {
               ExplainResponse.Builder response =
                   response(view, event.candidates()).setEvent(EventCodec.encode(event));
               event.candidates().stream()
-                  .filter(candidate -> candidate.rule().chosen())
+                  .filter(candidate -> candidate.rule().choosesMember())
                   .findFirst()
                   .ifPresent(candidate -> response.setChosen(candidate.member()));
               return response.build();

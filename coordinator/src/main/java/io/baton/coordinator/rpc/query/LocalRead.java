@@ -12,26 +12,26 @@ import java.util.function.Function;
 public final class LocalRead<T> implements ResponseHandler<T> {
   private T value;
 
-  private LocalRead(T otherwise) {
-    value = otherwise;
+  private LocalRead(T fallback) {
+    value = fallback;
   }
 
   /**
    * Returns the query's result, or the fallback value if the read fails. Must be called on the core thread.
    */
-  public static <T> T of(CoordinatorApi api, Function<StateView, T> query, T otherwise) {
-    LocalRead<T> read = new LocalRead<>(otherwise);
+  public static <T> T of(CoordinatorApi api, Function<StateView, T> query, T fallback) {
+    LocalRead<T> read = new LocalRead<>(fallback);
     api.read(false, query, read);
     return read.value;
   }
 
   @Override
-  public void answer(T answer) {
+  public void onResponse(T answer) {
     value = answer;
   }
 
   @Override
-  public void refuse(RequestFailure why) {
+  public void onFailure(RequestFailure why) {
     // Keep the caller's fallback value.
   }
 }

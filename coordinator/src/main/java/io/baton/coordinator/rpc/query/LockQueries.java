@@ -25,18 +25,18 @@ public final class LockQueries {
   /**
    * A page token that identifies the last claim of the previous page. The lock name comes last because it may contain slashes.
    */
-  private record After(String group, long epoch, String name) {
+  private record ClaimPageToken(String group, long epoch, String name) {
     private static final Pattern TOKEN = Pattern.compile("(?s)([^/]+)/([0-9]{1,19})/(.+)");
 
-    static After parse(String token) {
+    static ClaimPageToken parse(String token) {
       if (token.isEmpty()) {
-        return new After("", 0, "");
+        return new ClaimPageToken("", 0, "");
       }
       Matcher parts = TOKEN.matcher(token);
       if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
         throw InvalidRequestException.field("page.token", "is not a valid page token; use the 'next' value of the previous page");
       }
-      return new After(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
+      return new ClaimPageToken(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
     }
 
     static String tokenOf(LockClaim claim) {
@@ -54,14 +54,14 @@ public final class LockQueries {
   public static Function<StateView, Optional<ListLocksResponse>> list(ListLocksRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());
-    After after = After.parse(request.getPage().getToken());
+    ClaimPageToken after = ClaimPageToken.parse(request.getPage().getToken());
     return view ->
         only.isEmpty() || view.state().group(only) != null
             ? Optional.of(list(view, only, after, limit))
             : Optional.empty();
   }
 
-  private static ListLocksResponse list(StateView view, String only, After after, int limit) {
+  private static ListLocksResponse list(StateView view, String only, ClaimPageToken after, int limit) {
     ClusterState state = view.state();
     ListLocksResponse.Builder page = ListLocksResponse.newBuilder().setRevision(state.revision());
     for (Group each : GroupRange.of(view, only, after.group())) {
@@ -70,7 +70,7 @@ public final class LockQueries {
       for (String name : state.locks().names(group).tailSet(from)) {
         for (LockClaimState claim : state.locks().queue(group, name)) {
           if (page.getClaimsCount() == limit) {
-            return page.setNext(After.tokenOf(page.getClaims(limit - 1))).build();
+            return page.setNext(ClaimPageToken.tokenOf(page.getClaims(limit - 1))).build();
           }
           if (!after.hasListed(claim)) {
             page.addClaims(encode(state, claim));

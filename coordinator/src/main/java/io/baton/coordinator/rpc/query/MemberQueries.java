@@ -64,7 +64,7 @@ public final class MemberQueries {
         .filter(m -> !m.id().equals(afterId))
         .limit(atMost)
         .forEach(m -> merged.put(m.id(), m));
-    group.gone().stream()
+    group.formerMembers().stream()
         .filter(m -> m.id().compareTo(afterId) > 0)
         .sorted(Comparator.comparing(Member::id))
         .limit(atMost)

@@ -13,9 +13,9 @@ record PageToken(String group, String key) {
     int slash = token.indexOf('/');
     String group = slash < 0 ? token : token.substring(0, slash);
     String key = slash < 0 ? "" : token.substring(slash + 1);
-    boolean ours =
+    boolean valid =
         token.isEmpty() || (StateLimits.isName(group) && (slash < 0 || StateLimits.isName(key)));
-    if (!ours) {
+    if (!valid) {
       throw InvalidRequestException.field(FIELD, "is not a valid page token; use the 'next' value of the previous page");
     }
     return new PageToken(group, key);

@@ -49,7 +49,7 @@ public sealed interface LeaderCommand extends Command {
     /**
      * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
      */
-    public Expire timeless() {
+    public Expire withoutSilentMillis() {
       return new Expire(session, group, renewalNumber, specRevision, 0);
     }
 
@@ -101,7 +101,7 @@ public sealed interface LeaderCommand extends Command {
     /**
      * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
      */
-    public Disconnected timeless() {
+    public Disconnected withoutSilentMillis() {
       return new Disconnected(session, group, renewalNumber, specRevision, 0);
     }
 

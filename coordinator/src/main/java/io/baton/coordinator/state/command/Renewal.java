@@ -24,7 +24,7 @@ public record Renewal(long session, long keepalive, Map<String, ReplicationProgr
   /**
    * Returns a copy of this renewal with the given replication progress.
    */
-  public Renewal with(Map<String, ReplicationProgress> said) {
-    return new Renewal(session, keepalive, said);
+  public Renewal with(Map<String, ReplicationProgress> reported) {
+    return new Renewal(session, keepalive, reported);
   }
 }

@@ -8,7 +8,7 @@ public record RenewalResult(long session, long keepalive, long renewalNumber) {
   /**
    * Returns whether the session does not exist or has been superseded by a new incarnation.
    */
-  public boolean gone() {
+  public boolean isSessionGone() {
     return renewalNumber == 0;
   }
 }

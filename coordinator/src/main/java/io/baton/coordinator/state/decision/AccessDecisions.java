@@ -24,14 +24,14 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
     Account wanted = command.account();
     Account before = access.accounts().get(wanted.name());
     if (before == null && access.accounts().size() >= StateLimits.MAX_ACCOUNTS) {
-      return Decision.refuse(
+      return Decision.reject(
           Outcome.Code.LIMIT,
           "accounts",
           "the limit of " + StateLimits.MAX_ACCOUNTS + " accounts is reached; use a pattern such as 'web-*' to cover many names with one account");
     }
     if (!wanted.tokenHash().isEmpty()
         && access.ofToken(wanted.tokenHash()).filter(other -> !other.equals(before)).isPresent()) {
-      return Decision.refuse(
+      return Decision.reject(
           Outcome.Code.ALREADY_EXISTS, "grant.token_hash", "another account already uses this token");
     }
     Account next =
@@ -39,7 +39,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
             ? wanted.withToken(before.tokenHash())
             : wanted;
     return next.equals(before)
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.AccessGranted(next));
   }
 
@@ -47,7 +47,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   public Decision revoke(AccessCommand.RevokeAccess command) {
     Account account = state.access().accounts().get(command.name());
     if (account == null) {
-      return Decision.refuse(
+      return Decision.reject(
           Outcome.Code.NOT_FOUND, "revoke", "account " + command.name() + " does not exist");
     }
     // Removing an account must never grant more permissions, as it could if a pattern then matched
@@ -56,10 +56,10 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
         .access()
         .without(command.name())
         .of(command.name())
-        .filter(next -> next.role() != Account.Role.NONE && !next.allowsTheSame(account))
+        .filter(next -> next.role() != Account.Role.NONE && !next.hasSamePermissions(account))
         .map(
             next ->
-                Decision.refuse(
+                Decision.reject(
                     Outcome.Code.PRECONDITION,
                     "revoke",
                     "removing the account would give " + command.name() + " the permissions of " + next.name() + "; set its role to none instead, or grant it those permissions first"))
@@ -69,7 +69,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   @Override
   public Decision enforce(AccessCommand.EnforceAccess command) {
     return state.access().enforced() == command.enforced()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.AccessSwitched(command.enforced()));
   }
 }

@@ -54,14 +54,14 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return noSession(command.session());
     }
     if (session.holdsLeases()) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.PRECONDITION, "session", "session " + command.session() + " still holds a lease");
     }
     if (!session.holdsNothing()) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.PRECONDITION, "session", "session " + command.session() + " still holds or waits for a lock");
     }
-    return Decision.accept(Outcome.Done.DONE, LeaseTerminations.end(state, session, Cause.LEFT));
+    return Decision.accept(Outcome.Done.DONE, LeaseTerminations.endSession(state, session, Cause.LEFT));
   }
 
   /**
@@ -71,7 +71,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   public Decision join(AgentCommand.Join command) {
     Outcome.Rejected invalid = InputValidation.join(command);
     if (invalid != null) {
-      return new Decision.Refuse(invalid);
+      return new Decision.Reject(invalid);
     }
     Session session = state.session(command.session());
     if (session == null || session.superseded()) {
@@ -81,8 +81,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (group == null || group.info().deleting()) {
       return GroupDecisions.noGroup("group", command.group());
     }
-    if (group.info().spec().mode().sharesOut() && !command.sharesOut()) {
-      return Decision.refuse(
+    if (group.info().spec().mode().isSharded() && !command.sharesOut()) {
+      return Decision.reject(
           Code.PRECONDITION,
           "shares_out",
           "group " + command.group() + " is sharded, but this member's agent or listener does not support sharded groups");
@@ -100,7 +100,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         return alreadyExists(command);
       }
       old.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, old, name)));
-      events.addAll(LeaseTerminations.end(state, old, Cause.PROVEN_DEAD));
+      events.addAll(LeaseTerminations.endSession(state, old, Cause.PROVEN_DEAD));
     }
     events.addAll(agreements.joined(command));
     events.add(
@@ -136,19 +136,19 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    */
   private static @Nullable Decision rejoin(
       AgentCommand.Join command, Session session, Group group) {
-    String standing = session.memberships().get(command.group());
-    if (standing == null) {
+    String existingId = session.memberships().get(command.group());
+    if (existingId == null) {
       return null;
     }
-    Member member = group.member(standing);
-    if (!standing.equals(command.member()) || member == null) {
-      return Decision.refuse(
+    Member member = group.member(existingId);
+    if (!existingId.equals(command.member()) || member == null) {
+      return Decision.reject(
           Code.ALREADY_EXISTS,
           "member",
-          "this session has already joined group " + command.group() + " as member " + standing);
+          "this session has already joined group " + command.group() + " as member " + existingId);
     }
     if (!member.incarnation().equals(command.incarnation())) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.ALREADY_EXISTS,
           "incarnation",
           "this session joined as incarnation " + member.incarnation() + "; a new process must open a new session");
@@ -163,7 +163,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   private static Decision alreadyExists(AgentCommand.Join command) {
-    return Decision.refuse(
+    return Decision.reject(
         Code.ALREADY_EXISTS,
         "member",
         "member " + command.member() + " of group " + command.group() + " is alive in another process; two processes must not share a member id");
@@ -177,11 +177,11 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     Session session = state.session(command.session());
     if (session != null && !session.slotsIn(command.group()).isEmpty()) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.PRECONDITION, "group", "the member still holds a lease in group " + command.group());
     }
     if (session != null && !session.claimsIn(command.group()).isEmpty()) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.PRECONDITION, "group", "the member still holds or waits for a lock in group " + command.group());
     }
     return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
@@ -193,11 +193,11 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (member == null) {
       return noMembership(command.group());
     }
-    boolean known =
+    boolean unchanged =
         member.readiness() == command.readiness()
             && subject(member.readinessDetail()).equals(subject(command.detail()));
-    return known
-        ? Decision.nothing()
+    return unchanged
+        ? Decision.noChange()
         : Decision.accept(
             new MemberEvent.ReadinessChanged(
                 command.group(), member.id(), command.readiness(), command.detail()));
@@ -209,13 +209,13 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (member == null) {
       return noMembership(command.group());
     }
-    GroupSpec spec = state.groupThatExists(command.group()).info().spec();
-    Entity.Key wait =
+    GroupSpec spec = state.requireGroup(command.group()).info().spec();
+    Entity.Key delayKey =
         PendingDelay.keyOf(command.group(), PendingDelay.Kind.RETURN, command.session());
-    return !spec.mode().sharesOut()
+    return !spec.mode().isSharded()
             || spec.setting(GroupSetting.RETURN_GRACE) == 0
-            || state.waitOf(wait) != null
-        ? Decision.nothing()
+            || state.pendingDelay(delayKey) != null
+        ? Decision.noChange()
         : Decision.accept(
             new MemberEvent.MemberReturns(command.group(), member.id(), command.session()));
   }
@@ -229,12 +229,12 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   private static Decision noSession(long session) {
-    return Decision.refuse(
+    return Decision.reject(
         Code.NOT_FOUND, "session", "session " + session + " no longer exists; open a new session");
   }
 
   static Decision noMembership(String group) {
-    return Decision.refuse(
+    return Decision.reject(
         Code.NOT_FOUND, "join_revision", "the session has no membership with this join revision in group " + group);
   }
 
@@ -246,8 +246,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (lease == null) {
       return noLease(command.epoch());
     }
-    return lease.started() || lease.leaving()
-        ? Decision.nothing()
+    return lease.started() || lease.isLeaving()
+        ? Decision.noChange()
         : Decision.accept(
             new LeaseEvent.LeaseStarted(
                 lease.group(), lease.slot(), lease.member(), lease.epoch()));
@@ -262,8 +262,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (lease == null) {
       return noLease(command.epoch());
     }
-    return lease.revoked()
-        ? Decision.nothing()
+    return lease.isRevoked()
+        ? Decision.noChange()
         : Decision.accept(LeaseTerminations.revokeLost(lease, command.cause(), command.detail()));
   }
 
@@ -276,8 +276,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (lease != null) {
       return Decision.accept(Outcome.Done.DONE, releases.stopped(lease, command.stop()));
     }
-    Event known = agreements.stopped(command);
-    return known == null ? noLease(command.epoch()) : Decision.accept(known);
+    Event agreementEnded = agreements.stopped(command);
+    return agreementEnded == null ? noLease(command.epoch()) : Decision.accept(agreementEnded);
   }
 
   @Override
@@ -292,7 +292,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return noMembership(command.group());
     }
     return member.handlesReleaseRequests()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ReleaseEvent.RequestsEnabled(member));
   }
 
@@ -308,7 +308,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   private static Decision noLease(long epoch) {
-    return Decision.refuse(
+    return Decision.reject(
         Code.NOT_FOUND, "epoch", "the session does not hold a lease under epoch " + epoch);
   }
 }

@@ -38,13 +38,13 @@ final class AgreementDecisions {
     Lease lease = group == null ? null : group.lease(0, command.session(), command.epoch());
     if (agreement == null
         || lease == null
-        || lease.revoked()
-        || !agreement.isOf(lease)
+        || lease.isRevoked()
+        || !agreement.belongsTo(lease)
         || agreement.offered().revision() != command.revision()) {
-      return Decision.overtaken("the acknowledged peer list is not the one currently offered");
+      return Decision.obsolete("the acknowledged peer list is not the one currently offered");
     }
     return agreement.acknowledged().revision() == command.revision()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(
             new AgreementEvent.PeersAcknowledged(command.group(), agreement.holder().member()));
   }
@@ -55,30 +55,30 @@ final class AgreementDecisions {
   static @Nullable Event offer(GroupRules rules) {
     Slot slot = rules.group().slots().get(0);
     Lease lease = slot == null ? null : slot.lease();
-    if (lease == null || !lease.started() || lease.revoked()) {
+    if (lease == null || !lease.started() || lease.isRevoked()) {
       return null;
     }
     Member holder = rules.group().member(lease.member());
     if (holder == null || holder.session() != lease.session()) {
       return null;
     }
-    List<Peer> wanted = wanted(rules, holder);
+    List<Peer> desiredPeers = desiredPeers(rules, holder);
     PeerAgreement agreement = rules.members().agreement();
     List<Peer> offered = agreement == null ? List.of() : agreement.offered().peers();
-    return wanted.equals(offered)
+    return desiredPeers.equals(offered)
         ? null
-        : new AgreementEvent.PeersOffered(lease.group(), lease.epoch(), Peer.of(holder), wanted);
+        : new AgreementEvent.PeersOffered(lease.group(), lease.epoch(), Peer.of(holder), desiredPeers);
   }
 
   /**
    * Returns the peers to offer, which are the other members that have a peer address. The list is empty if the holder has no peer address, or if the group does not use hold-if-peers-agree.
    */
-  private static List<Peer> wanted(GroupRules rules, Member holder) {
-    boolean mayAsk =
+  private static List<Peer> desiredPeers(GroupRules rules, Member holder) {
+    boolean mayQueryPeers =
         rules.spec().failover().onCoordinatorLoss()
                 == FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE
             && !holder.site().peerAddress().isEmpty();
-    return mayAsk
+    return mayQueryPeers
         ? rules.group().members().values().stream()
             .filter(m -> !m.id().equals(holder.id()) && !m.site().peerAddress().isEmpty())
             .limit(StateLimits.MAX_PEERS)
@@ -96,12 +96,12 @@ final class AgreementDecisions {
       return List.of();
     }
     List<Event> events = new ArrayList<>();
-    Group group = state.groupThatExists(join.group());
-    if (agreement.isOpen(group)) {
-      Cause over = over(agreement, join);
-      if (over != null) {
+    Group group = state.requireGroup(join.group());
+    if (agreement.mayBeRunningWithoutLease(group)) {
+      Cause cause = endCause(agreement, join);
+      if (cause != null) {
         return List.of(
-            new AgreementEvent.AgreementEnded(join.group(), agreement.holder().member(), over));
+            new AgreementEvent.AgreementEnded(join.group(), agreement.holder().member(), cause));
       }
     }
     for (Peer peer : agreement.acknowledged().peers()) {
@@ -124,12 +124,12 @@ final class AgreementDecisions {
         || group == null
         || session == null
         || agreement.epoch() != command.epoch()
-        || !agreement.isOpen(group)) {
+        || !agreement.mayBeRunningWithoutLease(group)) {
       return null;
     }
     String id = session.memberships().get(command.group());
     Member member = id == null ? null : group.member(id);
-    return member != null && agreement.isOf(member)
+    return member != null && agreement.belongsTo(member)
         ? new AgreementEvent.AgreementEnded(command.group(), member.id(), Cause.STOPPED)
         : null;
   }
@@ -137,7 +137,7 @@ final class AgreementDecisions {
   /**
    * Returns the cause for which the join ends the agreement, or null if it does not. The holder rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an earlier join carries an earlier epoch, and so does not end the agreement.
    */
-  private static @Nullable Cause over(PeerAgreement agreement, AgentCommand.Join join) {
+  private static @Nullable Cause endCause(PeerAgreement agreement, AgentCommand.Join join) {
     Peer holder = agreement.holder();
     if (!holder.member().equals(join.member())) {
       return null;

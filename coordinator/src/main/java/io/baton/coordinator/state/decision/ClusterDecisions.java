@@ -28,7 +28,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   @Override
   public Decision found(ClusterCommand.Found command) {
     if (!state.cluster().id().isEmpty()) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.ALREADY_EXISTS, "cluster_id", "the cluster has already been bootstrapped with id " + state.cluster().id());
     }
     List<Event> events = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   @Override
   public Decision restore(ClusterCommand.Restore command) {
     if (!state.cluster().id().isEmpty()) {
-      return Decision.overtaken("the cluster has already been restored");
+      return Decision.obsolete("the cluster has already been restored");
     }
     List<Event> events = new ArrayList<>();
     events.add(
@@ -67,10 +67,10 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
             .filter(
                 group ->
                     NamePattern.anyMatches(command.groups(), group)
-                        && !StateRestorer.isOldCopy(state, group))
+                        && !StateRestorer.isRolledBack(state, group))
             .toList();
     return groups.isEmpty()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.OldCopyNoticed(command.revision(), groups));
   }
 
@@ -79,13 +79,13 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     CoordinatorInfo wanted = command.coordinator();
     Outcome.Rejected name = InputValidation.name("id", wanted.id());
     if (name != null) {
-      return new Decision.Refuse(name);
+      return new Decision.Reject(name);
     }
     for (CoordinatorInfo other : state.coordinators().values()) {
       if (!other.retired() && !other.id().equals(wanted.id())) {
-        Outcome.Rejected shared = shared(wanted, other);
-        if (shared != null) {
-          return new Decision.Refuse(shared);
+        Outcome.Rejected addressConflict = addressConflict(wanted, other);
+        if (addressConflict != null) {
+          return new Decision.Reject(addressConflict);
         }
       }
     }
@@ -94,17 +94,17 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
       return Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
     }
     if (known.retired() || !known.directory().equals(wanted.directory())) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.ALREADY_EXISTS,
           "id",
           "coordinator id " + wanted.id() + " has already been used with another data directory; choose a new id");
     }
     return known.equals(wanted)
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
   }
 
-  private static Outcome.@Nullable Rejected shared(CoordinatorInfo wanted, CoordinatorInfo other) {
+  private static Outcome.@Nullable Rejected addressConflict(CoordinatorInfo wanted, CoordinatorInfo other) {
     boolean api = wanted.apiAddress().equals(other.apiAddress());
     boolean raft = wanted.raftAddress().equals(other.raftAddress());
     return api || raft
@@ -119,17 +119,17 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
     CoordinatorInfo known = state.coordinators().get(command.id());
     if (known == null) {
-      return Decision.refuse(Code.NOT_FOUND, "id", "coordinator " + command.id() + " does not exist");
+      return Decision.reject(Code.NOT_FOUND, "id", "coordinator " + command.id() + " does not exist");
     }
     return known.retired()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.CoordinatorRetired(command.id()));
   }
 
   @Override
   public Decision raiseLevel(ClusterCommand.RaiseLevel command) {
     return command.level() <= state.cluster().featureLevel()
-        ? Decision.nothing()
+        ? Decision.noChange()
         : Decision.accept(new ClusterEvent.LevelRaised(command.level(), command.version()));
   }
 }

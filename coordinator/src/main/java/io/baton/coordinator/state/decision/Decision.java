@@ -15,7 +15,7 @@ public sealed interface Decision {
   record Accept(List<LockEvent> locks, List<Event> events, Outcome.Result result)
       implements Decision {}
 
-  record Refuse(Outcome.Rejected why) implements Decision {}
+  record Reject(Outcome.Rejected rejection) implements Decision {}
 
   static Decision accept(Outcome.Result result, List<Event> events) {
     return accept(result, List.of(), events);
@@ -25,8 +25,8 @@ public sealed interface Decision {
     return new Accept(List.copyOf(locks), List.copyOf(events), result);
   }
 
-  static Decision ofLocks(LockEvent step) {
-    return new Accept(List.of(step), List.of(), Outcome.Done.DONE);
+  static Decision ofLocks(LockEvent event) {
+    return new Accept(List.of(event), List.of(), Outcome.Done.DONE);
   }
 
   static Decision accept(Event... events) {
@@ -36,18 +36,18 @@ public sealed interface Decision {
   /**
    * Accepts a command that has nothing to change.
    */
-  static Decision nothing() {
+  static Decision noChange() {
     return accept();
   }
 
-  static Decision refuse(Outcome.Code code, String field, String message) {
-    return new Refuse(new Outcome.Rejected(code, field, message));
+  static Decision reject(Outcome.Code code, String field, String message) {
+    return new Reject(new Outcome.Rejected(code, field, message));
   }
 
   /**
    * Rejects a command that a later renewal or another change has made obsolete, such as a session expiry proposed by the leader.
    */
-  static Decision overtaken(String message) {
-    return refuse(Outcome.Code.CONFLICT, "", message);
+  static Decision obsolete(String message) {
+    return reject(Outcome.Code.CONFLICT, "", message);
   }
 }

@@ -45,7 +45,7 @@ public final class FollowUpDecisions {
     }
     HostDrainOrder drains = new HostDrainOrder(state);
     for (String name : groupNames) {
-      for (String host : drains.toLeave(name)) {
+      for (String host : drains.hostsToLeave(name)) {
         List<Event> next = drains.isTurnOf(name, host) ? of(name, host) : List.of();
         if (!next.isEmpty()) {
           return next;
@@ -55,7 +55,7 @@ public final class FollowUpDecisions {
     return List.of();
   }
 
-  private List<Event> of(String groupName, String hostOnTurn) {
+  private List<Event> of(String groupName, String drainingHost) {
     Group group = state.group(groupName);
     if (group == null) {
       return List.of();
@@ -65,18 +65,18 @@ public final class FollowUpDecisions {
           ? List.of()
           : List.of(new GroupEvent.GroupRemoved(groupName));
     }
-    if (StateRestorer.holdingBack(state, groupName) != null) {
+    if (StateRestorer.blockingRule(state, groupName) != null) {
       return List.of();
     }
-    GroupRules rules = new GroupRules(state, group, hostOnTurn);
+    GroupRules rules = new GroupRules(state, group, drainingHost);
     List<Event> withdrawals = ObsoleteReleases.withoutReason(rules);
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }
-    if (rules.spec().mode().sharesOut()) {
+    if (rules.spec().mode().isSharded()) {
       return new ShardRebalancer(rules).next();
     }
-    Event grant = fill(rules);
+    Event grant = fillFreeSlot(rules);
     if (grant != null) {
       return List.of(grant);
     }
@@ -85,12 +85,12 @@ public final class FollowUpDecisions {
     return offer == null ? move : List.of(offer);
   }
 
-  private static @Nullable Event fill(GroupRules rules) {
+  private static @Nullable Event fillFreeSlot(GroupRules rules) {
     if (rules.group().members().isEmpty()) {
       return null;
     }
     Placement placement = new Placement(rules);
-    if (rules.spec().mode().growsWithMembers()) {
+    if (rules.spec().mode().hasSlotPerMember()) {
       return SlotGrant.of(rules, placement, rules.lowestFreeSlot());
     }
     for (Slot slot : rules.group().slots().values()) {

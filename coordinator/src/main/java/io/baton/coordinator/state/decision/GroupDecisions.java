@@ -31,11 +31,11 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   public Decision createGroup(GroupCommand.CreateGroup command) {
     Outcome.Rejected name = InputValidation.name("name", command.group());
     if (name != null) {
-      return new Decision.Refuse(name);
+      return new Decision.Reject(name);
     }
     Outcome.Rejected spec = InputValidation.spec(command.spec(), state.cluster());
     if (spec != null) {
-      return new Decision.Refuse(spec);
+      return new Decision.Reject(spec);
     }
     Group known = state.group(command.group());
     if (known != null) {
@@ -44,7 +44,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
           known.info().deleting()
               ? " and is being deleted; its last " + last + " has not ended yet"
               : "";
-      return Decision.refuse(
+      return Decision.reject(
           Code.ALREADY_EXISTS, "name", "group " + command.group() + " already exists" + deleting);
     }
     return Decision.accept(
@@ -54,21 +54,21 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
 
   @Override
   public Decision updateGroup(GroupCommand.UpdateGroup command) {
-    Group group = living(command.group());
+    Group group = findUnlessDeleting(command.group());
     if (group == null) {
       return noGroup("name", command.group());
     }
     Outcome.Rejected spec = InputValidation.spec(command.spec(), state.cluster());
     if (spec != null) {
-      return new Decision.Refuse(spec);
+      return new Decision.Reject(spec);
     }
     Decision conflict = conflict(group, command.ifRevision());
     if (conflict != null) {
       return conflict;
     }
-    Outcome.Rejected fixed = SpecValidation.change(group.info().spec(), command.spec());
+    Outcome.Rejected fixed = SpecValidation.validateUpdate(group.info().spec(), command.spec());
     if (fixed != null) {
-      return new Decision.Refuse(fixed);
+      return new Decision.Reject(fixed);
     }
     if (group.info().spec().equals(command.spec())) {
       return Decision.accept(new Outcome.GroupStored(group.info().specRevision()), List.of());
@@ -83,7 +83,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
    */
   @Override
   public Decision deleteGroup(GroupCommand.DeleteGroup command) {
-    Group group = living(command.group());
+    Group group = findUnlessDeleting(command.group());
     if (group == null) {
       return noGroup("name", command.group());
     }
@@ -95,7 +95,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     events.add(new GroupEvent.GroupDeleted(command.group()));
     for (Slot slot : group.slots().values()) {
       Lease lease = slot.lease();
-      if (lease != null && !lease.revoked()) {
+      if (lease != null && !lease.isRevoked()) {
         events.add(LeaseTerminations.revoke(lease, Cause.GROUP_DELETED, "", ""));
       }
     }
@@ -105,21 +105,21 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     return Decision.accept(Outcome.Done.DONE, events);
   }
 
-  private @Nullable Group living(String name) {
+  private @Nullable Group findUnlessDeleting(String name) {
     Group group = state.group(name);
     return group == null || group.info().deleting() ? null : group;
   }
 
   /** Rejects a command for an unknown group. The CLI matches the wording of this message. */
   static Decision noGroup(String field, String name) {
-    return Decision.refuse(Code.NOT_FOUND, field, "there is no group " + name);
+    return Decision.reject(Code.NOT_FOUND, field, "there is no group " + name);
   }
 
   private static @Nullable Decision conflict(Group group, long ifRevision) {
     long specRevision = group.info().specRevision();
     return ifRevision == 0 || ifRevision == specRevision
         ? null
-        : Decision.refuse(
+        : Decision.reject(
             Code.CONFLICT,
             "if_revision",
             "the current spec revision is " + specRevision + ", not " + ifRevision);

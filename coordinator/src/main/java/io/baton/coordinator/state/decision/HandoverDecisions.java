@@ -35,9 +35,9 @@ final class HandoverDecisions {
   }
 
   Decision force(HandoverSelector selector) {
-    Decision unknown = unknown(selector);
-    if (unknown != null) {
-      return unknown;
+    Decision selectorRejection = selectorRejection(selector);
+    if (selectorRejection != null) {
+      return selectorRejection;
     }
     List<Event> events = new ArrayList<>();
     for (Lease lease : leases(selector)) {
@@ -54,14 +54,14 @@ final class HandoverDecisions {
    * reached yet. Otherwise the drain would request those in the same round.
    */
   Decision abort(HandoverSelector selector) {
-    Decision unknown = unknown(selector);
-    if (unknown != null) {
-      return unknown;
+    Decision selectorRejection = selectorRejection(selector);
+    if (selectorRejection != null) {
+      return selectorRejection;
     }
     List<Event> events = new ArrayList<>();
     List<Event> queued = new ArrayList<>();
     for (Lease lease : leases(selector)) {
-      Group group = state.groupThatExists(lease.group());
+      Group group = state.requireGroup(lease.group());
       GracefulRelease release = lease.pendingRelease();
       Slot.Planned planned = Objects.requireNonNull(group.slots().get(lease.slot())).planned();
       if (release != null && release.isRequest()) {
@@ -84,18 +84,18 @@ final class HandoverDecisions {
   private boolean isQueuedByDrain(Group group, Lease lease) {
     Member holder = group.holder(lease);
     return holder != null
-        && !lease.leaving()
-        && !lease.pinned()
-        && MemberRules.drained(state, group, holder);
+        && !lease.isLeaving()
+        && !lease.isPinned()
+        && MemberRules.isDrained(state, group, holder);
   }
 
   private List<Lease> leases(HandoverSelector selector) {
     if (selector instanceof HandoverSelector.OfSlot slot) {
-      return Stream.ofNullable(state.groupThatExists(slot.group()).lease(slot.slot())).toList();
+      return Stream.ofNullable(state.requireGroup(slot.group()).lease(slot.slot())).toList();
     }
     if (selector instanceof HandoverSelector.OfMember member) {
       return leasesOf(
-              state.groupThatExists(member.group()), holder -> holder.id().equals(member.member()))
+              state.requireGroup(member.group()), holder -> holder.id().equals(member.member()))
           .toList();
     }
     String host = ((HandoverSelector.OfHost) selector).host();
@@ -116,16 +116,16 @@ final class HandoverDecisions {
   /**
    * Returns a rejection if the selector is invalid or names something that does not exist, and null otherwise.
    */
-  private @Nullable Decision unknown(HandoverSelector selector) {
+  private @Nullable Decision selectorRejection(HandoverSelector selector) {
     if (selector instanceof HandoverSelector.OfSlot slot) {
       Group group = state.group(slot.group());
       if (group == null) {
         return GroupDecisions.noGroup("selector.slot.group", slot.group());
       }
       // The slots of an all-active group disappear with their leases.
-      return group.slots().containsKey(slot.slot()) || group.info().spec().mode().growsWithMembers()
+      return group.slots().containsKey(slot.slot()) || group.info().spec().mode().hasSlotPerMember()
           ? null
-          : Decision.refuse(
+          : Decision.reject(
               Code.NOT_FOUND,
               "selector.slot.slot",
               "group " + slot.group() + " has no slot " + slot.slot());
@@ -135,15 +135,15 @@ final class HandoverDecisions {
       if (group == null) {
         return GroupDecisions.noGroup("selector.member.group", member.group());
       }
-      return group.member(member.member()) != null || group.goneMember(member.member()) != null
+      return group.member(member.member()) != null || group.formerMember(member.member()) != null
           ? null
-          : Decision.refuse(
+          : Decision.reject(
               Code.NOT_FOUND,
               "selector.member.member",
               "group " + member.group() + " has no member " + member.member());
     }
     Outcome.Rejected invalid =
         InputValidation.host("selector.host", ((HandoverSelector.OfHost) selector).host());
-    return invalid == null ? null : new Decision.Refuse(invalid);
+    return invalid == null ? null : new Decision.Reject(invalid);
   }
 }

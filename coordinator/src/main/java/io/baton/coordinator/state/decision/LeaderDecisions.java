@@ -31,7 +31,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   @Override
   public Decision suspectSelf(LeaderCommand.SuspectSelf command) {
     return command.term() <= state.cluster().suspectedTerm()
-        ? Decision.overtaken("the leader of term " + command.term() + " has already reported a mass session loss")
+        ? Decision.obsolete("the leader of term " + command.term() + " has already reported a mass session loss")
         : Decision.accept(
             new ClusterEvent.LeaderSuspectedItself(
                 command.coordinator(), command.term(), command.lost(), command.renewed()));
@@ -40,8 +40,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   @Override
   public Decision settle(LeaderCommand.Settle command) {
     Group group = state.group(command.group());
-    return group == null || !group.info().isHeldBy(command.specRevision())
-        ? Decision.overtaken("no TTL reduction is pending for this spec revision")
+    return group == null || !group.info().hasHold(command.specRevision())
+        ? Decision.obsolete("no TTL reduction is pending for this spec revision")
         : Decision.accept(new GroupEvent.TtlSettled(command.group(), command.specRevision()));
   }
 
@@ -50,7 +50,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    */
   @Override
   public Decision expire(LeaderCommand.Expire command) {
-    return lose(
+    return expireInGroup(
         command.session(),
         command.group(),
         command.renewalNumber(),
@@ -66,9 +66,9 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   public Decision disconnected(LeaderCommand.Disconnected command) {
     Group group = state.group(command.group());
     if (group != null && group.info().spec().failover().disconnectGraceMillis() == 0) {
-      return Decision.overtaken("the group does not set disconnect-grace");
+      return Decision.obsolete("the group does not set disconnect-grace");
     }
-    return lose(
+    return expireInGroup(
         command.session(),
         command.group(),
         command.renewalNumber(),
@@ -77,7 +77,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         command.silentMillis());
   }
 
-  private Decision lose(
+  private Decision expireInGroup(
       long sessionId,
       String groupName,
       long renewalNumber,
@@ -87,10 +87,10 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
     if (session == null || group == null) {
-      return Decision.overtaken("the session or the group no longer exists");
+      return Decision.obsolete("the session or the group no longer exists");
     }
     if (session.renewalNumber() != renewalNumber || group.info().specRevision() != specRevision) {
-      return Decision.overtaken("the session was renewed or the spec has changed");
+      return Decision.obsolete("the session was renewed or the spec has changed");
     }
     List<Event> events = LeaseTerminations.endLeases(state, session, group, cause, silentMillis);
     String member = session.memberships().get(groupName);
@@ -105,10 +105,10 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   public Decision expireSession(LeaderCommand.ExpireSession command) {
     Session session = state.session(command.session());
     if (session == null || session.renewalNumber() != command.renewalNumber()) {
-      return Decision.overtaken("the session was renewed or has ended");
+      return Decision.obsolete("the session was renewed or has ended");
     }
     if (!session.memberships().isEmpty() || !session.holdsNothing()) {
-      return Decision.overtaken("the session still has a membership, a lease or a lock");
+      return Decision.obsolete("the session still has a membership, a lease or a lock");
     }
     return Decision.accept(new MemberEvent.SessionEnded(session.id(), Cause.SESSION_EXPIRED));
   }
@@ -122,12 +122,12 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     if (session == null
         || session.superseded()
         || session.renewalNumber() != command.renewalNumber()) {
-      return Decision.overtaken("the session was renewed or has ended");
+      return Decision.obsolete("the session was renewed or has ended");
     }
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {
-      for (Lease lease : LeaseTerminations.leasesOf(session, state.groupThatExists(name))) {
-        if (!lease.revoked()) {
+      for (Lease lease : LeaseTerminations.leasesOf(session, state.requireGroup(name))) {
+        if (!lease.isRevoked()) {
           events.add(LeaseTerminations.revokeLost(lease, Cause.SUPERSEDED, ""));
         }
       }
@@ -153,10 +153,10 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         || lease.revocation() == null
         || lease.revocation().revision() != command.revokedRevision()
         || group.info().specRevision() != command.specRevision()) {
-      return Decision.overtaken("the lease has moved or the spec has changed");
+      return Decision.obsolete("the lease has moved or the spec has changed");
     }
     return Decision.accept(
-        Outcome.Done.DONE, LeaseTerminations.take(state, lease, Cause.FORCED, 0));
+        Outcome.Done.DONE, LeaseTerminations.endWithoutReport(state, lease, Cause.FORCED, 0));
   }
 
   /**
@@ -164,21 +164,21 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
    */
   @Override
   public Decision waitOver(LeaderCommand.WaitOver command) {
-    PendingDelay wait =
-        state.waitOf(PendingDelay.keyOf(command.group(), command.kind(), command.number()));
-    if (wait == null
-        || wait.revision() != command.revision()
-        || wait.kind() == PendingDelay.Kind.RELEASE) {
-      return Decision.overtaken("the delay is no longer pending");
+    PendingDelay delay =
+        state.pendingDelay(PendingDelay.keyOf(command.group(), command.kind(), command.number()));
+    if (delay == null
+        || delay.revision() != command.revision()
+        || delay.kind() == PendingDelay.Kind.RELEASE) {
+      return Decision.obsolete("the delay is no longer pending");
     }
-    return Decision.accept(Outcome.Done.DONE, events(wait));
+    return Decision.accept(Outcome.Done.DONE, events(delay));
   }
 
   @Override
   public Decision forget(LeaderCommand.Forget command) {
-    HistoryRetention chronicle = state.chronicles().get(command.group());
-    return chronicle == null || chronicle.oldest().revision() != command.pageRevision()
-        ? Decision.overtaken("the page is not the oldest page of the retained history")
+    HistoryRetention retention = state.historyRetentions().get(command.group());
+    return retention == null || retention.oldest().revision() != command.pageRevision()
+        ? Decision.obsolete("the page is not the oldest page of the retained history")
         : Decision.accept(new ClusterEvent.HistoryForgotten(command.group()));
   }
 
@@ -187,26 +187,26 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return new ReleaseDecisions(state).overdue(command);
   }
 
-  private List<Event> events(PendingDelay wait) {
-    Event passed = new GroupEvent.WaitPassed(wait);
-    return switch (wait.kind()) {
+  private List<Event> events(PendingDelay delay) {
+    Event passed = new GroupEvent.WaitPassed(delay);
+    return switch (delay.kind()) {
       case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY, RECOVERY ->
           List.of(passed);
-      case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + wait);
+      case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + delay);
       case PAUSE ->
           List.of(
-              wait.group().isEmpty()
+              delay.group().isEmpty()
                   ? new ClusterEvent.ClusterResumed(Cause.DEADLINE_PASSED)
-                  : new GroupEvent.GroupResumed(wait.group(), Cause.DEADLINE_PASSED));
+                  : new GroupEvent.GroupResumed(delay.group(), Cause.DEADLINE_PASSED));
       case SWITCHOVER ->
           List.of(
               new LeaseEvent.SwitchoverDropped(
-                  wait.group(), (int) wait.number(), target(wait), Cause.DEADLINE_PASSED));
+                  delay.group(), (int) delay.number(), target(delay), Cause.DEADLINE_PASSED));
     };
   }
 
   private String target(PendingDelay switchover) {
-    Slot slot = state.groupThatExists(switchover.group()).slots().get((int) switchover.number());
+    Slot slot = state.requireGroup(switchover.group()).slots().get((int) switchover.number());
     Slot.Planned planned = slot == null ? null : slot.planned();
     return planned == null ? "" : planned.to();
   }

@@ -59,10 +59,10 @@ public final class LeaseTerminations {
   /** Stops waiting for a graceful release. The move keeps its cause and its target. */
   static LeaseEvent.LeaseRevoked revokeReleasing(
       Lease lease, GracefulRelease release, Cause trigger) {
-    return continuing(lease, release, trigger, release.detail());
+    return revokeContinuingRelease(lease, release, trigger, release.detail());
   }
 
-  private static LeaseEvent.LeaseRevoked continuing(
+  private static LeaseEvent.LeaseRevoked revokeContinuingRelease(
       Lease lease, GracefulRelease release, Cause trigger, String detail) {
     return revoke(lease, release.cause(), release.target(), detail, trigger);
   }
@@ -70,13 +70,13 @@ public final class LeaseTerminations {
   /** Revokes a lease that its holder has lost. A planned move that was under way continues. */
   static LeaseEvent.LeaseRevoked revokeLost(Lease lease, Cause cause, String detail) {
     GracefulRelease move = pendingMove(lease);
-    return move == null ? revoke(lease, cause, "", detail) : continuing(lease, move, cause, detail);
+    return move == null ? revoke(lease, cause, "", detail) : revokeContinuingRelease(lease, move, cause, detail);
   }
 
   /**
    * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked first, because clients of earlier versions follow a planned move by its revocation event.
    */
-  static List<Event> take(ClusterState state, Lease lease, Cause cause, long silentMillis) {
+  static List<Event> endWithoutReport(ClusterState state, Lease lease, Cause cause, long silentMillis) {
     GracefulRelease move = pendingMove(lease);
     Event ended =
         ended(lease, cause, silentMillis, StopClassifier.unreported(state.cluster(), lease, cause));
@@ -98,10 +98,10 @@ public final class LeaseTerminations {
   /**
    * Returns the events that immediately end a session and all of its leases and memberships.
    */
-  static List<Event> end(ClusterState state, Session session, Cause cause) {
+  static List<Event> endSession(ClusterState state, Session session, Cause cause) {
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {
-      events.addAll(endLeases(state, session, state.groupThatExists(name), cause, 0));
+      events.addAll(endLeases(state, session, state.requireGroup(name), cause, 0));
     }
     for (Map.Entry<String, String> membership : session.memberships().entrySet()) {
       events.add(new MemberEvent.MemberGone(membership.getKey(), membership.getValue(), cause));
@@ -114,7 +114,7 @@ public final class LeaseTerminations {
       ClusterState state, Session session, Group group, Cause cause, long silentMillis) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : leasesOf(session, group)) {
-      events.addAll(take(state, lease, cause, silentMillis));
+      events.addAll(endWithoutReport(state, lease, cause, silentMillis));
     }
     return events;
   }

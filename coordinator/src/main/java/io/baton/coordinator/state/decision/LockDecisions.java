@@ -31,55 +31,55 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
 
   @Override
   public Decision acquire(LockCommand.Acquire command) {
-    Outcome.Rejected invalid = LockValidation.of(command);
+    Outcome.Rejected invalid = LockValidation.validateAcquire(command);
     if (invalid != null) {
-      return new Decision.Refuse(invalid);
+      return new Decision.Reject(invalid);
     }
     Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return AgentDecisions.noMembership(command.group());
     }
     if (state.claim(new ClaimRef(command.session(), command.group(), command.number())) != null) {
-      return Decision.nothing();
+      return Decision.noChange();
     }
     Collection<LockClaimState> queue = state.locks().queue(command.group(), command.name());
-    Decision refusal = obstacle(member, queue);
-    if (refusal != null) {
-      return refusal;
+    Decision rejection = checkCanClaim(member, queue);
+    if (rejection != null) {
+      return rejection;
     }
     if (hasRoom(queue, command.permits())) {
       return Decision.ofLocks(new LockEvent.Claimed(command, Phase.HELD));
     }
     return command.waits()
         ? Decision.ofLocks(new LockEvent.Claimed(command, Phase.WAITING))
-        : Decision.refuse(Code.CONFLICT, "name", "the lock is taken");
+        : Decision.reject(Code.CONFLICT, "name", "the lock is taken");
   }
 
-  private @Nullable Decision obstacle(Member member, Collection<LockClaimState> queue) {
-    FailoverRule rule = StateRestorer.holdingBack(state, member.group());
+  private @Nullable Decision checkCanClaim(Member member, Collection<LockClaimState> queue) {
+    FailoverRule rule = StateRestorer.blockingRule(state, member.group());
     if (rule != null) {
-      return Decision.refuse(Code.PRECONDITION, "", "locks are blocked by rule " + rule);
+      return Decision.reject(Code.PRECONDITION, "", "locks are blocked by rule " + rule);
     }
-    if (MemberRules.drained(state, state.groupThatExists(member.group()), member)) {
-      return Decision.refuse(Code.CONFLICT, "", "member " + member.id() + " is drained");
+    if (MemberRules.isDrained(state, state.requireGroup(member.group()), member)) {
+      return Decision.reject(Code.CONFLICT, "", "member " + member.id() + " is drained");
     }
-    if (queue.size() >= StateLimits.MAX_CLAIMS_OF_A_LOCK) {
-      return full("a lock", StateLimits.MAX_CLAIMS_OF_A_LOCK);
+    if (queue.size() >= StateLimits.MAX_CLAIMS_PER_LOCK) {
+      return limitExceeded("a lock", StateLimits.MAX_CLAIMS_PER_LOCK);
     }
-    if (state.sessionThatExists(member.session()).claimsIn(member.group()).size()
-        >= StateLimits.MAX_CLAIMS_OF_A_MEMBER) {
-      return full("a member", StateLimits.MAX_CLAIMS_OF_A_MEMBER);
+    if (state.requireSession(member.session()).claimsIn(member.group()).size()
+        >= StateLimits.MAX_CLAIMS_PER_MEMBER) {
+      return limitExceeded("a member", StateLimits.MAX_CLAIMS_PER_MEMBER);
     }
-    if (state.locks().count(member.group()).all() >= StateLimits.MAX_CLAIMS_OF_A_GROUP) {
-      return full("a group", StateLimits.MAX_CLAIMS_OF_A_GROUP);
+    if (state.locks().count(member.group()).all() >= StateLimits.MAX_CLAIMS_PER_GROUP) {
+      return limitExceeded("a group", StateLimits.MAX_CLAIMS_PER_GROUP);
     }
     return state.locks().claims().size() >= StateLimits.MAX_CLAIMS
-        ? full("a cluster", StateLimits.MAX_CLAIMS)
+        ? limitExceeded("a cluster", StateLimits.MAX_CLAIMS)
         : null;
   }
 
-  private static Decision full(String what, int most) {
-    return Decision.refuse(Code.LIMIT, "", what + " can have at most " + most + " lock claims at a time");
+  private static Decision limitExceeded(String scope, int limit) {
+    return Decision.reject(Code.LIMIT, "", scope + " can have at most " + limit + " lock claims at a time");
   }
 
   /**
@@ -93,24 +93,24 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
 
   @Override
   public Decision release(LockCommand.Release command) {
-    Outcome.Rejected invalid = LockValidation.rest(command.restMillis());
+    Outcome.Rejected invalid = LockValidation.validateMinHold(command.restMillis());
     if (invalid != null) {
-      return new Decision.Refuse(invalid);
+      return new Decision.Reject(invalid);
     }
     LockClaimState claim =
         state.claim(new ClaimRef(command.session(), command.group(), command.number()));
     if (claim == null) {
-      return Decision.nothing();
+      return Decision.noChange();
     }
-    long rest = claim.phase() == Phase.HELD ? command.restMillis() : 0;
-    return Decision.ofLocks(new LockEvent.Ended(claim, rest, true));
+    long minHoldMillis = claim.phase() == Phase.HELD ? command.restMillis() : 0;
+    return Decision.ofLocks(new LockEvent.Ended(claim, minHoldMillis, true));
   }
 
   @Override
   public Decision rested(LockCommand.Rested command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     return claim == null || claim.phase() != Phase.RESTING
-        ? Decision.overtaken("the claim is not waiting for its minimum hold time to end")
+        ? Decision.obsolete("the claim is not waiting for its minimum hold time to end")
         : Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
   }
 

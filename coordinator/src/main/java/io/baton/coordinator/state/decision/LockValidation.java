@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class LockValidation {
   private LockValidation() {}
 
-  static Outcome.@Nullable Rejected of(LockCommand.Acquire command) {
+  static Outcome.@Nullable Rejected validateAcquire(LockCommand.Acquire command) {
     String name = command.name();
     if (name.isEmpty()
         || name.length() > StateLimits.MAX_LOCK_NAME_CHARS
@@ -20,16 +20,16 @@ final class LockValidation {
           "name",
           "must have 1 to " + StateLimits.MAX_LOCK_NAME_CHARS + " characters and no control characters");
     }
-    return command.permits() < 1 ? invalid("permits", "must be at least 1") : rest(command.restMillis());
+    return command.permits() < 1 ? invalid("permits", "must be at least 1") : validateMinHold(command.restMillis());
   }
 
-  static Outcome.@Nullable Rejected rest(long millis) {
-    return millis < 0 || millis > StateLimits.MAX_REST_MILLIS
-        ? invalid("rest_millis", millis + " is not between 0 and " + StateLimits.MAX_REST_MILLIS)
+  static Outcome.@Nullable Rejected validateMinHold(long millis) {
+    return millis < 0 || millis > StateLimits.MAX_MIN_HOLD_MILLIS
+        ? invalid("rest_millis", millis + " is not between 0 and " + StateLimits.MAX_MIN_HOLD_MILLIS)
         : null;
   }
 
-  private static Outcome.Rejected invalid(String field, String why) {
-    return new Outcome.Rejected(Outcome.Code.INVALID, field, why);
+  private static Outcome.Rejected invalid(String field, String message) {
+    return new Outcome.Rejected(Outcome.Code.INVALID, field, message);
   }
 }

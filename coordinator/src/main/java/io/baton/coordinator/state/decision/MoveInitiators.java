@@ -21,14 +21,14 @@ public final class MoveInitiators {
    */
   public static @Nullable Actor of(
       ClusterState state, Lease lease, Cause cause, String target, Actor current) {
-    Actor earlier = standing(state, state.groupThatExists(lease.group()), lease, cause, target);
-    return earlier == null && (cause.isOrder() || cause == Cause.GROUP_DELETED) ? current : earlier;
+    Actor earlier = earlierInitiator(state, state.requireGroup(lease.group()), lease, cause, target);
+    return earlier == null && (cause.isOperatorCommand() || cause == Cause.GROUP_DELETED) ? current : earlier;
   }
 
   /**
    * Returns the operator whose earlier command (a planned switchover or a drain) this move carries out, or null if there is none.
    */
-  public static @Nullable Actor standing(
+  public static @Nullable Actor earlierInitiator(
       ClusterState state, Group group, Lease lease, Cause cause, String target) {
     if (cause == Cause.DRAINED) {
       return drainedBy(state, group, lease.member());
@@ -41,9 +41,9 @@ public final class MoveInitiators {
   }
 
   private static @Nullable Actor drainedBy(ClusterState state, Group group, String id) {
-    DrainRecord own = group.info().operating().drained().get(id);
+    DrainRecord memberDrain = group.info().operating().drained().get(id);
     Member member = group.member(id);
     HostDrain host = member == null ? null : state.hostDrains().get(member.site().host());
-    return own != null ? own.actor() : host == null ? null : host.drain().actor();
+    return memberDrain != null ? memberDrain.actor() : host == null ? null : host.drain().actor();
   }
 }

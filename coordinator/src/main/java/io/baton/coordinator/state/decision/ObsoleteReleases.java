@@ -24,10 +24,10 @@ public final class ObsoleteReleases {
    */
   static List<Event> withoutReason(GroupRules rules) {
     List<Event> events = new ArrayList<>();
-    for (Lease lease : rules.releasing()) {
+    for (Lease lease : rules.releasingLeases()) {
       Member holder = rules.group().holder(lease);
       Cause cause = lease.leavingCause();
-      if (holder != null && cause == Cause.DRAINED && !rules.members().drained(holder)) {
+      if (holder != null && cause == Cause.DRAINED && !rules.members().isDrained(holder)) {
         events.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.UNDRAINED));
       } else if (holder != null
           && cause == Cause.SPEC_CHANGED
@@ -43,7 +43,7 @@ public final class ObsoleteReleases {
    * Returns the withdrawals that keep a group active after its last candidate has gone. After these moves the holder could not get its slot back, as it can after a switchover or a failback.
    */
   public static Stream<Event> withoutSuccessor(GroupRules rules) {
-    return rules.releasing().stream()
+    return rules.releasingLeases().stream()
         .filter(ObsoleteReleases::needsSuccessor)
         .map(lease -> new ReleaseEvent.ReleaseAborted(lease, AbortReason.NO_SUCCESSOR));
   }

@@ -44,23 +44,23 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
 
   @Override
   public Decision switchover(OperatorCommand.Switchover command) {
-    if (state.group(command.group()) != null && StateRestorer.isOldCopy(state, command.group())) {
-      return Decision.refuse(Code.PRECONDITION, "group", FailoverRule.OLD_COPY.text());
+    if (state.group(command.group()) != null && StateRestorer.isRolledBack(state, command.group())) {
+      return Decision.reject(Code.PRECONDITION, "group", FailoverRule.OLD_COPY.text());
     }
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
       return noSlot;
     }
     if (command.waitMillis() > StateLimits.MAX_POLICY_MILLIS) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.INVALID,
           "wait_millis",
           command.waitMillis() + " exceeds the maximum of " + StateLimits.MAX_POLICY_MILLIS);
     }
-    Group group = state.groupThatExists(command.group());
-    Decision notByHand = notByHand(group, "group");
-    if (notByHand != null) {
-      return notByHand;
+    Group group = state.requireGroup(command.group());
+    Decision manualMoveRejection = manualMoveRejection(group, "group");
+    if (manualMoveRejection != null) {
+      return manualMoveRejection;
     }
     Lease lease = group.lease(command.slot());
     if (lease == null) {
@@ -96,9 +96,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (wrongTarget != null) {
       return wrongTarget;
     }
-    Member best = new Placement(rules).bestToSpare(command.slot());
+    Member best = new Placement(rules).bestSpareCandidate(command.slot());
     Member target = command.to().isEmpty() ? best : group.member(command.to());
-    if (best == null || target == null || !rules.members().fit(target)) {
+    if (best == null || target == null || !rules.members().isCandidate(target)) {
       if (release != null) {
         return precondition(
             "to",
@@ -117,7 +117,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
               command.force()));
     }
     List<Event> events = new ArrayList<>();
-    Slot.Planned planned = slotThatExists(group, command.slot()).planned();
+    Slot.Planned planned = requireSlot(group, command.slot()).planned();
     if (planned != null) {
       events.add(
           new LeaseEvent.SwitchoverDropped(
@@ -127,9 +127,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return handover(lease, target.id(), events);
   }
 
-  private static @Nullable Decision notByHand(Group group, String field) {
+  private static @Nullable Decision manualMoveRejection(Group group, String field) {
     GroupMode mode = group.info().spec().mode();
-    return mode.sharesOut() || mode.growsWithMembers()
+    return mode.isSharded() || mode.hasSlotPerMember()
         ? precondition(
             field,
             "slots of a group in mode " + mode + " are assigned by member weight and health and cannot be moved manually; drain a member or change its weight")
@@ -137,7 +137,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   private static @Nullable Decision wrongHolder(Lease lease, String from) {
-    if (lease.revoked()) {
+    if (lease.isRevoked()) {
       return precondition(
           "group", "a handover from " + lease.member() + " is in progress; wait for it to finish");
     }
@@ -154,9 +154,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       if (waits) {
         return null;
       }
-      return rules.members().candidates() == 0
+      return rules.members().countCandidates() == 0
           ? precondition("to", "no other member of " + command.group() + " is ready to take over")
-          : nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
+          : hasNoSpareCandidate(rules, command) ? noSpareCandidate(command) : null;
     }
     if (command.to().equals(lease.member())) {
       return precondition("to", command.to() + " is already the active member");
@@ -165,26 +165,26 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (target == null) {
       return noMember("to", command.group(), command.to());
     }
-    if (rules.targetsBut(command.slot()).contains(command.to())) {
+    if (rules.targetsOfOtherSlots(command.slot()).contains(command.to())) {
       return precondition("to", command.to() + " is about to take over another slot");
     }
-    FailoverRule never = rules.members().excludedWhateverHappens(target);
-    FailoverRule why = rules.members().excluded(target);
-    boolean mayBecomeFit = never == null || never == FailoverRule.SYNCING;
-    if (why != null && !(waits && mayBecomeFit)) {
-      return precondition("to", command.to() + " is not a candidate: " + why.text());
+    FailoverRule hardExclusion = rules.members().hardExclusionRule(target);
+    FailoverRule exclusion = rules.members().exclusionRule(target);
+    boolean mayBecomeCandidate = hardExclusion == null || hardExclusion == FailoverRule.SYNCING;
+    if (exclusion != null && !(waits && mayBecomeCandidate)) {
+      return precondition("to", command.to() + " is not a candidate: " + exclusion.text());
     }
-    return !waits && nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
+    return !waits && hasNoSpareCandidate(rules, command) ? noSpareCandidate(command) : null;
   }
 
   /**
    * Returns whether every candidate for the slot is needed for another slot that is being handed over.
    */
-  private static boolean nobodyToSpare(GroupRules rules, OperatorCommand.Switchover command) {
-    return new Placement(rules).bestToSpare(command.slot()) == null;
+  private static boolean hasNoSpareCandidate(GroupRules rules, OperatorCommand.Switchover command) {
+    return new Placement(rules).bestSpareCandidate(command.slot()) == null;
   }
 
-  private static Decision allAreNeeded(OperatorCommand.Switchover command) {
+  private static Decision noSpareCandidate(OperatorCommand.Switchover command) {
     return precondition(
         "to",
         "every candidate in group " + command.group() + " is about to take over another slot");
@@ -195,25 +195,25 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
    */
   @Override
   public Decision failover(OperatorCommand.Failover command) {
-    List<Event> vouched = vouched(command);
+    List<Event> holderDeadEvents = holderDeadEvents(command);
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
-      return vouched.isEmpty() ? noSlot : Decision.accept(Outcome.Done.DONE, vouched);
+      return holderDeadEvents.isEmpty() ? noSlot : Decision.accept(Outcome.Done.DONE, holderDeadEvents);
     }
-    Group group = state.groupThatExists(command.group());
+    Group group = state.requireGroup(command.group());
     GroupRules rules =
-        vouched.isEmpty() ? new GroupRules(state, group) : GroupRules.ofNoAgreement(state, group);
+        holderDeadEvents.isEmpty() ? new GroupRules(state, group) : GroupRules.withoutAgreement(state, group);
     Decision wrongTarget = command.to().isEmpty() ? null : wrongTarget(rules, command.to());
     if (wrongTarget != null) {
       return wrongTarget;
     }
-    Slot slot = slotThatExists(group, command.slot());
+    Slot slot = requireSlot(group, command.slot());
     Lease lease = slot.lease();
     if (lease == null) {
-      if (command.to().isEmpty() && new Placement(rules).chooseFreely(slot).chosen() == null) {
-        return nobody(group);
+      if (command.to().isEmpty() && new Placement(rules).chooseIgnoringBlocks(slot).chosen() == null) {
+        return noCandidate(group);
       }
-      List<Event> events = new ArrayList<>(vouched);
+      List<Event> events = new ArrayList<>(holderDeadEvents);
       events.add(new LeaseEvent.FailoverApproved(command.group(), command.slot(), command.to()));
       return Decision.accept(Outcome.Done.DONE, events);
     }
@@ -223,8 +223,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
           "group",
           lease.member() + " is active and does not report itself as unhealthy; use switchover or revoke instead");
     }
-    if (command.to().isEmpty() && rules.members().candidates() == 0) {
-      return nobody(group);
+    if (command.to().isEmpty() && rules.members().countCandidates() == 0) {
+      return noCandidate(group);
     }
     Decision wrongHolder = wrongHolder(lease, "");
     return wrongHolder != null
@@ -242,11 +242,11 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   /**
    * Returns the event that ends the peer agreement if the operator asserts that its holder is dead, which the cluster cannot verify. This also works if the group or the slot no longer exists.
    */
-  private List<Event> vouched(OperatorCommand.Failover command) {
+  private List<Event> holderDeadEvents(OperatorCommand.Failover command) {
     PeerAgreement agreement = state.agreement(command.group());
     Group group = state.group(command.group());
     boolean open =
-        agreement != null && (group == null ? agreement.binds() : agreement.isOpen(group));
+        agreement != null && (group == null ? agreement.hasAcknowledgedPeers() : agreement.mayBeRunningWithoutLease(group));
     return command.holderIsDead() && agreement != null && open
         ? List.of(
             new AgreementEvent.AgreementEnded(
@@ -254,24 +254,24 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : List.of();
   }
 
-  private static Decision nobody(Group group) {
-    Decision notByHand = notByHand(group, "group");
-    return notByHand != null
-        ? notByHand
+  private static Decision noCandidate(Group group) {
+    Decision manualMoveRejection = manualMoveRejection(group, "group");
+    return manualMoveRejection != null
+        ? manualMoveRejection
         : precondition("to", "no member is a candidate; name a target member to fail over anyway");
   }
 
   private static @Nullable Decision wrongTarget(GroupRules rules, String to) {
-    Decision notByHand = notByHand(rules.group(), "to");
-    if (notByHand != null) {
-      return notByHand;
+    Decision manualMoveRejection = manualMoveRejection(rules.group(), "to");
+    if (manualMoveRejection != null) {
+      return manualMoveRejection;
     }
     Member target = rules.group().member(to);
     if (target == null) {
       return noMember("to", rules.group().info().name(), to);
     }
-    FailoverRule never = rules.members().excludedWhateverHappens(target);
-    return never == null ? null : precondition("to", to + " is not a candidate: " + never.text());
+    FailoverRule hardExclusion = rules.members().hardExclusionRule(target);
+    return hardExclusion == null ? null : precondition("to", to + " is not a candidate: " + hardExclusion.text());
   }
 
   @Override
@@ -280,10 +280,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (noSlot != null) {
       return noSlot;
     }
-    Group group = state.groupThatExists(command.group());
-    Decision notByHand = notByHand(group, "group");
-    if (notByHand != null) {
-      return notByHand;
+    Group group = state.requireGroup(command.group());
+    Decision manualMoveRejection = manualMoveRejection(group, "group");
+    if (manualMoveRejection != null) {
+      return manualMoveRejection;
     }
     Lease lease = group.lease(command.slot());
     if (lease == null) {
@@ -314,13 +314,13 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   public Decision drainMember(OperatorCommand.DrainMember command) {
     Outcome.Rejected name = InputValidation.name("member", command.member());
     if (name != null) {
-      return new Decision.Refuse(name);
+      return new Decision.Reject(name);
     }
     Decision noGroup = noGroup(command.group());
     if (noGroup != null) {
       return noGroup;
     }
-    Group group = state.groupThatExists(command.group());
+    Group group = state.requireGroup(command.group());
     boolean drained = group.info().operating().drained().containsKey(command.member());
     if (drained
         && command.drained()
@@ -328,12 +328,12 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
     }
     if (drained == command.drained()) {
-      return Decision.nothing();
+      return Decision.noChange();
     }
     if (!command.drained()) {
       return Decision.accept(new MemberEvent.MemberUndrained(command.group(), command.member()));
     }
-    if (group.member(command.member()) == null && group.goneMember(command.member()) == null) {
+    if (group.member(command.member()) == null && group.formerMember(command.member()) == null) {
       return noMember("member", command.group(), command.member());
     }
     return group.info().operating().drained().size() >= StateLimits.MAX_DRAINED
@@ -345,7 +345,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   public Decision drainHost(OperatorCommand.DrainHost command) {
     Outcome.Rejected wrong = InputValidation.host("host", command.host());
     if (wrong != null) {
-      return new Decision.Refuse(wrong);
+      return new Decision.Reject(wrong);
     }
     boolean drained = state.hostDrains().containsKey(command.host());
     if (drained
@@ -357,7 +357,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.accept(new ClusterEvent.HostDrained(command.host()));
     }
     if (drained == command.drained()) {
-      return Decision.nothing();
+      return Decision.noChange();
     }
     if (!command.drained()) {
       return Decision.accept(new ClusterEvent.HostUndrained(command.host()));
@@ -371,7 +371,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
    * Returns whether a selected member holds a lease that an aborted handover has pinned. If so, repeating the drain retries the handover.
    */
   private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
-    return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::pinned);
+    return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::isPinned);
   }
 
   @Override
@@ -389,7 +389,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   @Override
   public Decision pause(OperatorCommand.Pause command) {
     if (command.millis() > StateLimits.MAX_PAUSE_MILLIS) {
-      return Decision.refuse(
+      return Decision.reject(
           Code.INVALID,
           "millis",
           command.millis() + " exceeds the maximum of " + StateLimits.MAX_PAUSE_MILLIS);
@@ -407,15 +407,15 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   public Decision resume(OperatorCommand.Resume command) {
     if (command.group().isEmpty()) {
       return state.cluster().pause() == null
-          ? Decision.nothing()
+          ? Decision.noChange()
           : Decision.accept(new ClusterEvent.ClusterResumed(Cause.REQUESTED));
     }
     Decision noGroup = noGroup(command.group());
     if (noGroup != null) {
       return noGroup;
     }
-    return state.groupThatExists(command.group()).info().operating().pause() == null
-        ? Decision.nothing()
+    return state.requireGroup(command.group()).info().operating().pause() == null
+        ? Decision.noChange()
         : Decision.accept(new GroupEvent.GroupResumed(command.group(), Cause.REQUESTED));
   }
 
@@ -425,10 +425,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (noGroup != null) {
       return noGroup;
     }
-    return state.groupThatExists(command.group()).info().operating().flapping()
-            || StateRestorer.isOldCopy(state, command.group())
+    return state.requireGroup(command.group()).info().operating().isFlapping()
+            || StateRestorer.isRolledBack(state, command.group())
         ? Decision.accept(new GroupEvent.GroupAcknowledged(command.group()))
-        : Decision.nothing();
+        : Decision.noChange();
   }
 
   // ------------------------------------------------------------------ lookups and rejections
@@ -443,12 +443,12 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (noGroup != null) {
       return noGroup;
     }
-    return state.groupThatExists(group).slots().containsKey(slot)
+    return state.requireGroup(group).slots().containsKey(slot)
         ? null
-        : Decision.refuse(Code.NOT_FOUND, "slot", "group " + group + " has no slot " + slot);
+        : Decision.reject(Code.NOT_FOUND, "slot", "group " + group + " has no slot " + slot);
   }
 
-  private static Slot slotThatExists(Group group, int index) {
+  private static Slot requireSlot(Group group, int index) {
     Slot slot = group.slots().get(index);
     if (slot == null) {
       throw new IllegalStateException("slot " + index + " does not exist");
@@ -457,10 +457,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   private static Decision noMember(String field, String group, String member) {
-    return Decision.refuse(Code.NOT_FOUND, field, "group " + group + " has no member " + member);
+    return Decision.reject(Code.NOT_FOUND, field, "group " + group + " has no member " + member);
   }
 
   private static Decision precondition(String field, String message) {
-    return Decision.refuse(Code.PRECONDITION, field, message);
+    return Decision.reject(Code.PRECONDITION, field, message);
   }
 }

@@ -41,7 +41,7 @@ final class ReleaseDecisions {
   Decision releasing(Lease lease, AgentCommand.Releasing command) {
     if (!GracefulRelease.isVoluntary(command.cause())
         && command.cause() != Cause.HANDOVER_ABORTED) {
-      return Decision.refuse(
+      return Decision.reject(
           Outcome.Code.INVALID,
           "cause",
           command.cause() + " is not a reason for a holder to release a lease");
@@ -49,7 +49,7 @@ final class ReleaseDecisions {
     return lease.acceptsRelease(command.cause())
         ? Decision.accept(
             new ReleaseEvent.ReleaseBegun(lease, command.cause(), "", command.detail()))
-        : Decision.nothing();
+        : Decision.noChange();
   }
 
   /**
@@ -58,7 +58,7 @@ final class ReleaseDecisions {
   List<Event> stopped(Lease lease, @Nullable StopRecord report) {
     List<Event> events = new ArrayList<>();
     GracefulRelease release = lease.pendingRelease();
-    boolean unannounced = lease.withdrawn() && !lease.leaving();
+    boolean unannounced = lease.withdrawn() && !lease.isLeaving();
     if (release != null) {
       events.add(LeaseTerminations.revokeReleasing(lease, release, Cause.STOPPED));
     } else if (unannounced) {
@@ -85,13 +85,13 @@ final class ReleaseDecisions {
    * Grants the slot back to its former holder after an abort. The former holder need not be a candidate: it may be drained, or fail its checks because it has just stopped. It is passed over only if it reports that it is not ready to start.
    */
   private Optional<Event> regain(Lease lease) {
-    Member holder = state.groupThatExists(lease.group()).holder(lease);
+    Member holder = state.requireGroup(lease.group()).holder(lease);
     if (holder == null
         || holder.readiness() == Readiness.SYNCING
-        || StateRestorer.holdingBack(state, lease.group()) != null) {
+        || StateRestorer.blockingRule(state, lease.group()) != null) {
       return Optional.empty();
     }
-    long position = state.sessionThatExists(lease.session()).progress(lease.group()).position();
+    long position = state.requireSession(lease.session()).progress(lease.group()).position();
     List<Candidate> chosen =
         List.of(new Candidate(holder.id(), FailoverRule.FORMER_HOLDER, position));
     return Optional.of(
@@ -107,19 +107,19 @@ final class ReleaseDecisions {
   }
 
   Decision overdue(LeaderCommand.ReleaseOverdue command) {
-    PendingDelay wait =
-        state.waitOf(
+    PendingDelay delay =
+        state.pendingDelay(
             PendingDelay.keyOf(command.group(), PendingDelay.Kind.RELEASE, command.slot()));
     Group group = state.group(command.group());
     Lease lease = group == null ? null : group.lease(command.slot());
     GracefulRelease release = lease == null ? null : lease.pendingRelease();
-    if (wait == null
+    if (delay == null
         || group == null
         || lease == null
         || release == null
-        || wait.revision() != command.waitRevision()
+        || delay.revision() != command.waitRevision()
         || group.info().specRevision() != command.specRevision()) {
-      return Decision.overtaken("the release is over, or the spec has changed");
+      return Decision.obsolete("the release is over, or the spec has changed");
     }
     return Decision.accept(
         release.isRequest() && OnDemoteDeadline.of(group.info().spec()) == OnDemoteDeadline.ABORT

@@ -31,7 +31,7 @@ final class StopClassifier {
    */
   static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, Cause ending) {
     Cause leaving = lease.leavingCause();
-    if (!cluster.hasReleases() || leaving == null || isLoss(leaving)) {
+    if (!cluster.supportsGracefulReleases() || leaving == null || isLoss(leaving)) {
       return null;
     }
     return StopRecord.forcedBecause(

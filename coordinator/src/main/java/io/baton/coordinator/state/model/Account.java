@@ -37,7 +37,7 @@ public record Account(
     /**
      * Returns the name of the role as users type it.
      */
-    public String word() {
+    public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
@@ -52,11 +52,11 @@ public record Account(
   /**
    * Returns whether a caller with the given authenticated name may act as the member.
    */
-  public boolean mayBe(String proven, String member) {
-    return members.isEmpty() ? member.equals(proven) : NamePattern.matches(members, member);
+  public boolean mayActAs(String authenticatedName, String member) {
+    return members.isEmpty() ? member.equals(authenticatedName) : NamePattern.matches(members, member);
   }
 
-  public boolean allowsTheSame(Account other) {
+  public boolean hasSamePermissions(Account other) {
     return role == other.role && groups.equals(other.groups) && members.equals(other.members);
   }
 

@@ -148,7 +148,7 @@ public enum Cause {
   /**
    * Returns whether an operator explicitly moved or revoked the lease.
    */
-  public boolean isOrder() {
+  public boolean isOperatorCommand() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;
   }
 

@@ -29,14 +29,14 @@ public record ClusterInfo(
     long firstRevision)
     implements Entity {
   public static final Key KEY = new Key(Kind.CLUSTER, "", "", 0);
-  public static final ClusterInfo UNFOUNDED =
+  public static final ClusterInfo INITIAL =
       new ClusterInfo("", 0, 0, 0, 60_000, 5_000, FeatureLevel.FIRST, 0, null, "", 0);
 
   /**
    * Returns the value before the cluster is bootstrapped.
    */
-  public static ClusterInfo unfounded() {
-    return UNFOUNDED;
+  public static ClusterInfo beforeBootstrap() {
+    return INITIAL;
   }
 
   @Override
@@ -47,11 +47,11 @@ public record ClusterInfo(
   /**
    * Returns whether the cluster's feature level supports graceful releases.
    */
-  public boolean hasReleases() {
+  public boolean supportsGracefulReleases() {
     return featureLevel >= FeatureLevel.THIRD;
   }
 
-  public ClusterInfo founded(String clusterId, long maxTtl, long defaultTtl, long first) {
+  public ClusterInfo bootstrapped(String clusterId, long maxTtl, long defaultTtl, long first) {
     return new ClusterInfo(
         clusterId,
         revision,
@@ -84,7 +84,7 @@ public record ClusterInfo(
   /**
    * Returns a copy with the given feature level and the first version that supports it.
    */
-  public ClusterInfo raised(int level, String version) {
+  public ClusterInfo withFeatureLevel(int level, String version) {
     return new ClusterInfo(
         id,
         revision,
@@ -110,11 +110,11 @@ public record ClusterInfo(
     return with(revision, floor, answersFloor, suspectedTerm);
   }
 
-  public ClusterInfo answersFrom(long floor) {
+  public ClusterInfo withResponseFloor(long floor) {
     return with(revision, compactedRevision, floor, suspectedTerm);
   }
 
-  public ClusterInfo suspectedIn(long term) {
+  public ClusterInfo withSuspectedTerm(long term) {
     return with(revision, compactedRevision, answersFloor, term);
   }
 

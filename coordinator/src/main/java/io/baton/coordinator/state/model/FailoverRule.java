@@ -104,14 +104,14 @@ public enum FailoverRule {
   /**
    * Returns whether this rule appears only in old history, and is no longer used in decisions.
    */
-  public boolean retired() {
+  public boolean isRetired() {
     return this == NOT_READY;
   }
 
   /**
    * Returns whether this rule chooses the member that gets the lease.
    */
-  public boolean chosen() {
+  public boolean choosesMember() {
     return kind == Kind.CHOOSES;
   }
 }

@@ -58,8 +58,8 @@ public record GroupInfo(
   }
 
   public GroupInfo withoutHold(long holdRevision) {
-    List<Hold> rest = holds.stream().filter(h -> h.specRevision() != holdRevision).toList();
-    return new GroupInfo(name, spec, specRevision, createdRevision, deleting, rest, operating);
+    List<Hold> remaining = holds.stream().filter(h -> h.specRevision() != holdRevision).toList();
+    return new GroupInfo(name, spec, specRevision, createdRevision, deleting, remaining, operating);
   }
 
   public GroupInfo delete() {
@@ -70,7 +70,7 @@ public record GroupInfo(
     return new GroupInfo(name, spec, specRevision, createdRevision, deleting, holds, next);
   }
 
-  public boolean isHeldBy(long holdRevision) {
+  public boolean hasHold(long holdRevision) {
     return holds.stream().anyMatch(h -> h.specRevision() == holdRevision);
   }
 }

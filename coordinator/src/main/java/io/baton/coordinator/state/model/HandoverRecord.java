@@ -82,25 +82,25 @@ public record HandoverRecord(
    * Creates the record for a lease that ends now.
    */
   public static HandoverRecord begin(
-      Lease lease, LeaseEvent.LeaseEnded how, long position, long atMillis) {
+      Lease lease, LeaseEvent.LeaseEnded event, long position, long atMillis) {
     Lease.Revocation revocation = lease.revocation();
     return new HandoverRecord(
         lease.member(),
         lease.session(),
         lease.epoch(),
-        revocation == null ? how.cause() : revocation.cause(),
+        revocation == null ? event.cause() : revocation.cause(),
         revocation == null ? "" : revocation.detail(),
         revocation == null ? null : revocation.orderedBy(),
         position,
-        how.silentMillis(),
+        event.silentMillis(),
         revocation == null ? atMillis : revocation.detectedMillis(),
         revocation == null ? atMillis : revocation.atMillis(),
-        how.cause(),
+        event.cause(),
         atMillis,
         0,
         0,
         0,
-        how.stop());
+        event.stop());
   }
 
   /**
@@ -113,7 +113,7 @@ public record HandoverRecord(
   /**
    * Returns a copy with one more failed attempt, for a successor that did not become active.
    */
-  public HandoverRecord failAgain() {
+  public HandoverRecord withFailedAttempt() {
     return copy(orderedBy, failedAttempts + 1, 0, 0);
   }
 

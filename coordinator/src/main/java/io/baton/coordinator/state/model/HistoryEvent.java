@@ -81,15 +81,15 @@ public record HistoryEvent(
     /** The leader lost most sessions at once, assumed its own fault, and transfers leadership. */
     LEADER_SUSPECTED_ITSELF,
     /** A group was created. */
-    GROUP_CREATED(PicturePart.OUTLINE),
+    GROUP_CREATED(ViewPart.OUTLINE),
     /** A group's spec was changed. */
-    GROUP_CHANGED(PicturePart.OUTLINE),
+    GROUP_CHANGED(ViewPart.OUTLINE),
     /** A group's lowered TTL took effect. */
     TTL_SETTLED,
     /** The deletion of a group began, and its leases were revoked. */
-    GROUP_DELETED(PicturePart.OUTLINE),
+    GROUP_DELETED(ViewPart.OUTLINE),
     /** A deleted group was removed after its last lease ended. */
-    GROUP_REMOVED(PicturePart.OUTLINE),
+    GROUP_REMOVED(ViewPart.OUTLINE),
     /** An agent opened a session. */
     SESSION_OPENED,
     /** A session was superseded because its agent restarted. */
@@ -97,19 +97,19 @@ public record HistoryEvent(
     /** A session was closed or expired. */
     SESSION_ENDED,
     /** A member joined a group. */
-    MEMBER_JOINED(PicturePart.MEMBER),
+    MEMBER_JOINED(ViewPart.MEMBER),
     /** A member left its group or lost its session. */
-    MEMBER_GONE(PicturePart.MEMBER),
+    MEMBER_GONE(ViewPart.MEMBER),
     /** A member's readiness changed to ready, syncing or unhealthy. */
-    READINESS_CHANGED(PicturePart.MEMBER),
+    READINESS_CHANGED(ViewPart.MEMBER),
     /** A lease with a new epoch was granted to a member. */
-    LEASE_GRANTED(PicturePart.SLOT),
+    LEASE_GRANTED(ViewPart.SLOT),
     /** The holder of a lease reported that it is active. */
-    LEASE_STARTED(PicturePart.SLOT),
+    LEASE_STARTED(ViewPart.SLOT),
     /** A lease was revoked, so its holder must stop. */
-    LEASE_REVOKED(PicturePart.SLOT),
+    LEASE_REVOKED(ViewPart.SLOT),
     /** A lease ended, and its member no longer holds the slot. */
-    LEASE_ENDED(PicturePart.SLOT),
+    LEASE_ENDED(ViewPart.SLOT),
     /** Automatic failover was paused for a group. */
     GROUP_PAUSED,
     /** Automatic failover was resumed for a group. */
@@ -123,13 +123,13 @@ public record HistoryEvent(
     /** An operator acknowledged a group's failovers. */
     GROUP_ACKNOWLEDGED,
     /** An operator drained a member. */
-    MEMBER_DRAINED(PicturePart.MEMBER),
+    MEMBER_DRAINED(ViewPart.MEMBER),
     /** An operator undrained a member. */
-    MEMBER_UNDRAINED(PicturePart.MEMBER),
+    MEMBER_UNDRAINED(ViewPart.MEMBER),
     /** An operator drained a host, which applies to all members on it. */
-    HOST_DRAINED(PicturePart.MEMBERS_OF_HOST),
+    HOST_DRAINED(ViewPart.MEMBERS_OF_HOST),
     /** An operator undrained a host. */
-    HOST_UNDRAINED(PicturePart.MEMBERS_OF_HOST),
+    HOST_UNDRAINED(ViewPart.MEMBERS_OF_HOST),
     /** A switchover was requested, and waits until a successor can take the slot. */
     SWITCHOVER_PLANNED,
     /** A pending switchover was dropped without moving the lease. */
@@ -169,37 +169,37 @@ public record HistoryEvent(
     /** Access control was enabled or disabled. */
     ACCESS_SWITCHED("Access control was switched {to}."),
     /** A holder was asked to finish its work and release its lease for a planned handover. */
-    LEASE_RELEASE_REQUESTED(PicturePart.SLOT),
+    LEASE_RELEASE_REQUESTED(ViewPart.SLOT),
     /** A release request was withdrawn, which aborts the planned handover. */
-    LEASE_RELEASE_ABORTED(PicturePart.SLOT),
+    LEASE_RELEASE_ABORTED(ViewPart.SLOT),
     /** Planned handovers now wait for a member to finish its work. */
     RELEASE_REQUESTS_ENABLED(
-        PicturePart.MEMBER,
+        ViewPart.MEMBER,
         "Planned handovers now wait for member {member} of group {group} to finish its work.");
 
-    private final PicturePart picture;
+    private final ViewPart viewPart;
     private final String sentence;
 
     /**
      * Creates a type that affects no group's members or slots.
      */
     Type() {
-      this(PicturePart.NOTHING);
+      this(ViewPart.NOTHING);
     }
 
-    Type(PicturePart picture) {
-      this(picture, "");
+    Type(ViewPart viewPart) {
+      this(viewPart, "");
     }
 
     Type(String sentence) {
-      this(PicturePart.NOTHING, sentence);
+      this(ViewPart.NOTHING, sentence);
     }
 
     /**
      * Creates a type with a sentence template, as used by types added from feature level 2 on.
      */
-    Type(PicturePart picture, String sentence) {
-      this.picture = picture;
+    Type(ViewPart viewPart, String sentence) {
+      this.viewPart = viewPart;
       this.sentence = sentence;
     }
 
@@ -213,15 +213,15 @@ public record HistoryEvent(
     /**
      * Returns the part of a group's view that an event of this type can change.
      */
-    public PicturePart picture() {
-      return picture;
+    public ViewPart viewPart() {
+      return viewPart;
     }
   }
 
   /**
    * The part of a group's view, as its watchers see it, that an event can change.
    */
-  public enum PicturePart {
+  public enum ViewPart {
     OUTLINE,
     SLOT,
     MEMBER,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param pages at least one page, oldest first
  */
 public record HistoryRetention(String group, List<Page> pages) implements Entity {
-  private static final Set<HistoryEvent.Type> PASSING =
+  private static final Set<HistoryEvent.Type> NOT_RETAINED =
       EnumSet.of(
           HistoryEvent.Type.SESSION_OPENED,
           HistoryEvent.Type.SESSION_SUPERSEDED,
@@ -43,9 +43,9 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
    * Returns whether an event belongs to the retained history. A sharded group moves hundreds of slots at a time, so only the first slot event of each failover is retained, whether the failover was performed or withheld.
    * @param group the event's group, before the event is applied
    */
-  public static boolean lasts(HistoryEvent event, @Nullable Group group) {
-    if (group == null || !group.info().spec().mode().sharesOut()) {
-      return !PASSING.contains(event.type());
+  public static boolean isRetained(HistoryEvent event, @Nullable Group group) {
+    if (group == null || !group.info().spec().mode().isSharded()) {
+      return !NOT_RETAINED.contains(event.type());
     }
     return switch (event.type()) {
       case LEASE_GRANTED -> beginsFailover(group, event.slot());
@@ -55,7 +55,7 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
               .noneMatch(slot -> holder(slot).equals(event.details().get("previous")));
       case LEASE_STARTED, LEASE_RELEASE_REQUESTED, LEASE_REVOKED, LEASE_ENDED -> false;
       case LEASE_RELEASE_ABORTED -> !event.details().containsKey("queued");
-      default -> !PASSING.contains(event.type());
+      default -> !NOT_RETAINED.contains(event.type());
     };
   }
 
@@ -91,7 +91,7 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
   public HistoryRetention add(HistoryEvent event) {
     List<Page> next = new ArrayList<>(pages);
     Page last = next.get(next.size() - 1);
-    if (last.events() < StateLimits.EVENTS_A_PAGE) {
+    if (last.events() < StateLimits.EVENTS_PER_PAGE) {
       next.set(next.size() - 1, new Page(last.revision(), last.events() + 1, event.atMillis()));
     } else {
       next.add(new Page(event.revision(), 1, event.atMillis()));
@@ -103,7 +103,7 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
   /**
    * Returns a copy without the oldest page, or null if no page would remain.
    */
-  public @Nullable HistoryRetention forget() {
+  public @Nullable HistoryRetention withoutOldestPage() {
     return pages.size() == 1 ? null : new HistoryRetention(group, pages.subList(1, pages.size()));
   }
 

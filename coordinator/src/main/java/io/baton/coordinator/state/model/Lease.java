@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param revocation the revocation, or null if the lease is valid
  * @param release the graceful release that has begun, or null if there is none; it is kept if a revocation follows
  * @param withdrawn whether a release request was withdrawn, so that the holder may report a stop that the coordinator no longer wants
- * @param abortedRevision the revision of the abort that {@linkplain #pinned pins} the lease, or 0 if there is none
+ * @param abortedRevision the revision of the abort that {@linkplain #isPinned pins} the lease, or 0 if there is none
  */
 public record Lease(
     String group,
@@ -94,22 +94,22 @@ public record Lease(
   /**
    * Returns whether the lease has been revoked.
    */
-  public boolean revoked() {
+  public boolean isRevoked() {
     return revocation != null;
   }
 
   /**
    * Returns whether the holder is giving up the lease, gracefully or because it was revoked.
    */
-  public boolean leaving() {
+  public boolean isLeaving() {
     return revocation != null || release != null;
   }
 
   /**
    * Returns whether the slot needs a successor. After an abort it does not, because the holder stops only to start again.
    */
-  public boolean goesToAnother() {
-    return leaving() && leavingCause() != Cause.HANDOVER_ABORTED;
+  public boolean needsNewHolder() {
+    return isLeaving() && leavingCause() != Cause.HANDOVER_ABORTED;
   }
 
   /**
@@ -122,7 +122,7 @@ public record Lease(
   /**
    * Returns whether an aborted handover has pinned this lease. Planned moves skip a pinned lease until an operator requests them again.
    */
-  public boolean pinned() {
+  public boolean isPinned() {
     return abortedRevision != 0;
   }
 
@@ -131,7 +131,7 @@ public record Lease(
    */
   public boolean acceptsRelease(Cause cause) {
     if (cause == Cause.HANDOVER_ABORTED) {
-      return withdrawn && !leaving();
+      return withdrawn && !isLeaving();
     }
     return revocation == null && (release == null || release.followsAbort());
   }
@@ -151,8 +151,8 @@ public record Lease(
     return copy(true, revocation, release, withdrawn, abortedRevision);
   }
 
-  public Lease revoke(Revocation order) {
-    return copy(started, order, release, withdrawn, abortedRevision);
+  public Lease revoke(Revocation nextRevocation) {
+    return copy(started, nextRevocation, release, withdrawn, abortedRevision);
   }
 
   /**

@@ -90,12 +90,12 @@ public record Member(
   /**
    * Returns whether this is a current member, that is, whether its membership has not ended.
    */
-  public boolean present() {
+  public boolean isCurrent() {
     return gone == null;
   }
 
-  public Member go(Gone how) {
-    return copy(readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, how);
+  public Member asGone(Gone departure) {
+    return copy(readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);
   }
 
   public Member withReadiness(Readiness next, String detail, long atMillis) {
@@ -103,11 +103,11 @@ public record Member(
     return copy(next, detail, since, yieldedRevision, startFailed, gone);
   }
 
-  public Member yieldAt(long revision, boolean failed) {
+  public Member withYieldedRevision(long revision, boolean failed) {
     return copy(readiness, readinessDetail, readinessMillis, revision, failed, gone);
   }
 
-  public Member startWell() {
+  public Member withStartSucceeded() {
     return copy(readiness, readinessDetail, readinessMillis, yieldedRevision, false, gone);
   }
 
@@ -134,7 +134,7 @@ public record Member(
   /**
    * Returns whether the member has held and given up a lease since it joined.
    */
-  public boolean hasYieldedSinceItJoined() {
+  public boolean hasYieldedSinceJoin() {
     return yieldedRevision > joinRevision;
   }
 

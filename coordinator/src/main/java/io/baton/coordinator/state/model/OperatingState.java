@@ -41,7 +41,7 @@ public record OperatingState(
   /**
    * Returns whether the group has exhausted its flap budget and is waiting for an operator's acknowledgement.
    */
-  public boolean flapping() {
+  public boolean isFlapping() {
     return flappingSince != 0;
   }
 
@@ -56,37 +56,37 @@ public record OperatingState(
     return new OperatingState(next, flappingSince, failovers, counted, drained, withheld, failures);
   }
 
-  public OperatingState flap(long revision) {
+  public OperatingState withFlappingSince(long revision) {
     return new OperatingState(pause, revision, failovers, counted, drained, withheld, failures);
   }
 
   /**
    * Returns a copy in which the session's failover is marked as counted.
    */
-  public OperatingState begin(long session, long revision) {
-    Map<Long, Long> more = new TreeMap<>(counted);
-    more.put(session, revision);
-    return new OperatingState(pause, flappingSince, failovers, more, drained, withheld, failures);
+  public OperatingState withFailoverBegun(long session, long revision) {
+    Map<Long, Long> updated = new TreeMap<>(counted);
+    updated.put(session, revision);
+    return new OperatingState(pause, flappingSince, failovers, updated, drained, withheld, failures);
   }
 
   /**
    * Returns a copy in which the session's failover is finished, so that its next failure counts as a new failover.
    */
-  public OperatingState end(long session) {
-    Map<Long, Long> fewer = new TreeMap<>(counted);
-    fewer.remove(session);
-    return new OperatingState(pause, flappingSince, failovers, fewer, drained, withheld, failures);
+  public OperatingState withFailoverEnded(long session) {
+    Map<Long, Long> remaining = new TreeMap<>(counted);
+    remaining.remove(session);
+    return new OperatingState(pause, flappingSince, failovers, remaining, drained, withheld, failures);
   }
 
-  public OperatingState count(long revision) {
-    List<Long> more = new ArrayList<>(failovers);
-    more.add(revision);
-    return new OperatingState(pause, flappingSince, more, counted, drained, withheld, failures);
+  public OperatingState withBudgetEntry(long revision) {
+    List<Long> updated = new ArrayList<>(failovers);
+    updated.add(revision);
+    return new OperatingState(pause, flappingSince, updated, counted, drained, withheld, failures);
   }
 
-  public OperatingState discount(long revision) {
-    List<Long> fewer = failovers.stream().filter(f -> f != revision).toList();
-    return new OperatingState(pause, flappingSince, fewer, counted, drained, withheld, failures);
+  public OperatingState withoutBudgetEntry(long revision) {
+    List<Long> remaining = failovers.stream().filter(f -> f != revision).toList();
+    return new OperatingState(pause, flappingSince, remaining, counted, drained, withheld, failures);
   }
 
   public OperatingState acknowledge() {
@@ -110,16 +110,16 @@ public record OperatingState(
   /**
    * Returns a copy that adds {@code times} failures to the member's count. The count keeps the member from being chosen again for what it has just failed at.
    */
-  public OperatingState fail(String member, int times) {
-    Map<String, Integer> more = new TreeMap<>(failures);
-    more.merge(member, times, Integer::sum);
-    return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, more);
+  public OperatingState withMemberFailures(String member, int times) {
+    Map<String, Integer> updated = new TreeMap<>(failures);
+    updated.merge(member, times, Integer::sum);
+    return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, updated);
   }
 
   /**
    * Returns a copy without failure counts, for a group in which no member has failed for a while.
    */
-  public OperatingState calm() {
+  public OperatingState withoutMemberFailures() {
     return new OperatingState(
         pause, flappingSince, failovers, counted, drained, withheld, Map.of());
   }

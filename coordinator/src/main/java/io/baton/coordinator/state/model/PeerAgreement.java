@@ -20,34 +20,34 @@ public record PeerAgreement(
     return new Key(Kind.AGREEMENT, group, "", 0);
   }
 
-  public boolean isOf(Lease lease) {
+  public boolean belongsTo(Lease lease) {
     return lease.is(session, epoch);
   }
 
   /**
    * Returns whether the member is the holder's process, in any session.
    */
-  public boolean isOf(Member member) {
+  public boolean belongsTo(Member member) {
     return holder.is(member);
   }
 
   /**
    * Returns whether the holder has acknowledged any peers on which it may rely.
    */
-  public boolean binds() {
+  public boolean hasAcknowledgedPeers() {
     return !acknowledged.peers().isEmpty();
   }
 
   /**
    * Returns whether the holder may still be running under this agreement although its lease has ended.
    */
-  public boolean isOpen(Group group) {
-    return binds() && group.slots().values().stream().noneMatch(this::isHeldIn);
+  public boolean mayBeRunningWithoutLease(Group group) {
+    return hasAcknowledgedPeers() && group.slots().values().stream().noneMatch(this::isHeldIn);
   }
 
   boolean isHeldIn(Slot slot) {
     Lease lease = slot.lease();
-    return lease != null && isOf(lease);
+    return lease != null && belongsTo(lease);
   }
 
   public PeerAgreement offer(PeerList next) {
@@ -61,7 +61,7 @@ public record PeerAgreement(
   /**
    * Returns a copy in which a dead peer is replaced by its next incarnation. The new incarnation does not become active while a promise of the dead one may still be valid.
    */
-  public PeerAgreement succeed(Peer dead, Peer next) {
+  public PeerAgreement replacePeer(Peer dead, Peer next) {
     return new PeerAgreement(
         group,
         holder,

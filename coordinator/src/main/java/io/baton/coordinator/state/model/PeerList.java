@@ -19,7 +19,7 @@ public record PeerList(long revision, List<Peer> peers) {
     peers = List.copyOf(peers);
   }
 
-  public boolean names(Member member) {
+  public boolean containsMember(Member member) {
     return peers.stream().anyMatch(peer -> peer.is(member));
   }
 

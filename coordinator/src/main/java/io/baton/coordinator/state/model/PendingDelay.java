@@ -14,7 +14,7 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
   /**
    * The duration of a delay that never elapses. It is a century, which still fits into a {@code long} of nanoseconds.
    */
-  public static final long FOR_EVER_MILLIS = 36_500 * StateLimits.DAY_MILLIS;
+  public static final long FOREVER_MILLIS = 36_500 * StateLimits.DAY_MILLIS;
 
   /**
    * The kind of a delay. Each constant describes what happens when the delay ends.

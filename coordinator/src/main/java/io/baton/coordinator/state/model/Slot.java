@@ -55,7 +55,7 @@ public record Slot(
     /**
      * Returns whether the handover has already been decided, so that the slot is granted even if the group is paused, flapping or in manual failover.
      */
-    public boolean isUnderWay() {
+    public boolean isHandoverDecided() {
       return approved || resumed || cause.isHandover();
     }
   }
@@ -99,8 +99,8 @@ public record Slot(
   /**
    * Returns whether the next grant completes a handover that has already been requested or decided.
    */
-  public boolean isUnderWay() {
-    return handover != null && handover.isUnderWay();
+  public boolean isHandoverDecided() {
+    return handover != null && handover.isHandoverDecided();
   }
 
   /**
@@ -129,8 +129,8 @@ public record Slot(
   /**
    * Returns whether an operator requested the current handover.
    */
-  public boolean isOrdered() {
-    return handover != null && (handover.approved() || handover.cause().isOrder());
+  public boolean isOperatorRequested() {
+    return handover != null && (handover.approved() || handover.cause().isOperatorCommand());
   }
 
   /**
@@ -159,8 +159,8 @@ public record Slot(
     return new Slot(group, index, changed, handover, planned, withheldRevision);
   }
 
-  public Slot free(Handover how) {
-    return new Slot(group, index, null, how, null, 0);
+  public Slot free(Handover nextHandover) {
+    return new Slot(group, index, null, nextHandover, null, 0);
   }
 
   public Slot plan(@Nullable Planned next) {

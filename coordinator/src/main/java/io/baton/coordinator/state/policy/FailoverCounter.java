@@ -31,25 +31,25 @@ public final class FailoverCounter {
       return;
     }
     FailoverPolicy policy = info.spec().failover();
-    OperatingState begun = info.operating().begin(handover.session(), changes.revision());
+    OperatingState begun = info.operating().withFailoverBegun(handover.session(), changes.revision());
     changes.put(group, info.with(begun));
     if (policy.flapBudget() > 0) {
-      changes.put(group, info.with(begun.count(changes.revision())));
-      changes.beginWait(
+      changes.put(group, info.with(begun.withBudgetEntry(changes.revision())));
+      changes.startDelay(
           info.name(), PendingDelay.Kind.FLAP, changes.revision(), policy.flapWindowMillis());
     }
     if (policy.coolDownMillis() > 0) {
-      changes.beginWait(info.name(), PendingDelay.Kind.COOL_DOWN, 0, policy.coolDownMillis());
+      changes.startDelay(info.name(), PendingDelay.Kind.COOL_DOWN, 0, policy.coolDownMillis());
     }
   }
 
   /**
    * Ends each counted failover in which none of the session's slots is still moving or about to move.
    */
-  public void end(Group group) {
+  public void endFinishedFailovers(Group group) {
     for (long session : group.info().operating().counted().keySet()) {
       if (group.slots().values().stream().noneMatch(slot -> isFailing(group, slot, session))) {
-        changes.put(group, group.info().with(group.info().operating().end(session)));
+        changes.put(group, group.info().with(group.info().operating().withFailoverEnded(session)));
       }
     }
   }
@@ -58,9 +58,9 @@ public final class FailoverCounter {
     Slot.Handover handover = slot.handover();
     Lease lease = slot.lease();
     Member holder = lease == null ? null : group.member(lease.member());
-    boolean unwell =
+    boolean unhealthy =
         holder != null && holder.session() == session && holder.readiness() == Readiness.UNHEALTHY;
     return (handover != null && handover.session() == session)
-        || (lease != null && lease.session() == session && (lease.revoked() || unwell));
+        || (lease != null && lease.session() == session && (lease.isRevoked() || unhealthy));
   }
 }

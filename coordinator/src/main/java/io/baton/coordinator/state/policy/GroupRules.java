@@ -25,9 +25,9 @@ public final class GroupRules {
   private final Group group;
   private final GroupSpec spec;
   private final MemberRules members;
-  private @Nullable Set<Long> begun;
-  private @Nullable Boolean gathering;
-  private @Nullable List<Lease> releasing;
+  private @Nullable Set<Long> uncountedSessions;
+  private @Nullable Boolean isGathering;
+  private @Nullable List<Lease> releasingLeases;
 
   public GroupRules(ClusterState state, Group group) {
     this(state, group, "");
@@ -35,24 +35,24 @@ public final class GroupRules {
 
   /**
    * Creates the rules for a decision in which a host drain may begin to move the group's leases.
-   * @param hostOnTurn the host whose drain may begin, or empty for none
+   * @param drainingHost the host whose drain may begin, or empty for none
    */
-  public GroupRules(ClusterState state, Group group, String hostOnTurn) {
-    this(state, group, hostOnTurn, state.agreement(group.info().name()));
+  public GroupRules(ClusterState state, Group group, String drainingHost) {
+    this(state, group, drainingHost, state.agreement(group.info().name()));
   }
 
   /**
    * Creates the rules that apply once the group's peer agreement has ended.
    */
-  public static GroupRules ofNoAgreement(ClusterState state, Group group) {
+  public static GroupRules withoutAgreement(ClusterState state, Group group) {
     return new GroupRules(state, group, "", null);
   }
 
   private GroupRules(
-      ClusterState state, Group group, String hostOnTurn, @Nullable PeerAgreement agreement) {
+      ClusterState state, Group group, String drainingHost, @Nullable PeerAgreement agreement) {
     this.state = state;
     this.group = group;
-    this.members = new MemberRules(state, group, hostOnTurn, agreement);
+    this.members = new MemberRules(state, group, drainingHost, agreement);
     this.spec = group.info().spec();
   }
 
@@ -72,95 +72,95 @@ public final class GroupRules {
     return spec.preference();
   }
 
-  boolean paused() {
+  boolean isPaused() {
     return state.cluster().pause() != null || group.info().operating().pause() != null;
   }
 
-  boolean coolingDown() {
-    return waits(PendingDelay.Kind.COOL_DOWN, 0);
+  boolean isCoolingDown() {
+    return hasPendingDelay(PendingDelay.Kind.COOL_DOWN, 0);
   }
 
   /**
    * Returns whether the coordinator may automatically move a lease that could stay with its holder.
    */
-  boolean mayMoveByItself() {
+  boolean mayMoveAutomatically() {
     return spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
-        && !paused()
-        && !group.info().operating().flapping()
-        && !coolingDown();
+        && !isPaused()
+        && !group.info().operating().isFlapping()
+        && !isCoolingDown();
   }
 
   /**
    * Returns whether the lease may be moved automatically because its holder is unhealthy. A failover that has already been counted continues despite its own cool-down. A new failover must fit into the flap budget together with those that have begun but have not been counted yet.
    */
-  boolean mayMoveForHealth(Lease unhealthy) {
+  boolean mayMoveUnhealthy(Lease unhealthy) {
     if (isRecovering(unhealthy)) {
       return false;
     }
     if (hasCounted(unhealthy.session(), unhealthy.epoch())) {
       return spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
-          && !paused()
-          && !group.info().operating().flapping();
+          && !isPaused()
+          && !group.info().operating().isFlapping();
     }
     int budget = spec.failover().flapBudget();
-    return mayMoveByItself()
+    return mayMoveAutomatically()
         && (budget == 0
-            || group.info().operating().failovers().size() + begunBut(unhealthy) < budget);
+            || group.info().operating().failovers().size() + countOtherUncountedFailovers(unhealthy) < budget);
   }
 
   /**
    * Returns whether only the exhausted flap budget prevents moving this unhealthy holder's lease, in which case the group must be marked as flapping.
    */
-  boolean stopsForHealth(Lease unhealthy) {
-    return mayMoveByItself()
+  boolean isBlockedByFlapBudget(Lease unhealthy) {
+    return mayMoveAutomatically()
         && !isRecovering(unhealthy)
         && !hasCounted(unhealthy.session(), unhealthy.epoch())
-        && flapBudgetUsedUp();
+        && isFlapBudgetExhausted();
   }
 
   /**
    * Returns whether the holder's failing checks may still be the effect of an aborted handover.
    */
   boolean isRecovering(Lease lease) {
-    return waits(PendingDelay.Kind.RECOVERY, lease.slot());
+    return hasPendingDelay(PendingDelay.Kind.RECOVERY, lease.slot());
   }
 
   /**
    * Returns the leases whose holders are finishing their work, which can take hours.
    */
-  public List<Lease> releasing() {
-    if (releasing == null) {
-      releasing =
-          state.cluster().hasReleases()
+  public List<Lease> releasingLeases() {
+    if (releasingLeases == null) {
+      releasingLeases =
+          state.cluster().supportsGracefulReleases()
               ? group.leases().filter(lease -> lease.pendingRelease() != null).toList()
               : List.of();
     }
-    return releasing;
+    return releasingLeases;
   }
 
   /**
    * Returns whether the spec no longer has this slot.
    */
   public boolean isSurplus(int slot) {
-    return slot >= spec.slots() && !spec.mode().growsWithMembers();
+    return slot >= spec.slots() && !spec.mode().hasSlotPerMember();
   }
 
   /**
    * Returns the number of other sessions whose failovers have begun but have not been counted yet.
    */
-  private int begunBut(Lease unhealthy) {
-    if (begun == null) {
-      begun = new TreeSet<>();
-      group.slots().values().stream().map(this::failing).forEach(begun::add);
-      begun.remove(0L);
+  private int countOtherUncountedFailovers(Lease unhealthy) {
+    if (uncountedSessions == null) {
+      uncountedSessions = new TreeSet<>();
+      group.slots().values().stream().map(this::uncountedFailoverSession).forEach(uncountedSessions::add);
+      uncountedSessions.remove(0L);
     }
-    return begun.size() - (begun.contains(unhealthy.session()) ? 1 : 0);
+    return uncountedSessions.size() - (uncountedSessions.contains(unhealthy.session()) ? 1 : 0);
   }
 
   /**
    * Returns the session to whose uncounted failover the slot belongs, or 0 if there is none.
    */
-  private long failing(Slot slot) {
+  private long uncountedFailoverSession(Slot slot) {
     Lease lease = slot.lease();
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
     if (lease != null
@@ -186,17 +186,17 @@ public final class GroupRules {
   /**
    * Returns whether the flap budget is exhausted and the group has not yet been marked as flapping.
    */
-  boolean flapBudgetUsedUp() {
+  boolean isFlapBudgetExhausted() {
     int budget = spec.failover().flapBudget();
     OperatingState operating = group.info().operating();
-    return budget > 0 && !operating.flapping() && operating.failovers().size() >= budget;
+    return budget > 0 && !operating.isFlapping() && operating.failovers().size() >= budget;
   }
 
   /**
    * Returns whether granting the slot would exceed the flap budget.
    */
   boolean wouldFlap(Slot slot) {
-    return isUncounted(slot) && !slot.isUnderWay() && flapBudgetUsedUp();
+    return isUncounted(slot) && !slot.isHandoverDecided() && isFlapBudgetExhausted();
   }
 
   /**
@@ -213,58 +213,58 @@ public final class GroupRules {
   /**
    * Returns the rule that blocks granting a free slot to the best candidate, or null if there is none.
    */
-  @Nullable FailoverRule heldBack(Slot slot) {
-    FailoverRule all = StateRestorer.holdingBack(state, group.info().name());
-    if (all != null) {
-      return all;
+  @Nullable FailoverRule blockingRuleFor(Slot slot) {
+    FailoverRule groupRule = StateRestorer.blockingRule(state, group.info().name());
+    if (groupRule != null) {
+      return groupRule;
     }
-    if (lockDelayed(slot.index())) {
+    if (isLockDelayed(slot.index())) {
       return FailoverRule.LOCK_DELAY;
     }
-    FailoverRule longer = heldBackForLonger(slot);
-    return longer != null ? longer : heldBackForOthers(slot);
+    FailoverRule operatorRule = operatorBlockingRule(slot);
+    return operatorRule != null ? operatorRule : reservationRule(slot);
   }
 
   /**
    * Returns the rule that briefly reserves the slot for members that are expected to join or return, or null if there is none.
    */
-  private @Nullable FailoverRule heldBackForOthers(Slot slot) {
+  private @Nullable FailoverRule reservationRule(Slot slot) {
     Slot.Handover handover = slot.handover();
     if (handover == null) {
-      return gathering() ? FailoverRule.GATHERING : null;
+      return isGathering() ? FailoverRule.GATHERING : null;
     }
-    boolean returning = !slot.isUnderWay() && waits(PendingDelay.Kind.RETURN, handover.session());
+    boolean returning = !slot.isHandoverDecided() && hasPendingDelay(PendingDelay.Kind.RETURN, handover.session());
     return returning ? FailoverRule.RETURNING : null;
   }
 
-  private boolean gathering() {
-    if (gathering == null) {
-      gathering = waits(PendingDelay.Kind.GATHER, 0) && (spec.mode().sharesOut() || allAreBusy());
+  private boolean isGathering() {
+    if (isGathering == null) {
+      isGathering = hasPendingDelay(PendingDelay.Kind.GATHER, 0) && (spec.mode().isSharded() || areAllCandidatesActiveElsewhere());
     }
-    return gathering;
+    return isGathering;
   }
 
-  private boolean allAreBusy() {
-    return members.anyoneFit()
-        && group.awake().stream().noneMatch(m -> members.fit(m) && members.activeElsewhere(m) == 0);
+  private boolean areAllCandidatesActiveElsewhere() {
+    return members.hasCandidate()
+        && group.nonSyncingMembers().stream().noneMatch(m -> members.isCandidate(m) && members.countOtherActiveGroups(m) == 0);
   }
 
-  private boolean waits(PendingDelay.Kind kind, long number) {
-    return state.waitOf(PendingDelay.keyOf(group.info().name(), kind, number)) != null;
+  private boolean hasPendingDelay(PendingDelay.Kind kind, long number) {
+    return state.pendingDelay(PendingDelay.keyOf(group.info().name(), kind, number)) != null;
   }
 
   /**
    * Returns the rule that blocks the slot until an operator acts or a pause ends, or null if there is none. Short delays that end by themselves are ignored.
    */
-  private @Nullable FailoverRule heldBackForLonger(Slot slot) {
+  private @Nullable FailoverRule operatorBlockingRule(Slot slot) {
     Slot.Handover handover = slot.handover();
-    if (slot.isUnderWay()) {
+    if (slot.isHandoverDecided()) {
       return null;
     }
-    if (handover != null && group.info().operating().flapping()) {
+    if (handover != null && group.info().operating().isFlapping()) {
       return FailoverRule.FLAPPING;
     }
-    if (paused() && !spec.mode().growsWithMembers()) {
+    if (isPaused() && !spec.mode().hasSlotPerMember()) {
       return FailoverRule.PAUSED;
     }
     if (handover == null) {
@@ -280,8 +280,8 @@ public final class GroupRules {
   /**
    * Returns whether the slot's lock delay is pending, because its last holder may still be running without having noticed that it lost the lease.
    */
-  boolean lockDelayed(int slot) {
-    return waits(PendingDelay.Kind.LOCK_DELAY, slot);
+  boolean isLockDelayed(int slot) {
+    return hasPendingDelay(PendingDelay.Kind.LOCK_DELAY, slot);
   }
 
   /**
@@ -289,7 +289,7 @@ public final class GroupRules {
    */
   public Slot lowestFreeSlot() {
     int index = 0;
-    while (group.slots().containsKey(index) || lockDelayed(index)) {
+    while (group.slots().containsKey(index) || isLockDelayed(index)) {
       index++;
     }
     return Slot.fresh(group.info().name(), index);
@@ -298,10 +298,10 @@ public final class GroupRules {
   /**
    * Returns the number of slots that are being handed over by an operator or by the policy, as opposed to those whose leases were simply lost.
    */
-  int onTheMove() {
+  int countMovingSlots() {
     int moving = 0;
     for (Slot slot : group.slots().values()) {
-      moving += isOnTheMove(slot) ? 1 : 0;
+      moving += isMoving(slot) ? 1 : 0;
     }
     return moving;
   }
@@ -309,21 +309,21 @@ public final class GroupRules {
   /**
    * Returns whether the slot is being handed over. A free slot for which there is no candidate does not count as moving.
    */
-  private boolean isOnTheMove(Slot slot) {
+  private boolean isMoving(Slot slot) {
     Lease lease = slot.lease();
-    if (lease != null && lease.leaving()) {
+    if (lease != null && lease.isLeaving()) {
       return true;
     }
-    if (!slot.isUnderWay()) {
+    if (!slot.isHandoverDecided()) {
       return false;
     }
-    return lease == null ? lockDelayed(slot.index()) || members.anyoneFit() : !lease.started();
+    return lease == null ? isLockDelayed(slot.index()) || members.hasCandidate() : !lease.started();
   }
 
   /**
    * Returns the number of slots without a holder, whether or not their grant is blocked.
    */
-  int freeSlots() {
+  int countFreeSlots() {
     return (int)
         group.slots().values().stream()
             .filter(slot -> slot.lease() == null && slot.index() < spec.slots())
@@ -333,8 +333,8 @@ public final class GroupRules {
   /**
    * Returns the number of candidates that remain after reserving one for each other slot that is being handed over or is about to be granted.
    */
-  int spareCandidates(int slot) {
-    return members.candidates()
+  int countSpareCandidates(int slot) {
+    return members.countCandidates()
         - (int)
             group.slots().values().stream()
                 .filter(each -> each.index() != slot && needsHolder(each))
@@ -344,7 +344,7 @@ public final class GroupRules {
   /**
    * Returns the intended next holders of all slots except the given one.
    */
-  public Set<String> targetsBut(int slot) {
+  public Set<String> targetsOfOtherSlots(int slot) {
     Set<String> targets = new TreeSet<>();
     for (Slot each : group.slots().values()) {
       if (each.index() != slot && !each.target().isEmpty()) {
@@ -356,19 +356,19 @@ public final class GroupRules {
 
   private boolean needsHolder(Slot slot) {
     Lease lease = slot.lease();
-    return (lease == null ? heldBackForLonger(slot) == null : lease.goesToAnother())
+    return (lease == null ? operatorBlockingRule(slot) == null : lease.needsNewHolder())
         && slot.index() < spec.slots();
   }
 
   /**
    * Returns the number of leases whose holders are active and not stopping.
    */
-  int actives() {
-    int actives = 0;
+  int countActive() {
+    int count = 0;
     for (Slot slot : group.slots().values()) {
       Lease lease = slot.lease();
-      actives += lease != null && lease.started() && !lease.leaving() ? 1 : 0;
+      count += lease != null && lease.started() && !lease.isLeaving() ? 1 : 0;
     }
-    return actives;
+    return count;
   }
 }

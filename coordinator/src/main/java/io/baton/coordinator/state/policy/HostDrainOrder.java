@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostDrainOrder {
   private final ClusterState state;
-  private @Nullable Map<String, SortedSet<String>> onTheWay;
+  private @Nullable Map<String, SortedSet<String>> movingGroupsByHost;
 
   /**
    * Creates an instance that is valid until the state changes.
@@ -31,7 +31,7 @@ public final class HostDrainOrder {
   /**
    * Returns the hosts from which a drain is currently moving a lease of the group.
    */
-  static SortedSet<String> left(ClusterState state, Group group) {
+  static SortedSet<String> hostsBeingLeft(ClusterState state, Group group) {
     SortedSet<String> hosts = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
       String from = slot.drainedFrom();
@@ -43,7 +43,7 @@ public final class HostDrainOrder {
   }
 
   private static boolean isDelayed(ClusterState state, Slot slot) {
-    return state.waitOf(
+    return state.pendingDelay(
             PendingDelay.keyOf(slot.group(), PendingDelay.Kind.LOCK_DELAY, slot.index()))
         != null;
   }
@@ -51,7 +51,7 @@ public final class HostDrainOrder {
   /**
    * Returns the drained hosts on which the group still has a lease to give up.
    */
-  public SortedSet<String> toLeave(String groupName) {
+  public SortedSet<String> hostsToLeave(String groupName) {
     Group group = state.group(groupName);
     if (group == null) {
       return Collections.emptySortedSet();
@@ -70,7 +70,7 @@ public final class HostDrainOrder {
    * Returns whether the drain of the host may take leases of the group now.
    */
   public boolean isTurnOf(String group, String host) {
-    return another(group, host) == null;
+    return otherMovingGroup(group, host) == null;
   }
 
   /**
@@ -79,36 +79,36 @@ public final class HostDrainOrder {
   public @Nullable String waitsFor(Group group, @Nullable Lease lease) {
     Member holder = holder(group, lease);
     return holder != null && leavesInTurn(state, group, holder)
-        ? another(group.info().name(), holder.site().host())
+        ? otherMovingGroup(group.info().name(), holder.site().host())
         : null;
   }
 
-  private @Nullable String another(String group, String host) {
-    SortedSet<String> all = onTheWay().getOrDefault(host, Collections.emptySortedSet());
+  private @Nullable String otherMovingGroup(String group, String host) {
+    SortedSet<String> all = movingGroupsByHost().getOrDefault(host, Collections.emptySortedSet());
     return all.stream().filter(name -> !name.equals(group)).findFirst().orElse(null);
   }
 
   /**
    * Returns, for each host, the groups that have a lease moving away from it.
    */
-  private Map<String, SortedSet<String>> onTheWay() {
-    if (onTheWay == null) {
-      onTheWay = new TreeMap<>();
+  private Map<String, SortedSet<String>> movingGroupsByHost() {
+    if (movingGroupsByHost == null) {
+      movingGroupsByHost = new TreeMap<>();
       for (Group group : state.groups().values()) {
-        for (String host : left(state, group)) {
-          onTheWay.computeIfAbsent(host, first -> new TreeSet<>()).add(group.info().name());
+        for (String host : hostsBeingLeft(state, group)) {
+          movingGroupsByHost.computeIfAbsent(host, first -> new TreeSet<>()).add(group.info().name());
         }
       }
     }
-    return onTheWay;
+    return movingGroupsByHost;
   }
 
   /**
    * Returns whether the holder gives up its leases in its group's turn of a host drain. A member that is drained individually or is unhealthy does not wait for a turn.
    */
   static boolean leavesInTurn(ClusterState state, Group group, Member holder) {
-    return MemberRules.drained(state, group, holder)
-        && !MemberRules.drainedItself(group, holder)
+    return MemberRules.isDrained(state, group, holder)
+        && !MemberRules.isDrainedIndividually(group, holder)
         && holder.readiness() != Readiness.UNHEALTHY;
   }
 
@@ -116,12 +116,12 @@ public final class HostDrainOrder {
    * Returns the holder of the lease if a drain could take the lease, and null otherwise.
    */
   private static @Nullable Member holder(Group group, @Nullable Lease lease) {
-    return lease == null || lease.leaving() || lease.pinned() ? null : group.holder(lease);
+    return lease == null || lease.isLeaving() || lease.isPinned() ? null : group.holder(lease);
   }
 
   private static String hostOf(Group group, String id) {
     Member present = group.member(id);
-    Member member = present != null ? present : group.goneMember(id);
+    Member member = present != null ? present : group.formerMember(id);
     return member == null ? "" : member.site().host();
   }
 }

@@ -32,21 +32,21 @@ public final class LeaseMoves {
    */
   public List<Event> next() {
     Event move = withdrawal();
-    move = move != null ? move : first(this::surplus);
+    move = move != null ? move : findFirstMove(this::moveIfSurplus);
     if (move != null) {
       return List.of(move);
     }
-    List<Event> switchover = first(this::planned);
+    List<Event> switchover = findFirstMove(this::beginPlannedSwitchover);
     return switchover != null ? switchover : Stream.ofNullable(automaticMove()).toList();
   }
 
   private @Nullable Event automaticMove() {
-    int moving = rules.onTheMove();
+    int moving = rules.countMovingSlots();
     if (moving == 0) {
-      return first(this::leaving);
+      return findFirstMove(this::moveIfRequired);
     }
     // A graceful release can take hours, and must not delay the failover of another slot.
-    return moving == rules.releasing().size() ? first(this::failing) : null;
+    return moving == rules.releasingLeases().size() ? findFirstMove(this::moveIfUnhealthy) : null;
   }
 
   /**
@@ -54,9 +54,9 @@ public final class LeaseMoves {
    */
   private @Nullable Event withdrawal() {
     boolean tooFew =
-        !rules.releasing().isEmpty()
-            && rules.actives() < rules.spec().minActive()
-            && !rules.members().anyoneFit();
+        !rules.releasingLeases().isEmpty()
+            && rules.countActive() < rules.spec().minActive()
+            && !rules.members().hasCandidate();
     return tooFew ? ObsoleteReleases.withoutSuccessor(rules).findFirst().orElse(null) : null;
   }
 
@@ -67,10 +67,10 @@ public final class LeaseMoves {
     @Nullable T of(Slot slot, Lease lease);
   }
 
-  private <T> @Nullable T first(Reason<T> reason) {
+  private <T> @Nullable T findFirstMove(Reason<T> reason) {
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      T move = lease == null || lease.leaving() ? null : reason.of(slot, lease);
+      T move = lease == null || lease.isLeaving() ? null : reason.of(slot, lease);
       if (move != null) {
         return move;
       }
@@ -78,27 +78,27 @@ public final class LeaseMoves {
     return null;
   }
 
-  private @Nullable Event leaving(Slot slot, Lease lease) {
+  private @Nullable Event moveIfRequired(Slot slot, Lease lease) {
     Member holder = rules.group().holder(lease);
-    if (holder == null || lease.pinned()) {
-      return failing(slot, lease);
+    if (holder == null || lease.isPinned()) {
+      return moveIfUnhealthy(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {
-      return mayGo(slot) ? evict(lease, holder, Cause.DRAINED) : null;
+      return mayGiveUp(slot) ? evict(lease, holder, Cause.DRAINED) : null;
     }
     if (rules.preference().priority(holder) < 0) {
-      return mayGo(slot) ? evict(lease, holder, Cause.SPEC_CHANGED) : null;
+      return mayGiveUp(slot) ? evict(lease, holder, Cause.SPEC_CHANGED) : null;
     }
     if (holder.readiness() == Readiness.UNHEALTHY) {
-      return unhealthy(slot, lease, holder);
+      return moveUnhealthy(slot, lease, holder);
     }
     return failback(slot, lease, holder);
   }
 
-  private @Nullable Event failing(Slot slot, Lease lease) {
+  private @Nullable Event moveIfUnhealthy(Slot slot, Lease lease) {
     Member holder = rules.group().holder(lease);
     return holder != null && holder.readiness() == Readiness.UNHEALTHY
-        ? unhealthy(slot, lease, holder)
+        ? moveUnhealthy(slot, lease, holder)
         : null;
   }
 
@@ -106,7 +106,7 @@ public final class LeaseMoves {
    * Begins to move a lease away from its holder. If the holder would lose the lease anyway for being unhealthy, the lease is revoked without waiting for a graceful release.
    */
   private Event evict(Lease lease, Member holder, Cause cause) {
-    return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveForHealth(lease)
+    return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveUnhealthy(lease)
         ? LeaseTerminations.revoke(lease, cause, "", "")
         : LeaseTerminations.move(rules.group(), lease, cause, "");
   }
@@ -114,10 +114,10 @@ public final class LeaseMoves {
   /**
    * Removes the lease of a slot that the spec no longer has. An active holder keeps it until enough other members are active.
    */
-  private @Nullable Event surplus(Slot slot, Lease lease) {
+  private @Nullable Event moveIfSurplus(Slot slot, Lease lease) {
     return isSurplus(slot)
-            && !lease.pinned()
-            && ((!lease.started() && !rules.isRecovering(lease)) || enoughOthers())
+            && !lease.isPinned()
+            && ((!lease.started() && !rules.isRecovering(lease)) || areEnoughOthersActive())
         ? LeaseTerminations.move(rules.group(), lease, Cause.SPEC_CHANGED, "")
         : null;
   }
@@ -126,24 +126,24 @@ public final class LeaseMoves {
     return rules.isSurplus(slot.index());
   }
 
-  private @Nullable List<Event> planned(Slot slot, Lease lease) {
-    Slot.Planned planned = slot.planned();
-    if (planned == null || isSurplus(slot)) {
+  private @Nullable List<Event> beginPlannedSwitchover(Slot slot, Lease lease) {
+    Slot.Planned switchover = slot.planned();
+    if (switchover == null || isSurplus(slot)) {
       return null;
     }
-    Member best = placement.bestToSpare(slot.index());
-    Member target = planned.to().isEmpty() ? best : rules.group().member(planned.to());
-    return best != null && target != null && rules.members().fit(target)
-        ? LeaseTerminations.switchover(rules.group(), lease, target, planned.force())
+    Member best = placement.bestSpareCandidate(slot.index());
+    Member target = switchover.to().isEmpty() ? best : rules.group().member(switchover.to());
+    return best != null && target != null && rules.members().isCandidate(target)
+        ? LeaseTerminations.switchover(rules.group(), lease, target, switchover.force())
         : null;
   }
 
-  private boolean mayGo(Slot slot) {
-    return hasSuccessor(slot) || enoughOthers();
+  private boolean mayGiveUp(Slot slot) {
+    return hasSuccessor(slot) || areEnoughOthersActive();
   }
 
-  private boolean enoughOthers() {
-    return rules.actives() > rules.spec().minActive();
+  private boolean areEnoughOthersActive() {
+    return rules.countActive() > rules.spec().minActive();
   }
 
   /**
@@ -151,32 +151,32 @@ public final class LeaseMoves {
    */
   private boolean hasSuccessor(Slot slot) {
     GroupSpec spec = rules.spec();
-    if (spec.mode().growsWithMembers() || isSurplus(slot)) {
+    if (spec.mode().hasSlotPerMember() || isSurplus(slot)) {
       return false;
     }
-    int candidates = rules.members().candidates();
-    boolean enough = rules.actives() + candidates > spec.minActive();
-    long promised = rules.releasing().stream().filter(Lease::goesToAnother).count();
-    return candidates > rules.freeSlots() + promised || (candidates > 0 && enough);
+    int candidates = rules.members().countCandidates();
+    boolean enough = rules.countActive() + candidates > spec.minActive();
+    long reserved = rules.releasingLeases().stream().filter(Lease::needsNewHolder).count();
+    return candidates > rules.countFreeSlots() + reserved || (candidates > 0 && enough);
   }
 
   /**
    * Handles a lease whose holder is unhealthy. In an all-active group no member takes over, so the lease is revoked only if enough other members are active.
    */
-  private @Nullable Event unhealthy(Slot slot, Lease lease, Member holder) {
-    boolean better = rules.spec().mode().growsWithMembers() ? enoughOthers() : hasSuccessor(slot);
-    if (!better || rules.isRecovering(lease)) {
+  private @Nullable Event moveUnhealthy(Slot slot, Lease lease, Member holder) {
+    boolean replaceable = rules.spec().mode().hasSlotPerMember() ? areEnoughOthersActive() : hasSuccessor(slot);
+    if (!replaceable || rules.isRecovering(lease)) {
       return null;
     }
-    if (rules.mayMoveForHealth(lease)) {
+    if (rules.mayMoveUnhealthy(lease)) {
       return LeaseTerminations.revoke(lease, Cause.UNHEALTHY, "", holder.readinessDetail());
     }
-    if (rules.stopsForHealth(lease)) {
+    if (rules.isBlockedByFlapBudget(lease)) {
       return new GroupEvent.GroupFlapping(lease.group());
     }
     boolean observed = rules.spec().failover().kind() == FailoverPolicy.Kind.OBSERVE;
-    return observed && !rules.paused() && slot.withheldRevision() == 0
-        ? SlotGrant.withheld(slot, lease.member(), Cause.UNHEALTHY, placement.chooseFreely(slot))
+    return observed && !rules.isPaused() && slot.withheldRevision() == 0
+        ? SlotGrant.withheld(slot, lease.member(), Cause.UNHEALTHY, placement.chooseIgnoringBlocks(slot))
         : null;
   }
 
@@ -185,7 +185,7 @@ public final class LeaseMoves {
         || !lease.started()
         || lease.ordered()
         || !hasSuccessor(slot)
-        || !rules.mayMoveByItself()) {
+        || !rules.mayMoveAutomatically()) {
       return null;
     }
     Member preferred = placement.mostPreferred(slot.index());

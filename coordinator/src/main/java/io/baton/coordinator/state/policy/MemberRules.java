@@ -24,25 +24,25 @@ public final class MemberRules {
   private final Group group;
   private final GroupSpec spec;
   private final @Nullable PeerAgreement agreement;
-  private final long furthest;
-  private final String hostOnTurn;
-  private @Nullable Set<String> hostsOnTurn;
+  private final long highestPosition;
+  private final String drainingHost;
+  private @Nullable Set<String> drainingHosts;
 
   MemberRules(
-      ClusterState state, Group group, String hostOnTurn, @Nullable PeerAgreement agreement) {
+      ClusterState state, Group group, String drainingHost, @Nullable PeerAgreement agreement) {
     this.state = state;
     this.group = group;
-    this.hostOnTurn = hostOnTurn;
+    this.drainingHost = drainingHost;
     this.agreement = agreement;
     this.spec = group.info().spec();
-    this.furthest = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : furthest();
+    this.highestPosition = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : highestPosition();
   }
 
   /**
    * Returns the rule that excludes the member from the candidates, or null if it is a candidate.
    */
-  public @Nullable FailoverRule excluded(Member member) {
-    FailoverRule hard = excludedWhateverHappens(member);
+  public @Nullable FailoverRule exclusionRule(Member member) {
+    FailoverRule hard = hardExclusionRule(member);
     if (hard != null) {
       return hard;
     }
@@ -55,27 +55,27 @@ public final class MemberRules {
   /**
    * Returns the rule that excludes the member even if an operator names it, or null if there is none.
    */
-  public @Nullable FailoverRule excludedWhateverHappens(Member member) {
+  public @Nullable FailoverRule hardExclusionRule(Member member) {
     if (member.readiness() == Readiness.SYNCING) {
       return FailoverRule.SYNCING;
     }
-    if (drained(member)) {
+    if (isDrained(member)) {
       return FailoverRule.DRAINED;
     }
     if (spec.preference().priority(member) < 0) {
       return FailoverRule.NEVER;
     }
-    if (!spec.mode().sharesOut() && holdsLease(member)) {
+    if (!spec.mode().isSharded() && holdsLease(member)) {
       return FailoverRule.HOLDS_A_LEASE;
     }
-    return mayBeRelied(member) ? null : FailoverRule.NOT_IN_LIST;
+    return isAllowedByAgreement(member) ? null : FailoverRule.NOT_IN_LIST;
   }
 
   /**
    * Returns whether the peer agreement allows granting a slot to the member. While the last holder may still be running under the agreement, only its acknowledged peers qualify, because only they are known to wait for it.
    */
-  private boolean mayBeRelied(Member member) {
-    return agreement == null || !agreement.isOpen(group) || agreement.acknowledged().names(member);
+  private boolean isAllowedByAgreement(Member member) {
+    return agreement == null || !agreement.mayBeRunningWithoutLease(group) || agreement.acknowledged().containsMember(member);
   }
 
   /**
@@ -85,41 +85,41 @@ public final class MemberRules {
     return agreement;
   }
 
-  public boolean fit(Member member) {
-    return excluded(member) == null;
+  public boolean isCandidate(Member member) {
+    return exclusionRule(member) == null;
   }
 
   /**
    * Returns whether any member that is allowed to be active is {@code READY} or {@code SYNCING}.
    */
-  boolean anyoneMayBecomeFit() {
+  boolean hasPotentialCandidate() {
     return group.members().values().stream()
         .anyMatch(
             m ->
                 m.readiness() != Readiness.UNHEALTHY
-                    && !drained(m)
-                    && mayBeRelied(m)
+                    && !isDrained(m)
+                    && isAllowedByAgreement(m)
                     && spec.preference().priority(m) >= 0);
   }
 
   /**
    * Returns whether the member may be tried as a last resort. At a cold start, an unhealthy active member is better than none, but each process is tried only once.
    */
-  boolean isBetterThanNobody(Member member) {
-    return excluded(member) == FailoverRule.UNHEALTHY && !member.hasYieldedSinceItJoined();
+  boolean isLastResort(Member member) {
+    return exclusionRule(member) == FailoverRule.UNHEALTHY && !member.hasYieldedSinceJoin();
   }
 
-  public boolean drained(Member member) {
-    return drained(state, group, member);
+  public boolean isDrained(Member member) {
+    return isDrained(state, group, member);
   }
 
-  public static boolean drained(ClusterState state, Group group, Member member) {
-    return drainedItself(group, member)
+  public static boolean isDrained(ClusterState state, Group group, Member member) {
+    return isDrainedIndividually(group, member)
         || (!member.site().host().isEmpty()
             && state.hostDrains().containsKey(member.site().host()));
   }
 
-  static boolean drainedItself(Group group, Member member) {
+  static boolean isDrainedIndividually(Group group, Member member) {
     return group.info().operating().drained().containsKey(member.id());
   }
 
@@ -127,62 +127,62 @@ public final class MemberRules {
    * Returns whether a drain may take the member's leases now. A host drain may do so only in the group's turn.
    */
   boolean mayBeTakenByDrain(Member holder) {
-    return drained(holder)
+    return isDrained(holder)
         && (!HostDrainOrder.leavesInTurn(state, group, holder)
-            || hostsOnTurn().contains(holder.site().host()));
+            || drainingHosts().contains(holder.site().host()));
   }
 
   /**
    * Returns the hosts whose drains may take leases of this group: the host passed to the constructor, and those whose drains have already begun in this group, unless another group is also moving from them.
    */
-  private Set<String> hostsOnTurn() {
-    if (hostsOnTurn == null) {
-      hostsOnTurn = HostDrainOrder.left(state, group);
-      if (!hostsOnTurn.isEmpty()) {
+  private Set<String> drainingHosts() {
+    if (drainingHosts == null) {
+      drainingHosts = HostDrainOrder.hostsBeingLeft(state, group);
+      if (!drainingHosts.isEmpty()) {
         HostDrainOrder drains = new HostDrainOrder(state);
-        hostsOnTurn.removeIf(host -> !drains.isTurnOf(group.info().name(), host));
+        drainingHosts.removeIf(host -> !drains.isTurnOf(group.info().name(), host));
       }
-      hostsOnTurn.add(hostOnTurn);
+      drainingHosts.add(drainingHost);
     }
-    return hostsOnTurn;
+    return drainingHosts;
   }
 
   boolean holdsLease(Member member) {
-    return !state.sessionThatExists(member.session()).slotsIn(group.info().name()).isEmpty();
+    return !state.requireSession(member.session()).slotsIn(group.info().name()).isEmpty();
   }
 
   long position(Member member) {
-    return state.sessionThatExists(member.session()).progress(group.info().name()).position();
+    return state.requireSession(member.session()).progress(group.info().name()).position();
   }
 
   /**
    * Returns whether the cluster is at feature level 2 or higher, where placement also considers other groups and past failures.
    */
-  boolean looksFurther() {
+  boolean isLevel2OrHigher() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
   /**
    * Returns the number of other groups in which the member's process is active.
    */
-  int activeElsewhere(Member member) {
-    return state.sessionThatExists(member.session()).activeGroupsBut(group.info().name());
+  int countOtherActiveGroups(Member member) {
+    return state.requireSession(member.session()).countActiveGroupsExcept(group.info().name());
   }
 
   /**
    * Returns the number of the group's leases that are held on the member's host or in its zone, depending on the spread policy.
-   * @param but the slot that is being placed, which is not counted
+   * @param excludedSlot the slot that is being placed, which is not counted
    */
-  int crowd(Member member, int but) {
+  int countColocatedLeases(Member member, int excludedSlot) {
     SpreadPolicy spread = SpreadPolicy.of(spec);
-    String place = spread.placeOf(member);
-    int crowd = 0;
-    for (Slot slot : place.isEmpty() ? List.<Slot>of() : group.slots().values()) {
-      Lease lease = slot.index() == but ? null : slot.lease();
+    String location = spread.failureDomainOf(member);
+    int count = 0;
+    for (Slot slot : location.isEmpty() ? List.<Slot>of() : group.slots().values()) {
+      Lease lease = slot.index() == excludedSlot ? null : slot.lease();
       Member holder = lease == null ? null : group.member(lease.member());
-      crowd += holder != null && spread.placeOf(holder).equals(place) ? 1 : 0;
+      count += holder != null && spread.failureDomainOf(holder).equals(location) ? 1 : 0;
     }
-    return crowd;
+    return count;
   }
 
   /**
@@ -193,32 +193,32 @@ public final class MemberRules {
   }
 
   private boolean lags(Member member) {
-    return furthest - position(member) > spec.preference().maxLag();
+    return highestPosition - position(member) > spec.preference().maxLag();
   }
 
   /**
    * Returns the highest position that any member has reported, including holders whose leases have just ended.
    */
-  private long furthest() {
-    long furthest = 0;
+  private long highestPosition() {
+    long highestPosition = 0;
     for (Member member : group.members().values()) {
-      furthest = Math.max(furthest, position(member));
+      highestPosition = Math.max(highestPosition, position(member));
     }
     for (Slot slot : group.slots().values()) {
       Slot.Handover handover = slot.handover();
-      furthest = handover == null ? furthest : Math.max(furthest, handover.position());
+      highestPosition = handover == null ? highestPosition : Math.max(highestPosition, handover.position());
     }
-    return furthest;
+    return highestPosition;
   }
 
-  boolean anyoneFit() {
-    return group.awake().stream().anyMatch(this::fit);
+  boolean hasCandidate() {
+    return group.nonSyncingMembers().stream().anyMatch(this::isCandidate);
   }
 
   /**
    * Returns the number of members that could be granted a slot now.
    */
-  public int candidates() {
-    return (int) group.awake().stream().filter(this::fit).count();
+  public int countCandidates() {
+    return (int) group.nonSyncingMembers().stream().filter(this::isCandidate).count();
   }
 }

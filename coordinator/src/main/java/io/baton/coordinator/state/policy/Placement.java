@@ -20,18 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Placement {
   private final GroupRules rules;
-  private final int named;
+  private final int maxListed;
 
   public Placement(GroupRules rules) {
-    this(rules, StateLimits.CANDIDATES_NAMED);
+    this(rules, StateLimits.MAX_LISTED_CANDIDATES);
   }
 
   /**
    * Creates a placement whose explanations list at most {@code maxListed} members.
    */
-  Placement(GroupRules rules, int named) {
+  Placement(GroupRules rules, int maxListed) {
     this.rules = rules;
-    this.named = named;
+    this.maxListed = maxListed;
   }
 
   /**
@@ -47,28 +47,28 @@ public final class Placement {
         new Criterion(
             FailoverRule.PRIORITY, Comparator.comparingInt(preference::priority).reversed());
     Criterion zone =
-        new Criterion(FailoverRule.ZONE, Comparator.comparingInt(preference::zonePlace));
+        new Criterion(FailoverRule.ZONE, Comparator.comparingInt(preference::zoneRank));
     Criterion weight =
         new Criterion(FailoverRule.WEIGHT, Comparator.comparingInt(preference::weight).reversed());
     Criterion yield =
         new Criterion(
             FailoverRule.LEAST_RECENT_YIELD, Comparator.comparingLong(Member::yieldedRevision));
     Criterion id = new Criterion(FailoverRule.SMALLEST_ID, Comparator.comparing(Member::id));
-    return rules.members().looksFurther()
+    return rules.members().isLevel2OrHigher()
         ? List.of(
             position,
             priority,
             zone,
             new Criterion(
-                FailoverRule.SPREAD, Comparator.comparingInt(m -> rules.members().crowd(m, slot))),
+                FailoverRule.SPREAD, Comparator.comparingInt(m -> rules.members().countColocatedLeases(m, slot))),
             weight,
             new Criterion(
                 FailoverRule.FEWEST_FAILURES, Comparator.comparingInt(rules.members()::failures)),
             new Criterion(
-                FailoverRule.LEAST_RECENT_YIELD, Comparator.comparing(m -> lost(m, handover))),
+                FailoverRule.LEAST_RECENT_YIELD, Comparator.comparing(m -> wasLastHolder(m, handover))),
             new Criterion(
                 FailoverRule.FEWEST_LEASES,
-                Comparator.comparingInt(rules.members()::activeElsewhere)),
+                Comparator.comparingInt(rules.members()::countOtherActiveGroups)),
             yield,
             id)
         : List.of(position, priority, zone, weight, yield, id);
@@ -77,10 +77,10 @@ public final class Placement {
   /**
    * Returns whether the member's current process was the slot's last holder. Having lost its lease, it would otherwise always win on fewest leases.
    */
-  private static boolean lost(Member member, Slot.@Nullable Handover handover) {
+  private static boolean wasLastHolder(Member member, Slot.@Nullable Handover handover) {
     return handover != null
         && member.id().equals(handover.from())
-        && member.hasYieldedSinceItJoined();
+        && member.hasYieldedSinceJoin();
   }
 
   /**
@@ -98,11 +98,11 @@ public final class Placement {
   /**
    * The result of a placement.
    * @param chosen the chosen member, or null if there is none
-   * @param heldBack the rule that blocks granting the slot to the best candidate, or null if there is none
+   * @param blockedBy the rule that blocks granting the slot to the best candidate, or null if there is none
    */
   public record Choice(
       @Nullable Member chosen,
-      @Nullable FailoverRule heldBack,
+      @Nullable FailoverRule blockedBy,
       List<Candidate> candidates,
       int omitted) {}
 
@@ -110,30 +110,30 @@ public final class Placement {
    * Chooses the member that gets a free slot now.
    */
   Choice choose(Slot free) {
-    FailoverRule heldBack = rules.heldBack(free);
-    if (heldBack == null) {
-      return chooseFreely(free);
+    FailoverRule blockedBy = rules.blockingRuleFor(free);
+    if (blockedBy == null) {
+      return chooseIgnoringBlocks(free);
     }
-    Member former = mayReturn(heldBack) ? former(free) : null;
+    Member former = mayReturn(blockedBy) ? former(free) : null;
     return former == null
-        ? new Choice(null, heldBack, explain(null, heldBack), omitted())
+        ? new Choice(null, blockedBy, explain(null, blockedBy), omitted())
         : new Choice(
-            former, heldBack, explain(former, FailoverRule.FORMER_HOLDER, heldBack), omitted());
+            former, blockedBy, explain(former, FailoverRule.FORMER_HOLDER, blockedBy), omitted());
   }
 
   /**
    * Chooses the member that would get a free slot if no rule blocked the grant.
    */
-  public Choice chooseFreely(Slot free) {
+  public Choice chooseIgnoringBlocks(Slot free) {
     Member target = target(free);
     if (target != null) {
       return choice(target, FailoverRule.TARGET);
     }
     List<Criterion> criteria = criteria(free.index(), free.handover());
     Comparator<Member> order = Criterion.orderOf(criteria);
-    List<Member> fit = fit(free, order);
-    if (!fit.isEmpty()) {
-      return choice(fit.get(0), ruleFor(fit, criteria));
+    List<Member> ranked = rankedCandidates(free, order);
+    if (!ranked.isEmpty()) {
+      return choice(ranked.get(0), ruleFor(ranked, criteria));
     }
     Member leastBad = leastBad(order);
     return leastBad == null
@@ -144,49 +144,49 @@ public final class Placement {
   /**
    * Returns the candidates, best first. The member that has just given up the slot is included only if there is no other candidate.
    */
-  private List<Member> fit(Slot free, Comparator<Member> order) {
+  private List<Member> rankedCandidates(Slot free, Comparator<Member> order) {
     Slot.Handover handover = free.handover();
     List<Member> all =
-        notMeantForAnother(free, members().filter(rules.members()::fit).sorted(order));
-    List<Member> others = handover == null ? all : others(all, m -> gaveItUp(m, handover));
-    return rules.members().looksFurther() ? others(others, Member::startFailed) : others;
+        withoutOtherTargets(free, members().filter(rules.members()::isCandidate).sorted(order));
+    List<Member> remaining = handover == null ? all : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
+    return rules.members().isLevel2OrHigher() ? excludeUnlessAll(remaining, Member::startFailed) : remaining;
   }
 
   /**
    * Returns the members that do not match the predicate, or all members if none would remain.
    */
-  private static List<Member> others(List<Member> all, Predicate<Member> but) {
-    List<Member> others = all.stream().filter(but.negate()).toList();
-    return others.isEmpty() ? all : others;
+  private static List<Member> excludeUnlessAll(List<Member> all, Predicate<Member> excluded) {
+    List<Member> remaining = all.stream().filter(excluded.negate()).toList();
+    return remaining.isEmpty() ? all : remaining;
   }
 
   /**
    * Returns whether an operator took the slot from this member or, from feature level 2 on, whether the member lost the slot because its service failed.
    */
-  private boolean gaveItUp(Member member, Slot.Handover handover) {
+  private boolean hasJustGivenUp(Member member, Slot.Handover handover) {
     return member.id().equals(handover.from())
         && (handover.cause() == Cause.REVOKED
             || handover.cause() == Cause.SWITCHOVER
             || ((handover.cause() == Cause.PROMOTION_FAILED
                     || handover.cause() == Cause.SERVICE_FAILED)
-                && rules.members().looksFurther()
-                && member.hasYieldedSinceItJoined()));
+                && rules.members().isLevel2OrHigher()
+                && member.hasYieldedSinceJoin()));
   }
 
   /**
    * Removes the candidates that are the intended successors for other slots, unless no candidate would remain.
    */
-  private List<Member> notMeantForAnother(Slot free, Stream<Member> fit) {
-    List<Member> all = fit.toList();
-    Set<String> meant = rules.targetsBut(free.index());
-    return others(all, m -> meant.contains(m.id()));
+  private List<Member> withoutOtherTargets(Slot free, Stream<Member> eligible) {
+    List<Member> all = eligible.toList();
+    Set<String> otherTargets = rules.targetsOfOtherSlots(free.index());
+    return excludeUnlessAll(all, m -> otherTargets.contains(m.id()));
   }
 
   /**
    * Returns the members that can be candidates, which are those that are not syncing.
    */
   private Stream<Member> members() {
-    return rules.group().awake().stream();
+    return rules.group().nonSyncingMembers().stream();
   }
 
   /**
@@ -198,43 +198,43 @@ public final class Placement {
     if (handover == null || target == null) {
       return null;
     }
-    boolean fit =
+    boolean eligible =
         handover.approved()
-            ? rules.members().excludedWhateverHappens(target) == null
-            : rules.members().fit(target);
-    return fit ? target : null;
+            ? rules.members().hardExclusionRule(target) == null
+            : rules.members().isCandidate(target);
+    return eligible ? target : null;
   }
 
-  private static boolean mayReturn(FailoverRule heldBack) {
-    return heldBack == FailoverRule.PAUSED
-        || heldBack == FailoverRule.MANUAL
-        || heldBack == FailoverRule.OBSERVE
-        || heldBack == FailoverRule.RETURNING;
+  private static boolean mayReturn(FailoverRule blockedBy) {
+    return blockedBy == FailoverRule.PAUSED
+        || blockedBy == FailoverRule.MANUAL
+        || blockedBy == FailoverRule.OBSERVE
+        || blockedBy == FailoverRule.RETURNING;
   }
 
   private @Nullable Member former(Slot free) {
     Slot.Handover handover = free.handover();
     Member former = handover == null ? null : rules.group().member(handover.from());
-    return former != null && rules.members().fit(former) ? former : null;
+    return former != null && rules.members().isCandidate(former) ? former : null;
   }
 
   private @Nullable Member leastBad(Comparator<Member> order) {
-    boolean enough = rules.spec().mode().growsWithMembers() && rules.group().hasLeases();
-    if (enough || rules.members().anyoneMayBecomeFit()) {
+    boolean enough = rules.spec().mode().hasSlotPerMember() && rules.group().hasLeases();
+    if (enough || rules.members().hasPotentialCandidate()) {
       return null;
     }
-    return members().filter(rules.members()::isBetterThanNobody).min(order).orElse(null);
+    return members().filter(rules.members()::isLastResort).min(order).orElse(null);
   }
 
   /**
    * Returns the rule of the first criterion in which the best candidate differs from the second best.
    */
-  private static FailoverRule ruleFor(List<Member> fit, List<Criterion> criteria) {
-    if (fit.size() == 1) {
+  private static FailoverRule ruleFor(List<Member> ranked, List<Criterion> criteria) {
+    if (ranked.size() == 1) {
       return FailoverRule.ONLY_CANDIDATE;
     }
     return criteria.stream()
-        .filter(c -> c.order().compare(fit.get(0), fit.get(1)) != 0)
+        .filter(c -> c.order().compare(ranked.get(0), ranked.get(1)) != 0)
         .map(Criterion::rule)
         .findFirst()
         .orElse(FailoverRule.SMALLEST_ID);
@@ -243,7 +243,7 @@ public final class Placement {
   /**
    * Returns the result for a slot of a sharded group, whose owner the shard plan has determined.
    */
-  Choice shared(Slot slot, Member owner) {
+  Choice shardChoice(Slot slot, Member owner) {
     return choice(
         owner, slot.target().equals(owner.id()) ? FailoverRule.TARGET : FailoverRule.SHARE);
   }
@@ -259,18 +259,18 @@ public final class Placement {
     return explain(chosen, rule, rule);
   }
 
-  private List<Candidate> explain(@Nullable Member chosen, FailoverRule rule, FailoverRule others) {
+  private List<Candidate> explain(@Nullable Member chosen, FailoverRule rule, FailoverRule ruleForOthers) {
     List<Candidate> candidates = new ArrayList<>();
     if (chosen != null) {
       candidates.add(candidate(chosen, rule));
     }
     for (Member member : rules.group().members().values()) {
-      if (candidates.size() == named) {
+      if (candidates.size() == maxListed) {
         break;
       }
       if (chosen == null || !member.id().equals(chosen.id())) {
-        FailoverRule why = rules.members().excluded(member);
-        candidates.add(candidate(member, why != null ? why : others));
+        FailoverRule exclusion = rules.members().exclusionRule(member);
+        candidates.add(candidate(member, exclusion != null ? exclusion : ruleForOthers));
       }
     }
     return List.copyOf(candidates);
@@ -281,7 +281,7 @@ public final class Placement {
   }
 
   private int omitted() {
-    return Math.max(0, rules.group().members().size() - named);
+    return Math.max(0, rules.group().members().size() - maxListed);
   }
 
   /**
@@ -292,20 +292,20 @@ public final class Placement {
     int byPriority = Integer.compare(preference.priority(other), preference.priority(one));
     return byPriority != 0
         ? byPriority
-        : Integer.compare(preference.zonePlace(one), preference.zonePlace(other));
+        : Integer.compare(preference.zoneRank(one), preference.zoneRank(other));
   }
 
   /**
    * Returns the best candidate for a held slot, or null if no candidate can be spared for it.
    */
-  public @Nullable Member bestToSpare(int slot) {
-    if (rules.spareCandidates(slot) <= 0) {
+  public @Nullable Member bestSpareCandidate(int slot) {
+    if (rules.countSpareCandidates(slot) <= 0) {
       return null;
     }
-    Set<String> meant = rules.targetsBut(slot);
+    Set<String> otherTargets = rules.targetsOfOtherSlots(slot);
     return members()
-        .filter(rules.members()::fit)
-        .filter(m -> !meant.contains(m.id()))
+        .filter(rules.members()::isCandidate)
+        .filter(m -> !otherTargets.contains(m.id()))
         .min(Criterion.orderOf(criteria(slot, null)))
         .orElse(null);
   }
@@ -316,7 +316,7 @@ public final class Placement {
   @Nullable Member mostPreferred(int slot) {
     Comparator<Member> byPreference = this::comparePreference;
     return members()
-        .filter(m -> rules.members().fit(m) && !m.startFailed())
+        .filter(m -> rules.members().isCandidate(m) && !m.startFailed())
         .min(byPreference.thenComparing(Criterion.orderOf(criteria(slot, null))))
         .orElse(null);
   }

@@ -51,7 +51,7 @@ public record PlacementExplanation(
 
   private static Optional<Slot> slot(GroupRules rules, int index) {
     Slot slot = rules.group().slots().get(index);
-    return slot == null && index == 0 && rules.spec().mode().growsWithMembers()
+    return slot == null && index == 0 && rules.spec().mode().hasSlotPerMember()
         ? Optional.of(rules.lowestFreeSlot())
         : Optional.ofNullable(slot);
   }
@@ -63,7 +63,7 @@ public record PlacementExplanation(
     GroupRules rules = new GroupRules(state, group);
     Map<Slot, FailoverRule> all = new LinkedHashMap<>();
     for (Slot slot : group.slots().values()) {
-      FailoverRule rule = slot.lease() == null ? rules.heldBack(slot) : null;
+      FailoverRule rule = slot.lease() == null ? rules.blockingRuleFor(slot) : null;
       if (rule != null) {
         all.put(slot, rule);
       }
@@ -74,17 +74,17 @@ public record PlacementExplanation(
   /**
    * Returns whether a member is drained, either individually or through its host.
    */
-  public static boolean drained(ClusterState state, Group group, Member member) {
-    return MemberRules.drained(state, group, member);
+  public static boolean isDrained(ClusterState state, Group group, Member member) {
+    return MemberRules.isDrained(state, group, member);
   }
 
   /**
    * Returns a function that maps each current member of the group to the rule that excludes it, or to empty if the member is a candidate. The group is evaluated once, so the function is valid only until the state changes.
    */
-  public static Function<Member, Optional<FailoverRule>> excluding(
+  public static Function<Member, Optional<FailoverRule>> exclusionRules(
       ClusterState state, Group group) {
     GroupRules rules = new GroupRules(state, group);
-    return member -> Optional.ofNullable(rules.members().excluded(member));
+    return member -> Optional.ofNullable(rules.members().exclusionRule(member));
   }
 
   private static PlacementExplanation of(GroupRules rules, Slot slot, @Nullable String waitsFor) {
@@ -97,10 +97,10 @@ public record PlacementExplanation(
         holder,
         lease == null ? 0 : lease.epoch(),
         chosen == null ? "" : chosen.id(),
-        choice.heldBack(),
+        choice.blockedBy(),
         waitsFor == null
             ? choice.candidates()
-            : choice.candidates().stream().map(c -> inTurn(c, holder)).toList(),
+            : choice.candidates().stream().map(c -> markHolderAsWaiting(c, holder)).toList(),
         waitsFor);
   }
 
@@ -109,12 +109,12 @@ public record PlacementExplanation(
    */
   private static Placement.Choice choice(GroupRules rules, Slot slot) {
     Placement placement = new Placement(rules, Integer.MAX_VALUE);
-    boolean shared = rules.spec().mode().sharesOut() && rules.heldBack(slot) == null;
-    Member owner = shared ? new ShardRebalancer(rules).nextOwner(slot) : null;
-    return owner == null ? placement.choose(slot) : placement.shared(slot, owner);
+    boolean followsPlan = rules.spec().mode().isSharded() && rules.blockingRuleFor(slot) == null;
+    Member owner = followsPlan ? new ShardRebalancer(rules).nextOwner(slot) : null;
+    return owner == null ? placement.choose(slot) : placement.shardChoice(slot, owner);
   }
 
-  private static Candidate inTurn(Candidate candidate, String holder) {
+  private static Candidate markHolderAsWaiting(Candidate candidate, String holder) {
     return candidate.member().equals(holder)
         ? new Candidate(holder, FailoverRule.NOT_ITS_TURN, candidate.position())
         : candidate;

@@ -11,13 +11,13 @@ public final class ShardPlan {
   /**
    * The owner index of a slot that has no owner.
    */
-  public static final int NOBODY = -1;
+  public static final int NO_OWNER = -1;
 
   private ShardPlan() {}
 
   /**
    * Returns the intended owner of each slot.
-   * @param owners the current owner of each slot, as an index into {@code weights}, or {@link #NOBODY}
+   * @param owners the current owner of each slot, as an index into {@code weights}, or {@link #NO_OWNER}
    * @param weights the members' weights, all positive; if the array is empty, no owner changes
    */
   public static int[] plan(int[] owners, int[] weights) {
@@ -36,7 +36,7 @@ public final class ShardPlan {
   static int[] quotas(int[] owners, int[] weights) {
     int[] held = new int[weights.length];
     for (int owner : owners) {
-      if (owner != NOBODY) {
+      if (owner != NO_OWNER) {
         held[owner]++;
       }
     }
@@ -64,10 +64,10 @@ public final class ShardPlan {
   /**
    * Unassigns the slots that exceed their owners' quotas. Each owner keeps its lowest slots.
    */
-  private static void release(int[] plan, int[] room) {
+  private static void release(int[] plan, int[] capacity) {
     for (int slot = 0; slot < plan.length; slot++) {
-      if (plan[slot] != NOBODY && --room[plan[slot]] < 0) {
-        plan[slot] = NOBODY;
+      if (plan[slot] != NO_OWNER && --capacity[plan[slot]] < 0) {
+        plan[slot] = NO_OWNER;
       }
     }
   }
@@ -76,21 +76,21 @@ public final class ShardPlan {
    * Assigns the unowned slots round-robin to the members that are below their quotas.
    */
   private static void assign(int[] plan, int[] quotas) {
-    int[] room = quotas.clone();
+    int[] capacity = quotas.clone();
     for (int owner : plan) {
-      if (owner != NOBODY) {
-        room[owner]--;
+      if (owner != NO_OWNER) {
+        capacity[owner]--;
       }
     }
     int next = 0;
     for (int slot = 0; slot < plan.length; slot++) {
-      if (plan[slot] == NOBODY) {
-        while (room[next] == 0) {
-          next = (next + 1) % room.length;
+      if (plan[slot] == NO_OWNER) {
+        while (capacity[next] == 0) {
+          next = (next + 1) % capacity.length;
         }
         plan[slot] = next;
-        room[next]--;
-        next = (next + 1) % room.length;
+        capacity[next]--;
+        next = (next + 1) % capacity.length;
       }
     }
   }

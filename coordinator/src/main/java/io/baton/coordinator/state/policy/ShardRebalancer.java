@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 public final class ShardRebalancer {
   /** The plan lets a member keep its first slots, so those that cannot move must come first. */
   private static final Comparator<Slot> PINNED_FIRST =
-      Comparator.comparing(slot -> slot.lease() == null || !slot.lease().pinned());
+      Comparator.comparing(slot -> slot.lease() == null || !slot.lease().isPinned());
 
   private final GroupRules rules;
   private final List<Member> members = new ArrayList<>();
-  private final Map<String, Integer> places = new HashMap<>();
+  private final Map<String, Integer> memberIndexes = new HashMap<>();
   private final SlotReleases releases;
 
   public ShardRebalancer(GroupRules rules) {
     this.rules = rules;
-    for (Member member : fit()) {
-      places.put(member.id(), members.size());
+    for (Member member : eligibleMembers()) {
+      memberIndexes.put(member.id(), members.size());
       members.add(member);
     }
     releases = new SlotReleases(rules);
@@ -40,15 +40,15 @@ public final class ShardRebalancer {
   /**
    * Returns the members that share the slots. From feature level 2 on, members that are active in other groups come last, and so get the smaller share if equal members cannot have equal shares.
    */
-  private List<Member> fit() {
+  private List<Member> eligibleMembers() {
     List<Member> all = new ArrayList<>(rules.group().members().values());
-    if (rules.members().looksFurther()) {
-      all.sort(Comparator.comparingInt(rules.members()::activeElsewhere));
+    if (rules.members().isLevel2OrHigher()) {
+      all.sort(Comparator.comparingInt(rules.members()::countOtherActiveGroups));
     }
-    List<Member> fit = all.stream().filter(rules.members()::fit).toList();
-    return !fit.isEmpty() || rules.members().anyoneMayBecomeFit()
-        ? fit
-        : all.stream().filter(rules.members()::isBetterThanNobody).toList();
+    List<Member> candidates = all.stream().filter(rules.members()::isCandidate).toList();
+    return !candidates.isEmpty() || rules.members().hasPotentialCandidate()
+        ? candidates
+        : all.stream().filter(rules.members()::isLastResort).toList();
   }
 
   /**
@@ -58,16 +58,16 @@ public final class ShardRebalancer {
     List<Slot> pool = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     for (Slot slot : rules.group().slots().values()) {
-      Event held = heldBack(slot);
-      if (held instanceof GroupEvent.GroupFlapping) {
-        return List.of(held);
-      } else if (held != null) {
-        events.add(held);
+      Event blockedEvent = eventForBlockedSlot(slot);
+      if (blockedEvent instanceof GroupEvent.GroupFlapping) {
+        return List.of(blockedEvent);
+      } else if (blockedEvent != null) {
+        events.add(blockedEvent);
       } else if (isInPool(slot)) {
         pool.add(slot);
       }
     }
-    events.addAll(observed());
+    events.addAll(withheldFailovers());
     if (!events.isEmpty()) {
       return events;
     }
@@ -88,19 +88,19 @@ public final class ShardRebalancer {
   /**
    * Returns the withheld failovers of a group in observe mode: one event for each slot that would have been taken from an unhealthy holder and has not been recorded yet.
    */
-  private List<Event> observed() {
+  private List<Event> withheldFailovers() {
     List<Slot> slots = new ArrayList<>(rules.group().slots().values());
-    if (slots.stream().noneMatch(releases::isToBeWithheld)) {
+    if (slots.stream().noneMatch(releases::shouldRecordWithheld)) {
       return List.of();
     }
-    slots.removeIf(slot -> !isInPool(slot) && !releases.isToBeWithheld(slot));
+    slots.removeIf(slot -> !isInPool(slot) && !releases.shouldRecordWithheld(slot));
     int[] plan = plan(slots.stream().mapToInt(this::owner));
     Placement placement = new Placement(rules);
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < plan.length; i++) {
       Lease lease = slots.get(i).lease();
-      if (lease != null && releases.isToBeWithheld(slots.get(i))) {
-        Placement.Choice choice = placement.shared(slots.get(i), members.get(plan[i]));
+      if (lease != null && releases.shouldRecordWithheld(slots.get(i))) {
+        Placement.Choice choice = placement.shardChoice(slots.get(i), members.get(plan[i]));
         events.add(SlotGrant.withheld(slots.get(i), lease.member(), Cause.UNHEALTHY, choice));
         placement = new Placement(rules, 1);
       }
@@ -114,26 +114,26 @@ public final class ShardRebalancer {
   private List<Event> grants(List<Slot> pool, int[] plan) {
     List<Event> grants = new ArrayList<>();
     Placement onlyChosen = new Placement(rules, 1);
-    boolean named = false;
-    long failing = 0;
+    boolean candidatesListed = false;
+    long failedSession = 0;
     for (int i = 0; i < plan.length; i++) {
       Slot slot = pool.get(i);
       if (slot.lease() != null) {
         continue;
       }
       long session = rules.isUncounted(slot) ? slot.failedSession() : 0;
-      if (session != 0 && failing == 0) {
+      if (session != 0 && failedSession == 0) {
         if (rules.wouldFlap(slot)) {
           return List.of(new GroupEvent.GroupFlapping(slot.group()));
         }
-        failing = session;
+        failedSession = session;
       }
-      if (session == 0 || session == failing) {
-        boolean names = !named && slot.countsAsFailover();
-        named |= names;
-        Placement placement = names ? new Placement(rules) : onlyChosen;
+      if (session == 0 || session == failedSession) {
+        boolean listsCandidates = !candidatesListed && slot.countsAsFailover();
+        candidatesListed |= listsCandidates;
+        Placement placement = listsCandidates ? new Placement(rules) : onlyChosen;
         Member owner = members.get(plan[i]);
-        grants.add(SlotGrant.granted(slot, owner, placement.shared(slot, owner)));
+        grants.add(SlotGrant.granted(slot, owner, placement.shardChoice(slot, owner)));
       }
     }
     return grants;
@@ -143,11 +143,11 @@ public final class ShardRebalancer {
    * Returns the moves that rebalance the group. Call this only after all free slots have been granted, because a grant may start a cool-down.
    */
   private List<Event> moves(List<Slot> pool, int[] plan) {
-    if (rules.group().slots().values().stream().anyMatch(releases::stopsGroup)) {
+    if (rules.group().slots().values().stream().anyMatch(releases::triggersFlapping)) {
       return List.of(new GroupEvent.GroupFlapping(rules.group().info().name()));
     }
     List<Event> events = new ArrayList<>();
-    int moves = rules.spec().maxMoves() - rules.onTheMove();
+    int moves = rules.spec().maxMoves() - rules.countMovingSlots();
     for (int i = 0; i < plan.length; i++) {
       Slot slot = pool.get(i);
       Lease lease = slot.lease();
@@ -155,8 +155,8 @@ public final class ShardRebalancer {
       // Graceful releases can take hours, so they do not limit moves from unhealthy holders.
       boolean mayMove =
           lease != null
-              && !lease.leaving()
-              && (moves > 0 || (moves + rules.releasing().size() > 0 && releases.isUrgent(lease)));
+              && !lease.isLeaving()
+              && (moves > 0 || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
       if (lease != null && mayMove && !lease.member().equals(owner.id())) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
@@ -171,8 +171,8 @@ public final class ShardRebalancer {
   /**
    * Returns the event for a free slot whose grant is blocked: a grant to its former holder, or a withheld failover for the history. Returns null if there is none.
    */
-  private @Nullable Event heldBack(Slot slot) {
-    if (slot.lease() != null || rules.heldBack(slot) == null) {
+  private @Nullable Event eventForBlockedSlot(Slot slot) {
+    if (slot.lease() != null || rules.blockingRuleFor(slot) == null) {
       return null;
     }
     return SlotGrant.of(rules, new Placement(rules), slot);
@@ -181,33 +181,33 @@ public final class ShardRebalancer {
   private boolean isInPool(Slot slot) {
     Lease lease = slot.lease();
     if (lease == null) {
-      return rules.heldBack(slot) == null;
+      return rules.blockingRuleFor(slot) == null;
     }
-    return lease.goesToAnother() || places.containsKey(lease.member()) || releases.allows(lease);
+    return lease.needsNewHolder() || memberIndexes.containsKey(lease.member()) || releases.allows(lease);
   }
 
   private int owner(Slot slot) {
     Lease lease = slot.lease();
-    if (lease != null && !lease.goesToAnother()) {
-      return place(lease.member());
+    if (lease != null && !lease.needsNewHolder()) {
+      return memberIndex(lease.member());
     }
-    return place(slot.target().isEmpty() ? restarted(slot) : slot.target());
+    return memberIndex(slot.target().isEmpty() ? restartedHolder(slot) : slot.target());
   }
 
   /**
    * Returns the slot's last holder if its process has restarted, and an empty string otherwise. From feature level 2 on, a restarted member gets its slots back.
    */
-  private String restarted(Slot slot) {
+  private String restartedHolder(Slot slot) {
     Slot.Handover handover = slot.handover();
-    if (handover == null || !rules.members().looksFurther()) {
+    if (handover == null || !rules.members().isLevel2OrHigher()) {
       return "";
     }
     Cause cause = handover.cause();
     return cause == Cause.PROVEN_DEAD || cause == Cause.SUPERSEDED ? handover.from() : "";
   }
 
-  private int place(String member) {
-    return places.getOrDefault(member, ShardPlan.NOBODY);
+  private int memberIndex(String member) {
+    return memberIndexes.getOrDefault(member, ShardPlan.NO_OWNER);
   }
 
   /**
@@ -223,7 +223,7 @@ public final class ShardRebalancer {
             .sorted(PINNED_FIRST)
             .toList();
     int[] plan =
-        plan(pool.stream().mapToInt(s -> s.index() == free.index() ? place(s.target()) : owner(s)));
+        plan(pool.stream().mapToInt(s -> s.index() == free.index() ? memberIndex(s.target()) : owner(s)));
     return members.get(plan[pool.indexOf(free)]);
   }
 }

@@ -22,7 +22,7 @@ public final class SlotGrant {
     Placement.Choice choice = placement.choose(slot);
     Member chosen = choice.chosen();
     if (chosen == null) {
-      return withheld(placement, slot, choice.heldBack());
+      return withheld(placement, slot, choice.blockedBy());
     }
     return rules.wouldFlap(slot)
         ? new GroupEvent.GroupFlapping(slot.group())
@@ -46,14 +46,14 @@ public final class SlotGrant {
    * Returns the event that records a failover that is left to an operator, or null. The failover is recorded once, as soon as there is a member that could take over.
    */
   private static @Nullable Event withheld(
-      Placement placement, Slot slot, @Nullable FailoverRule heldBack) {
+      Placement placement, Slot slot, @Nullable FailoverRule blockedBy) {
     Slot.Handover handover = slot.handover();
-    if ((heldBack != FailoverRule.MANUAL && heldBack != FailoverRule.OBSERVE)
+    if ((blockedBy != FailoverRule.MANUAL && blockedBy != FailoverRule.OBSERVE)
         || handover == null
         || slot.withheldRevision() != 0) {
       return null;
     }
-    Placement.Choice choice = placement.chooseFreely(slot);
+    Placement.Choice choice = placement.chooseIgnoringBlocks(slot);
     return choice.chosen() == null
         ? null
         : withheld(slot, handover.from(), handover.cause(), choice);

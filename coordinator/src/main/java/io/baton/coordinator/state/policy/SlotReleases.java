@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotReleases {
   private final GroupRules rules;
-  private final Set<Long> releasing;
-  private final Set<String> leaving;
+  private final Set<Long> releasingSessions;
+  private final Set<String> leavingMembers;
 
   SlotReleases(GroupRules rules) {
     this.rules = rules;
-    this.releasing = rules.releasing().stream().map(Lease::session).collect(Collectors.toSet());
-    this.leaving = leaving();
+    this.releasingSessions = rules.releasingLeases().stream().map(Lease::session).collect(Collectors.toSet());
+    this.leavingMembers = leavingMembers();
   }
 
   boolean allows(Lease lease) {
-    return !lease.leaving() && cause(lease) != null;
+    return !lease.isLeaving() && cause(lease) != null;
   }
 
   /**
@@ -44,8 +44,8 @@ final class SlotReleases {
     Member holder = holder(lease);
     return holder != null
         && holder.readiness() == Readiness.UNHEALTHY
-        && rules.mayMoveForHealth(lease)
-        && !(isTakenByDrain(holder, lease) && releasing.contains(holder.session()));
+        && rules.mayMoveUnhealthy(lease)
+        && !(isTakenByDrain(holder, lease) && releasingSessions.contains(holder.session()));
   }
 
   /**
@@ -60,8 +60,8 @@ final class SlotReleases {
     if (!isUrgent(lease)) {
       return LeaseTerminations.move(rules.group(), lease, cause, target);
     }
-    String seen = cause == Cause.UNHEALTHY ? holder.readinessDetail() : "";
-    return LeaseTerminations.revoke(lease, cause, target, seen);
+    String detail = cause == Cause.UNHEALTHY ? holder.readinessDetail() : "";
+    return LeaseTerminations.revoke(lease, cause, target, detail);
   }
 
   private @Nullable Cause cause(Lease lease) {
@@ -69,20 +69,20 @@ final class SlotReleases {
     if (holder == null) {
       return null;
     }
-    boolean leaves = leaving.contains(holder.id());
+    boolean leaves = leavingMembers.contains(holder.id());
     if (isTakenByDrain(holder, lease)) {
       return leaves ? Cause.DRAINED : null;
     }
     if (holder.readiness() == Readiness.UNHEALTHY) {
-      return leaves && rules.mayMoveForHealth(lease) ? Cause.UNHEALTHY : null;
+      return leaves && rules.mayMoveUnhealthy(lease) ? Cause.UNHEALTHY : null;
     }
-    return !lease.pinned() && mayBeMoved(holder) && (leaves || !isUnwanted(holder))
+    return !lease.isPinned() && mayBeMoved(holder) && (leaves || !hasNegativePriority(holder))
         ? Cause.REBALANCED
         : null;
   }
 
   private boolean isTakenByDrain(Member holder, Lease lease) {
-    return !lease.pinned() && waitsForDrain(holder);
+    return !lease.isPinned() && waitsForDrain(holder);
   }
 
   /**
@@ -91,8 +91,8 @@ final class SlotReleases {
   private boolean waitsForDrain(Member member) {
     boolean failsOver =
         member.readiness() == Readiness.UNHEALTHY
-            && !releasing.isEmpty()
-            && !releasing.contains(member.session());
+            && !releasingSessions.isEmpty()
+            && !releasingSessions.contains(member.session());
     return !failsOver && rules.members().mayBeTakenByDrain(member);
   }
 
@@ -108,30 +108,30 @@ final class SlotReleases {
    */
   private boolean mayBeMoved(Member holder) {
     return holder.readiness() == Readiness.READY
-        && rules.members().excluded(holder) != FailoverRule.LAGS
-        && !rules.members().drained(holder)
-        && rules.mayMoveByItself();
+        && rules.members().exclusionRule(holder) != FailoverRule.LAGS
+        && !rules.members().isDrained(holder)
+        && rules.mayMoveAutomatically();
   }
 
-  private boolean isUnwanted(Member holder) {
+  private boolean hasNegativePriority(Member holder) {
     return rules.preference().priority(holder) < 0;
   }
 
   /**
    * Returns whether the slot's holder would lose it for being unhealthy if the flap budget were not exhausted.
    */
-  boolean stopsGroup(Slot slot) {
+  boolean triggersFlapping(Slot slot) {
     Lease lease = slot.lease();
-    return lease != null && isUnhealthyAndLeaving(lease) && rules.stopsForHealth(lease);
+    return lease != null && isUnhealthyAndLeaving(lease) && rules.isBlockedByFlapBudget(lease);
   }
 
   /**
    * Returns whether the slot's holder would lose it for being unhealthy if the group were not in observe mode.
    */
-  boolean isToBeWithheld(Slot slot) {
+  boolean shouldRecordWithheld(Slot slot) {
     Lease lease = slot.lease();
     return lease != null
-        && observes()
+        && isObserveMode()
         && slot.withheldRevision() == 0
         && isUnhealthyAndLeaving(lease);
   }
@@ -140,44 +140,44 @@ final class SlotReleases {
    * Returns whether the holder is unhealthy and may give up all of its slots, and no drain may take the lease.
    */
   private boolean isUnhealthyAndLeaving(Lease lease) {
-    Member holder = lease.leaving() || rules.isRecovering(lease) ? null : holder(lease);
+    Member holder = lease.isLeaving() || rules.isRecovering(lease) ? null : holder(lease);
     return holder != null
         && holder.readiness() == Readiness.UNHEALTHY
-        && leaving.contains(holder.id())
+        && leavingMembers.contains(holder.id())
         && !isTakenByDrain(holder, lease);
   }
 
-  private boolean observes() {
-    return rules.spec().failover().kind() == FailoverPolicy.Kind.OBSERVE && !rules.paused();
+  private boolean isObserveMode() {
+    return rules.spec().failover().kind() == FailoverPolicy.Kind.OBSERVE && !rules.isPaused();
   }
 
   /**
    * Returns the members that may give up all of their slots, limited so that enough other members remain to share them. Drained members come first, one at a time, followed by members that have already begun to give up slots. <p>A member that is giving up its last slot does not count as remaining. Neither does an unhealthy member without slots, although it gets free slots if there is no better member.
    */
-  private Set<String> leaving() {
-    Map<Long, Lease> kept = kept();
-    Set<Long> givingUp = sessionsWith(Lease::leaving);
-    Set<Long> movable = sessionsWith(lease -> !lease.pinned());
+  private Set<String> leavingMembers() {
+    Map<Long, Lease> oldestKeptLeases = oldestKeptLeases();
+    Set<Long> givingUp = sessionsWith(Lease::isLeaving);
+    Set<Long> movable = sessionsWith(lease -> !lease.isPinned());
     List<String> drained = new ArrayList<>();
     List<String> begun = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    boolean anyoneFit = rules.members().anyoneFit();
+    boolean hasCandidate = rules.members().hasCandidate();
     int spare = -rules.spec().minActive();
     for (Member member : rules.group().members().values()) {
-      Lease lease = kept.get(member.session());
-      spare += lease != null || rules.members().fit(member) ? 1 : 0;
+      Lease lease = oldestKeptLeases.get(member.session());
+      spare += lease != null || rules.members().isCandidate(member) ? 1 : 0;
       boolean isMovable = movable.contains(member.session());
       if (isMovable && waitsForDrain(member)) {
         // A member that is releasing all of its slots was not counted above, so it needs no spare.
-        spare += drained.isEmpty() && lease == null && releasing.contains(member.session()) ? 1 : 0;
+        spare += drained.isEmpty() && lease == null && releasingSessions.contains(member.session()) ? 1 : 0;
         drained.add(member.id());
-      } else if (lease != null && mayLeave(member, lease, anyoneFit, isMovable)) {
-        boolean goesOn = rules.hasCounted(lease) || givingUp.contains(member.session());
-        (goesOn ? begun : others).add(member.id());
+      } else if (lease != null && mayLeave(member, lease, hasCandidate, isMovable)) {
+        boolean hasBegun = rules.hasCounted(lease) || givingUp.contains(member.session());
+        (hasBegun ? begun : others).add(member.id());
       }
     }
     return Stream.of(drained.stream().limit(1), begun.stream(), others.stream())
-        .flatMap(who -> who)
+        .flatMap(ids -> ids)
         .limit(Math.max(0, spare))
         .collect(Collectors.toSet());
   }
@@ -185,32 +185,32 @@ final class SlotReleases {
   /**
    * Returns, for each session, its oldest lease that is neither revoked nor being released.
    */
-  private Map<Long, Lease> kept() {
-    Map<Long, Lease> kept = new HashMap<>();
+  private Map<Long, Lease> oldestKeptLeases() {
+    Map<Long, Lease> oldestKeptLeases = new HashMap<>();
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      if (lease != null && !lease.leaving()) {
-        kept.merge(lease.session(), lease, (one, two) -> one.epoch() < two.epoch() ? one : two);
+      if (lease != null && !lease.isLeaving()) {
+        oldestKeptLeases.merge(lease.session(), lease, (one, two) -> one.epoch() < two.epoch() ? one : two);
       }
     }
-    return kept;
+    return oldestKeptLeases;
   }
 
   /**
    * Returns whether the member should currently hold no slots at all, and may begin to give them up now.
    */
-  private boolean mayLeave(Member member, Lease kept, boolean anyoneFit, boolean isMovable) {
+  private boolean mayLeave(Member member, Lease keptLease, boolean hasCandidate, boolean isMovable) {
     if (member.readiness() == Readiness.UNHEALTHY) {
-      return anyoneFit
-          && (rules.mayMoveForHealth(kept) || rules.stopsForHealth(kept) || observes());
+      return hasCandidate
+          && (rules.mayMoveUnhealthy(keptLease) || rules.isBlockedByFlapBudget(keptLease) || isObserveMode());
     }
-    return isMovable && isUnwanted(member) && mayBeMoved(member);
+    return isMovable && hasNegativePriority(member) && mayBeMoved(member);
   }
 
   /**
    * Returns the sessions that hold at least one lease that matches the predicate.
    */
-  private Set<Long> sessionsWith(Predicate<Lease> which) {
-    return rules.group().leases().filter(which).map(Lease::session).collect(Collectors.toSet());
+  private Set<Long> sessionsWith(Predicate<Lease> predicate) {
+    return rules.group().leases().filter(predicate).map(Lease::session).collect(Collectors.toSet());
   }
 }

@@ -58,7 +58,7 @@ public final class CheckTarget {
   /**
    * Returns whether the text is a valid host:port of a gRPC server.
    */
-  public static boolean isServer(String text) {
+  public static boolean isGrpcAddress(String text) {
     return matches(ADDRESS, text);
   }
 
@@ -79,7 +79,7 @@ public final class CheckTarget {
   /**
    * Returns whether the text is a valid command-line argument.
    */
-  public static boolean isWord(String text) {
+  public static boolean isArgument(String text) {
     return text.indexOf('\0') < 0;
   }
 

@@ -25,15 +25,15 @@ final class CheckValidation {
     Set<String> names = new HashSet<>();
     int chars = 0;
     for (GroupCheck check : checks) {
-      Rejected wrong = InputValidation.name(FIELD, check.name());
-      wrong = wrong != null ? wrong : check(FIELD + "." + check.name() + ".", check);
-      if (wrong != null) {
-        return wrong;
+      Rejected rejection = InputValidation.name(FIELD, check.name());
+      rejection = rejection != null ? rejection : check(FIELD + "." + check.name() + ".", check);
+      if (rejection != null) {
+        return rejection;
       }
       if (!names.add(check.name())) {
         return InputValidation.invalid(FIELD, "duplicate check name '" + check.name() + "'");
       }
-      chars += check.target().stream().mapToInt(word -> Math.max(1, word.length())).sum();
+      chars += check.target().stream().mapToInt(part -> Math.max(1, part.length())).sum();
     }
     return chars > StateLimits.MAX_CHECKS_CHARS
         ? InputValidation.invalid(
@@ -59,10 +59,10 @@ final class CheckValidation {
     if (timeout != null) {
       return timeout;
     }
-    Rejected rise = SpecValidation.range(path + "rise", check.rise(), 1, StateLimits.MAX_LOOKS);
+    Rejected rise = SpecValidation.range(path + "rise", check.rise(), 1, StateLimits.MAX_CHECK_THRESHOLD);
     return rise != null
         ? rise
-        : SpecValidation.range(path + "fall", check.fall(), 1, StateLimits.MAX_LOOKS);
+        : SpecValidation.range(path + "fall", check.fall(), 1, StateLimits.MAX_CHECK_THRESHOLD);
   }
 
   private static @Nullable Rejected target(String path, GroupCheck check) {
@@ -78,7 +78,7 @@ final class CheckValidation {
               ? null
               : InputValidation.invalid(path + "tcp", "'" + first + "' is not a valid host:port");
       case GRPC ->
-          CheckTarget.isServer(first) && target.size() <= 2
+          CheckTarget.isGrpcAddress(first) && target.size() <= 2
               ? null
               : InputValidation.invalid(path + "grpc", "'" + first + "' is not a valid host:port");
       case DISK ->
@@ -87,7 +87,7 @@ final class CheckValidation {
                   path + "min_free_bytes", check.minFreeBytes(), 1, Long.MAX_VALUE)
               : InputValidation.invalid(path + "disk", "requires a valid path");
       case COMMAND ->
-          !first.isEmpty() && target.stream().allMatch(CheckTarget::isWord)
+          !first.isEmpty() && target.stream().allMatch(CheckTarget::isArgument)
               ? null
               : InputValidation.invalid(path + "command", "requires a valid command");
     };

@@ -24,14 +24,14 @@ public enum GroupMode {
   /**
    * Returns whether the mode is sharded, so that a member may hold several slots.
    */
-  public boolean sharesOut() {
+  public boolean isSharded() {
     return this == SHARDED;
   }
 
   /**
    * Returns whether there is one slot per member, so that slots are created and removed with their leases.
    */
-  public boolean growsWithMembers() {
+  public boolean hasSlotPerMember() {
     return this == ALL_ACTIVE;
   }
 }

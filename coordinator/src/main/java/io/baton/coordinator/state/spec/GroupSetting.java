@@ -49,9 +49,9 @@ public enum GroupSetting {
 
   private final String field;
   private final int level;
-  private final long otherwise;
-  private final long least;
-  private final long most;
+  private final long defaultValue;
+  private final long minValue;
+  private final long maxValue;
 
   @SuppressWarnings("ImmutableEnumChecker") // the set is an immutable copy
   private final Set<GroupMode> modes;
@@ -60,15 +60,15 @@ public enum GroupSetting {
    * Creates a setting that applies to groups in the given modes.
    * @param field the name of the field in the protobuf {@code GroupSpec}
    * @param level the lowest feature level at which the setting may be used
-   * @param otherwise the default value, which must never change because replicated decisions depend on it
+   * @param defaultValue the default value, which must never change because replicated decisions depend on it
    */
   GroupSetting(
-      String field, int level, long otherwise, long least, long most, Set<GroupMode> modes) {
+      String field, int level, long defaultValue, long minValue, long maxValue, Set<GroupMode> modes) {
     this.field = field;
     this.level = level;
-    this.otherwise = otherwise;
-    this.least = least;
-    this.most = most;
+    this.defaultValue = defaultValue;
+    this.minValue = minValue;
+    this.maxValue = maxValue;
     this.modes = Set.copyOf(modes);
   }
 
@@ -82,14 +82,14 @@ public enum GroupSetting {
   /**
    * Returns the value that applies if a group does not set one.
    */
-  public long otherwise() {
-    return otherwise;
+  public long defaultValue() {
+    return defaultValue;
   }
 
   /**
    * Returns whether this setting applies to groups in the given mode.
    */
-  public boolean isFor(GroupMode mode) {
+  public boolean appliesTo(GroupMode mode) {
     return modes.contains(mode);
   }
 
@@ -100,7 +100,7 @@ public enum GroupSetting {
   /**
    * Returns a rejection if the value is not allowed for this mode and feature level, and null otherwise.
    */
-  Outcome.@Nullable Rejected refusal(long value, GroupMode mode, int clusterLevel) {
+  Outcome.@Nullable Rejected validateValue(long value, GroupMode mode, int clusterLevel) {
     String name = "spec." + field;
     if (clusterLevel < level) {
       return new Outcome.Rejected(
@@ -108,8 +108,8 @@ public enum GroupSetting {
           name,
           "requires feature level %d, but the cluster is at level %d; upgrade all coordinators, then raise the level".formatted(level, clusterLevel));
     }
-    return isFor(mode)
-        ? SpecValidation.range(name, value, least, most)
+    return appliesTo(mode)
+        ? SpecValidation.range(name, value, minValue, maxValue)
         : InputValidation.invalid(name, "does not apply to mode " + mode);
   }
 }

@@ -34,10 +34,10 @@ public record GroupSpec(
     String unknownFields) {
   public GroupSpec {
     checks = List.copyOf(checks);
-    EnumMap<GroupSetting, Long> said = new EnumMap<>(GroupSetting.class);
-    said.putAll(settings);
-    said.entrySet().removeIf(each -> each.getValue() == each.getKey().otherwise());
-    settings = Collections.unmodifiableMap(said);
+    EnumMap<GroupSetting, Long> explicit = new EnumMap<>(GroupSetting.class);
+    explicit.putAll(settings);
+    explicit.entrySet().removeIf(each -> each.getValue() == each.getKey().defaultValue());
+    settings = Collections.unmodifiableMap(explicit);
   }
 
   /**
@@ -227,7 +227,7 @@ public record GroupSpec(
    * Returns the value of a setting, or its default if the group does not set it.
    */
   public long setting(GroupSetting which) {
-    return settings.getOrDefault(which, which.otherwise());
+    return settings.getOrDefault(which, which.defaultValue());
   }
 
   /**

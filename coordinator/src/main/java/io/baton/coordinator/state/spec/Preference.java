@@ -48,16 +48,16 @@ public record Preference(List<String> zones, long maxLag, Map<String, MemberPref
    * Returns the weight configured for the member or, if there is none, the weight that the member reports.
    */
   public int weight(Member member) {
-    int said = of(member).weight();
-    return said == 0 ? member.site().weight() : said;
+    int configured = of(member).weight();
+    return configured == 0 ? member.site().weight() : configured;
   }
 
   /**
    * Returns the rank of the member's zone. A lower rank is preferred.
    */
-  public int zonePlace(Member member) {
-    int place = zones.indexOf(member.site().zone());
-    return place < 0 ? zones.size() : place;
+  public int zoneRank(Member member) {
+    int rank = zones.indexOf(member.site().zone());
+    return rank < 0 ? zones.size() : rank;
   }
 
   private MemberPreference of(Member member) {

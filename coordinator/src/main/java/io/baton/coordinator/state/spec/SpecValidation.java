@@ -49,7 +49,7 @@ public final class SpecValidation {
 
   private static @Nullable Rejected settings(GroupSpec spec, int clusterLevel) {
     return spec.settings().entrySet().stream()
-        .map(each -> each.getKey().refusal(each.getValue(), spec.mode(), clusterLevel))
+        .map(each -> each.getKey().validateValue(each.getValue(), spec.mode(), clusterLevel))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
@@ -58,12 +58,12 @@ public final class SpecValidation {
   /**
    * Returns a rejection if the update changes a field that is fixed when the group is created, and null otherwise.
    */
-  public static @Nullable Rejected change(GroupSpec from, GroupSpec to) {
+  public static @Nullable Rejected validateUpdate(GroupSpec from, GroupSpec to) {
     if (from.mode() != to.mode()) {
       return InputValidation.invalid(
           "spec.mode", "cannot be changed after the group is created; the current mode is " + from.mode());
     }
-    return from.mode().sharesOut() && from.slots() != to.slots()
+    return from.mode().isSharded() && from.slots() != to.slots()
         ? InputValidation.invalid(
             "spec.slots",
             "cannot be changed for a sharded group, because keys would map to different slots; the group has " + from.slots() + " slots")
@@ -71,7 +71,7 @@ public final class SpecValidation {
   }
 
   private static int maxActive(GroupSpec spec) {
-    return spec.mode().growsWithMembers() ? StateLimits.MAX_SLOTS : spec.slots();
+    return spec.mode().hasSlotPerMember() ? StateLimits.MAX_SLOTS : spec.slots();
   }
 
   private static @Nullable Rejected slots(GroupSpec spec) {
@@ -92,15 +92,15 @@ public final class SpecValidation {
 
   private static @Nullable Rejected failover(FailoverPolicy policy) {
     String field = "spec.failover.";
-    Rejected grace = longest(field + "disconnect_grace_millis", policy.disconnectGraceMillis());
+    Rejected grace = policyDuration(field + "disconnect_grace_millis", policy.disconnectGraceMillis());
     if (grace != null) {
       return grace;
     }
-    Rejected delay = longest(field + "lock_delay_millis", policy.lockDelayMillis());
+    Rejected delay = policyDuration(field + "lock_delay_millis", policy.lockDelayMillis());
     if (delay != null) {
       return delay;
     }
-    Rejected coolDown = longest(field + "cool_down_millis", policy.coolDownMillis());
+    Rejected coolDown = policyDuration(field + "cool_down_millis", policy.coolDownMillis());
     if (coolDown != null) {
       return coolDown;
     }
@@ -123,7 +123,7 @@ public final class SpecValidation {
         : null;
   }
 
-  private static @Nullable Rejected longest(String field, long millis) {
+  private static @Nullable Rejected policyDuration(String field, long millis) {
     return range(field, millis, 0, StateLimits.MAX_POLICY_MILLIS);
   }
 
@@ -159,19 +159,19 @@ public final class SpecValidation {
       if (name != null) {
         return name;
       }
-      String of = field + "." + each.getKey();
+      String memberField = field + "." + each.getKey();
       Rejected priority =
           range(
-              of + ".priority",
+              memberField + ".priority",
               each.getValue().priority(),
               -StateLimits.MAX_PRIORITY,
               StateLimits.MAX_PRIORITY);
-      Rejected wrong =
+      Rejected rejection =
           priority != null
               ? priority
-              : range(of + ".weight", each.getValue().weight(), 0, StateLimits.MAX_WEIGHT);
-      if (wrong != null) {
-        return wrong;
+              : range(memberField + ".weight", each.getValue().weight(), 0, StateLimits.MAX_WEIGHT);
+      if (rejection != null) {
+        return rejection;
       }
     }
     return null;

@@ -29,7 +29,7 @@ public enum SpreadPolicy {
   /**
    * Returns the member's host or zone, depending on this policy, or an empty string if there is none.
    */
-  public String placeOf(Member member) {
+  public String failureDomainOf(Member member) {
     return switch (this) {
       case NONE -> "";
       case HOST -> member.site().host();

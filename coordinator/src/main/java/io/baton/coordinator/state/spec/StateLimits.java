@@ -78,7 +78,7 @@ public final class StateLimits {
   /**
    * The maximum {@code rise} and {@code fall} of a health check.
    */
-  public static final int MAX_LOOKS = 100;
+  public static final int MAX_CHECK_THRESHOLD = 100;
 
   /**
    * The maximum number of preferred zones, and of member preferences, in a spec.
@@ -128,7 +128,7 @@ public final class StateLimits {
   /**
    * The number of former members that are kept for each group.
    */
-  public static final int GONE_MEMBERS_KEPT = 100;
+  public static final int FORMER_MEMBERS_KEPT = 100;
 
   /**
    * The number of recent events that are kept in the cluster's history.
@@ -138,7 +138,7 @@ public final class StateLimits {
   /**
    * The number of events in a page of retained history. A page is discarded as a whole.
    */
-  public static final int EVENTS_A_PAGE = 100;
+  public static final int EVENTS_PER_PAGE = 100;
 
   /**
    * The maximum number of pages of retained history for each group.
@@ -148,27 +148,27 @@ public final class StateLimits {
   /**
    * The maximum number of removed groups whose retained history is kept.
    */
-  public static final int GONE_GROUPS_KEPT = 1_000;
+  public static final int REMOVED_GROUPS_KEPT = 1_000;
 
   /**
    * The number of responses that are always cached for retries, regardless of their age.
    */
-  public static final int ANSWERS_KEPT = 10_000;
+  public static final int RESPONSES_KEPT = 10_000;
 
   /**
-   * How long responses in excess of {@link #ANSWERS_KEPT} are cached, from feature level 2 on.
+   * How long responses in excess of {@link #RESPONSES_KEPT} are cached, from feature level 2 on.
    */
-  public static final long ANSWERS_KEPT_MILLIS = 30_000;
+  public static final long RESPONSES_KEPT_MILLIS = 30_000;
 
   /**
    * The maximum number of cached responses, regardless of their age.
    */
-  public static final int MOST_ANSWERS = 200_000;
+  public static final int MAX_RESPONSES = 200_000;
 
   /**
    * The maximum number of candidates that a grant event lists.
    */
-  public static final int CANDIDATES_NAMED = 32;
+  public static final int MAX_LISTED_CANDIDATES = 32;
 
   /**
    * The maximum number of accounts in a cluster.
@@ -183,22 +183,22 @@ public final class StateLimits {
   /**
    * The upper limit of a lock's minimum hold time, which is one year.
    */
-  public static final long MAX_REST_MILLIS = 366 * DAY_MILLIS;
+  public static final long MAX_MIN_HOLD_MILLIS = 366 * DAY_MILLIS;
 
   /**
    * The maximum number of claims on one lock, whether held or waiting.
    */
-  public static final int MAX_CLAIMS_OF_A_LOCK = 10_000;
+  public static final int MAX_CLAIMS_PER_LOCK = 10_000;
 
   /**
    * The maximum number of locks that one member holds or waits for.
    */
-  public static final int MAX_CLAIMS_OF_A_MEMBER = 20_000;
+  public static final int MAX_CLAIMS_PER_MEMBER = 20_000;
 
   /**
    * The maximum number of claims in a group, including those that only serve out their minimum hold time. This keeps one service from using up the cluster's limit.
    */
-  public static final int MAX_CLAIMS_OF_A_GROUP = 50_000;
+  public static final int MAX_CLAIMS_PER_GROUP = 50_000;
 
   /**
    * The maximum number of claims in a cluster, including those that only serve out their minimum hold time.

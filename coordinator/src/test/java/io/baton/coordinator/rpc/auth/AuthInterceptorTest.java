@@ -43,7 +43,7 @@ final class AuthInterceptorTest extends GuardedPort {
   }
 
   @Test
-  void whoProvesNothingIsToldWhy() throws Exception {
+  void rejectsUnauthenticatedClientsWithAReason() throws Exception {
     Path foreign = directory.resolve("foreign");
     Authority.create(directory.resolve("other"), tomorrow)
         .issue("operator", List.of(), tomorrow, foreign);
@@ -52,23 +52,23 @@ final class AuthInterceptorTest extends GuardedPort {
         foreign.resolve("ca.crt"),
         StandardCopyOption.REPLACE_EXISTING);
 
-    refused("UNAUTHENTICATED", "requires TLS", () -> admin(Credentials.NONE).listGroups(LIST));
-    refused(
+    assertRejected("UNAUTHENTICATED", "requires TLS", () -> admin(Credentials.NONE).listGroups(LIST));
+    assertRejected(
         "UNAUTHENTICATED", "with a client certificate", () -> admin(token("")).listGroups(LIST));
-    refused("UNAUTHENTICATED", "token is unknown", () -> admin(token("guess")).listGroups(LIST));
-    refused(
+    assertRejected("UNAUTHENTICATED", "token is unknown", () -> admin(token("guess")).listGroups(LIST));
+    assertRejected(
         "UNAUTHENTICATED",
         "not a client certificate from a trusted CA",
         () -> admin(Credentials.in(foreign)).listGroups(LIST));
   }
 
   @Test
-  void anExpiredCertificateIsRefusedUntilItIsRenewedInPlace() throws Exception {
-    Credentials credentials = issued("operator", Instant.now().minusSeconds(60));
+  void rejectsAnExpiredCertificateUntilItIsRenewed() throws Exception {
+    Credentials credentials = issue("operator", Instant.now().minusSeconds(60));
     var admin = admin(credentials);
-    refused("UNAUTHENTICATED", "expired at", () -> admin.listGroups(LIST));
+    assertRejected("UNAUTHENTICATED", "expired at", () -> admin.listGroups(LIST));
 
-    var unused = issued("operator", tomorrow);
+    var unused = issue("operator", tomorrow);
     credentials.reload();
 
     await()
@@ -78,10 +78,10 @@ final class AuthInterceptorTest extends GuardedPort {
   }
 
   @Test
-  void aCertificateOfAnotherNameCountsFromTheNextCallOn() throws Exception {
-    Credentials credentials = issued("stranger", tomorrow);
+  void aReloadedCertificateWithANewNameAppliesToLaterCalls() throws Exception {
+    Credentials credentials = issue("stranger", tomorrow);
     var admin = admin(credentials);
-    refused("PERMISSION_DENIED", "has no role", () -> admin.listGroups(LIST));
+    assertRejected("PERMISSION_DENIED", "has no role", () -> admin.listGroups(LIST));
 
     authority.issue("operator", List.of(), tomorrow, directory.resolve("stranger"));
     credentials.reload();
@@ -93,7 +93,7 @@ final class AuthInterceptorTest extends GuardedPort {
   }
 
   @Test
-  void forcingAndAbortingHandoversTakesAnOperatorWhoseNameIsRecorded() throws Exception {
+  void forceAndAbortRequireAnOperatorAndRecordItsName() throws Exception {
     HandoverSelector host = HandoverSelector.newBuilder().setHost("h").build();
     ForceHandoverRequest force =
         ForceHandoverRequest.newBuilder().setId(create("a").getId()).setSelector(host).build();
@@ -103,59 +103,59 @@ final class AuthInterceptorTest extends GuardedPort {
             .setSelector(host)
             .build();
     var viewer = admin(token("secret"));
-    refused("PERMISSION_DENIED", "requires the role operator", () -> viewer.forceHandover(force));
-    refused("PERMISSION_DENIED", "requires the role operator", () -> viewer.abortHandover(abort));
+    assertRejected("PERMISSION_DENIED", "requires the role operator", () -> viewer.forceHandover(force));
+    assertRejected("PERMISSION_DENIED", "requires the role operator", () -> viewer.abortHandover(abort));
 
-    var operator = admin(issued("operator", tomorrow));
+    var operator = admin(issue("operator", tomorrow));
     assertThat(operator.forceHandover(force).getForced()).isZero();
     assertThat(operator.abortHandover(abort).getAborted()).isZero();
     assertThat(api.submitted).hasSize(2).allMatch(each -> each.actor().name().contains("operator"));
   }
 
   @Test
-  void eachRoleEndsWhereTheNextBegins() throws Exception {
+  void deniesCallsThatRequireAHigherRole() throws Exception {
     assertThat(admin(token("secret")).listGroups(LIST).getGroupsCount()).isOne();
-    refused(
+    assertRejected(
         "PERMISSION_DENIED",
         "has no role",
-        () -> admin(issued("stranger", tomorrow)).listGroups(LIST));
+        () -> admin(issue("stranger", tomorrow)).listGroups(LIST));
     grant("web-stolen", Account.Role.NONE, List.of(), "");
-    refused(
+    assertRejected(
         "PERMISSION_DENIED",
         "web-stolen has no role",
-        () -> admin(issued("web-stolen", tomorrow)).hello(HelloRequest.getDefaultInstance()));
-    assertThat(api.state.refusal(new AccessCommand.RevokeAccess("web-stolen"))).isNotNull();
-    refused(
+        () -> admin(issue("web-stolen", tomorrow)).hello(HelloRequest.getDefaultInstance()));
+    assertThat(api.state.rejectionOf(new AccessCommand.RevokeAccess("web-stolen"))).isNotNull();
+    assertRejected(
         "PERMISSION_DENIED",
         "requires the role viewer",
-        () -> admin(issued("web-1", tomorrow)).listGroups(LIST));
-    refused(
+        () -> admin(issue("web-1", tomorrow)).listGroups(LIST));
+    assertRejected(
         "PERMISSION_DENIED",
         "requires the role operator",
         () -> admin(token("secret")).createGroup(create("mine")));
-    ManagedChannel operator = channel(issued("operator", tomorrow));
-    refused(
+    ManagedChannel operator = channel(issue("operator", tomorrow));
+    assertRejected(
         "PERMISSION_DENIED",
         "requires the role admin",
         () ->
             LoggingServiceGrpc.newBlockingStub(operator)
                 .setLogLevels(SetLogLevelsRequest.getDefaultInstance()));
-    refused(
+    assertRejected(
         "PERMISSION_DENIED",
         "requires the role admin",
         () ->
             BackupServiceGrpc.newBlockingStub(operator)
                 .saveBackup(SaveBackupRequest.getDefaultInstance())
                 .next());
-    refused(
+    assertRejected(
         "PERMISSION_DENIED",
         "is not a coordinator",
         () -> PeerGrpc.newBlockingStub(operator).describe(DescribeRequest.getDefaultInstance()));
-    refused(
+    assertRejected(
         "PERMISSION_DENIED",
         "not authorized for group mail",
         () ->
-            WatchServiceGrpc.newBlockingStub(channel(issued("web-1", tomorrow)))
+            WatchServiceGrpc.newBlockingStub(channel(issue("web-1", tomorrow)))
                 .watchGroup(WatchGroupRequest.newBuilder().setGroup("mail").build())
                 .next());
     assertThat(api.submitted).isEmpty();
@@ -163,16 +163,16 @@ final class AuthInterceptorTest extends GuardedPort {
 
   @Test
   void aNameWithoutARoleCannotHoldACallOpenBySendingNothing() throws Exception {
-    var mute =
-        SessionServiceGrpc.newBlockingV2Stub(channel(issued("stranger", tomorrow))).session();
+    var idleCall =
+        SessionServiceGrpc.newBlockingV2Stub(channel(issue("stranger", tomorrow))).session();
 
-    refused("PERMISSION_DENIED", "has no role", () -> mute.read(1, TimeUnit.MINUTES));
+    assertRejected("PERMISSION_DENIED", "has no role", () -> idleCall.read(1, TimeUnit.MINUTES));
   }
 
   @Test
-  void whileRolesCountANewCoordinatorHasToRequireTls() throws Exception {
+  void aNewCoordinatorMustRequireTlsWhileAccessControlIsEnabled() throws Exception {
     var unused =
-        admin(issued("coordinator-n2", tomorrow))
+        admin(issue("coordinator-n2", tomorrow))
             .addCoordinator(
                 AddCoordinatorRequest.newBuilder()
                     .setId("n4")
@@ -181,13 +181,13 @@ final class AuthInterceptorTest extends GuardedPort {
                     .setActor(create("").getActor())
                     .build());
 
-    assertThat(membership.guarded).isTrue();
+    assertThat(voterChanges.accessEnforced).isTrue();
   }
 
   @Test
-  void rolesAreNotSwitchedOnWhileAnyCoordinatorTakesPlaintext() throws Exception {
+  void accessControlCannotBeEnabledWhileACoordinatorAcceptsPlaintext() throws Exception {
     apply(new AccessCommand.EnforceAccess(false));
-    var access = AccessServiceGrpc.newBlockingStub(channel(issued("coordinator-n2", tomorrow)));
+    var access = AccessServiceGrpc.newBlockingStub(channel(issue("coordinator-n2", tomorrow)));
     var enable =
         ChangeAccessRequest.newBuilder()
             .setId(create("").getId())
@@ -195,11 +195,11 @@ final class AuthInterceptorTest extends GuardedPort {
             .setEnforce(true)
             .build();
 
-    membership.lenient = List.of("n3");
+    voterChanges.lenient = List.of("n3");
     assertThatThrownBy(() -> access.changeAccess(enable)).hasMessageContainingAll("tls.mode", "n3");
     assertThat(api.state.access().enforced()).isFalse();
 
-    membership.lenient = List.of();
+    voterChanges.lenient = List.of();
     var unused = access.changeAccess(enable);
     assertThat(api.state.access().enforced()).isTrue();
   }

@@ -16,26 +16,26 @@ final class ClientQuotasTest {
       new ClientQuotas(new ClientLimits(1, 9, 1, 1, 1, 1), nanos::get);
 
   @Test
-  void theRateIsCountedForEachClientAndSecond() {
-    assertThat(List.of(quotas.begin("a", 9), quotas.begin("b", 9))).allMatch(Optional::isEmpty);
-    assertThat(quotas.begin("a", 9).map(ErrorDetail::getField)).contains("limits.rate");
+  void limitsTheRatePerClientAndSecond() {
+    assertThat(List.of(quotas.beginCall("a", 9), quotas.beginCall("b", 9))).allMatch(Optional::isEmpty);
+    assertThat(quotas.beginCall("a", 9).map(ErrorDetail::getField)).contains("limits.rate");
     nanos.set(1_000_000_000);
-    assertThat(quotas.begin("a", 9)).isEmpty();
+    assertThat(quotas.beginCall("a", 9)).isEmpty();
   }
 
   @Test
-  void onlyAFewConnectionsWaitBeyondTheLimitAndOneMovesUp() {
-    ClientQuotas.Place first = quotas.connect("a").orElseThrow();
-    List<ClientQuotas.Place> waiting =
+  void boundsExcessConnectionsAndPromotesOneWhenAPermitIsReleased() {
+    ClientQuotas.ConnectionPermit first = quotas.connect("a").orElseThrow();
+    List<ClientQuotas.ConnectionPermit> waiting =
         Stream.generate(() -> quotas.connect("a").orElseThrow())
-            .limit(ClientQuotas.SURPLUS)
+            .limit(ClientQuotas.MAX_EXCESS_CONNECTIONS)
             .toList();
-    assertThat(waiting).noneMatch(ClientQuotas.Place::isServed);
+    assertThat(waiting).noneMatch(ClientQuotas.ConnectionPermit::isWithinLimit);
     assertThat(quotas.connect("a")).isEmpty();
-    assertThat(quotas.connect("b").orElseThrow().isServed()).isTrue();
+    assertThat(quotas.connect("b").orElseThrow().isWithinLimit()).isTrue();
 
-    waiting.get(0).leave();
-    first.leave();
-    assertThat(waiting).filteredOn(ClientQuotas.Place::isServed).containsExactly(waiting.get(1));
+    waiting.get(0).release();
+    first.release();
+    assertThat(waiting).filteredOn(ClientQuotas.ConnectionPermit::isWithinLimit).containsExactly(waiting.get(1));
   }
 }

@@ -28,20 +28,20 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class DoctorEndpointTest {
-  private final FakeApi api = new FakeApi().founded();
+  private final FakeApi api = new FakeApi().bootstrapped();
 
   /** Returns fixed results, with one probe result for each coordinator that it is given. */
-  private static final class Echo implements Diagnostics {
+  private static final class FakeDiagnostics implements Diagnostics {
     @Override
-    public CompletableFuture<Disk> disk() {
+    public CompletableFuture<Disk> probeDisk() {
       return CompletableFuture.completedFuture(new Disk(List.of(700L), "", OptionalLong.of(9)));
     }
 
     @Override
-    public CompletableFuture<List<Way>> ways(List<CoordinatorInfo> coordinators) {
+    public CompletableFuture<List<PeerProbe>> probePeers(List<CoordinatorInfo> coordinators) {
       return CompletableFuture.completedFuture(
           coordinators.stream()
-              .map(each -> new Way(each.id(), each.apiAddress(), "", 1, each.raftAddress(), "shut"))
+              .map(each -> new PeerProbe(each.id(), each.apiAddress(), "", 1, each.raftAddress(), "shut"))
               .toList());
     }
 
@@ -52,29 +52,29 @@ final class DoctorEndpointTest {
   }
 
   private ExamineResponse examine(Executor core) throws Exception {
-    CompletableFuture<ExamineResponse> answer = new CompletableFuture<>();
+    CompletableFuture<ExamineResponse> result = new CompletableFuture<>();
     new DoctorEndpoint(
             new CoordinatorIdentity("prod", "n1", "1.2", 3_500),
             api,
             new UnboundedCore(core),
-            new Echo())
+            new FakeDiagnostics())
         .examine(
             ExamineRequest.getDefaultInstance(),
             new StreamObserver<>() {
               @Override
               public void onNext(ExamineResponse response) {
-                answer.complete(response);
+                result.complete(response);
               }
 
               @Override
               public void onError(Throwable failure) {
-                answer.completeExceptionally(failure);
+                result.completeExceptionally(failure);
               }
 
               @Override
               public void onCompleted() {}
             });
-    return answer.get(1, TimeUnit.MINUTES);
+    return result.get(1, TimeUnit.MINUTES);
   }
 
   private void apply(Command command) {
@@ -82,7 +82,7 @@ final class DoctorEndpointTest {
   }
 
   @Test
-  void theWaysLeadToThoseThatAreInTheClusterNow() throws Exception {
+  void probesOnlyCurrentCoordinators() throws Exception {
     for (String id : List.of("n2", "n3", "n4")) {
       apply(
           new ClusterCommand.RegisterCoordinator(
@@ -96,30 +96,30 @@ final class DoctorEndpointTest {
   }
 
   @Test
-  void theDiskIsToldOfThoughTheCoreThreadHangs() throws Exception {
-    ExamineResponse told = examine(never -> {});
+  void reportsTheDiskEvenIfTheCoreThreadHangs() throws Exception {
+    ExamineResponse examined = examine(never -> {});
 
-    assertThat(told.getDisk().getFsyncMicrosList()).containsExactly(700L);
-    assertThat(told.getVersion()).isEqualTo("1.2");
+    assertThat(examined.getDisk().getFsyncMicrosList()).containsExactly(700L);
+    assertThat(examined.getVersion()).isEqualTo("1.2");
   }
 
   @Test
-  void everyCallIsAViewersAndNoAgents() {
+  void viewersMayCallEveryMethodAndAgentsNone() {
     for (Account.Role role : List.of(Account.Role.ADMIN, Account.Role.VIEWER, Account.Role.AGENT)) {
       List<String> groups = role == Account.Role.AGENT ? List.of("web") : List.of();
-      apply(new AccessCommand.GrantAccess(new Account(role.word(), role, groups, "", "")));
+      apply(new AccessCommand.GrantAccess(new Account(role.label(), role, groups, "", "")));
     }
     apply(new AccessCommand.EnforceAccess(true));
 
     assertThat(DoctorServiceGrpc.getServiceDescriptor().getMethods())
         .extracting(MethodDescriptor::getFullMethodName)
         .isNotEmpty()
-        .allMatch(method -> may("viewer", method))
-        .noneMatch(method -> may("agent", method));
+        .allMatch(method -> isAllowed("viewer", method))
+        .noneMatch(method -> isAllowed("agent", method));
   }
 
-  private boolean may(String name, String method) {
+  private boolean isAllowed(String name, String method) {
     Caller caller = new Caller(name, "", false, "");
-    return Permissions.refusal(api.state.access(), true, caller, method, "").isEmpty();
+    return Permissions.checkCall(api.state.access(), true, caller, method, "").isEmpty();
   }
 }

@@ -83,7 +83,7 @@ class CodecTest {
   }
 
   @Test
-  void aReportOfTooManyGrantsNamesTheList() {
+  void rejectsAReportWithTooManyEntries() {
     Report.Builder report =
         Report.newBuilder()
             .setGroup("g")
@@ -104,15 +104,15 @@ class CodecTest {
   }
 
   @Test
-  void everyRejectionHasACodeOfItsName() {
+  void everyRejectionMapsToTheErrorCodeWithTheSameName() {
     for (Outcome.Code code : Outcome.Code.values()) {
       assertThat(GrpcErrors.code(code).name()).isEqualTo("ERROR_CODE_" + code.name());
     }
   }
 
   @Test
-  void everyRefusalHasAnErrorThatSaysWhatToDo() {
-    List<RequestFailure> refusals =
+  void everyRequestFailureHasAnErrorMessage() {
+    List<RequestFailure> failures =
         List.of(
             new RequestFailure.NotLeader(HINT),
             new RequestFailure.Overloaded(),
@@ -121,18 +121,18 @@ class CodecTest {
             new RequestFailure.WrongCluster("c"),
             new RequestFailure.Replaced("a newer stream"));
 
-    assertThat(refusals.stream().map(Object::getClass).collect(Collectors.toSet()))
+    assertThat(failures.stream().map(Object::getClass).collect(Collectors.toSet()))
         .as("all subtypes of RequestFailure")
         .containsExactlyInAnyOrder(RequestFailure.class.getPermittedSubclasses());
-    for (RequestFailure refusal : refusals) {
-      assertThat(GrpcErrors.detail(refusal).getMessage()).isNotEmpty();
+    for (RequestFailure failure : failures) {
+      assertThat(GrpcErrors.detail(failure).getMessage()).isNotEmpty();
     }
     assertThat(GrpcErrors.detail(new RequestFailure.NotLeader(LeaderHint.NONE)).getMessage())
         .contains("no coordinator leader is currently known");
   }
 
   @Test
-  void theDetailRidesInTheTrailer() {
+  void theErrorDetailIsSentInTheTrailer() {
     StatusRuntimeException error =
         GrpcErrors.of(new Outcome.Rejected(Outcome.Code.CONFLICT, "if_revision", "is 4"));
 
@@ -159,7 +159,7 @@ class CodecTest {
   }
 
   @Test
-  void aSpecSurvivesTheWay() {
+  void aSpecSurvivesARoundTrip() {
     GroupSpec spec = GroupSpec.DEFAULT.withTimes(4_321, 5, 6);
 
     assertThat(SpecCodec.decode(SpecCodec.encode(spec), GroupSpec.DEFAULT)).isEqualTo(spec);
@@ -168,7 +168,7 @@ class CodecTest {
   // ------------------------------------------------------------------ messages
 
   @Test
-  void everyMessageToAnAgentHasAWireForm() {
+  void everyMessageToAnAgentCanBeEncoded() {
     ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000);
     ToAgent.Order order = new ToAgent.Order(0, 4, 5, Cause.SWITCHOVER);
     ToAgent.Assignment assignment =
@@ -187,18 +187,18 @@ class CodecTest {
             List.of(order),
             Cause.LEFT,
             List.of());
-    Outcome.Rejected refused = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
+    Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =
         List.of(
             new ToAgent.Welcome("c", 7, 8, 10, 5_000, HINT),
             new ToAgent.CompleteSet(7, 8, List.of(assignment), List.of()),
             assignment,
             new ToAgent.Ack(7, 8, 9, List.of(coverage)),
-            new ToAgent.JoinAnswer(7, 8, 9, "g", null, refused),
+            new ToAgent.JoinAnswer(7, 8, 9, "g", null, rejected),
             new ToAgent.GroupView(
                 7, 8, "g", 1, List.of(new ToAgent.Active(0, 4, "m", "a", Map.of("k", "v"), true))),
             new ToAgent.SessionGone(7, 8, Cause.SUPERSEDED),
-            new ToAgent.ClaimState(new ClaimRef(7, "g", 1), null, refused),
+            new ToAgent.ClaimState(new ClaimRef(7, "g", 1), null, rejected),
             new ToAgent.Leader(HINT));
 
     assertThat(messages.stream().map(Object::getClass).collect(Collectors.toSet()))
@@ -214,16 +214,16 @@ class CodecTest {
     assertThat(set.getCompleteSet().getAssignments(0).getMembershipEnded()).isTrue();
     assertThat(set.getCompleteSet().getAssignments(0).getLeases(0).getRevokedAtRevision())
         .isEqualTo(5);
-    CoordinatorMessage answer =
+    CoordinatorMessage joinAnswer =
         Objects.requireNonNull(byCase.get(CoordinatorMessage.MessageCase.JOIN_ANSWER));
-    assertThat(answer.getJoinAnswer().getRefused().getField()).isEqualTo("join.member");
-    assertThat(answer.getJoinAnswer().hasJoined()).isFalse();
+    assertThat(joinAnswer.getJoinAnswer().getRefused().getField()).isEqualTo("join.member");
+    assertThat(joinAnswer.getJoinAnswer().hasJoined()).isFalse();
   }
 
   // ------------------------------------------------------------------ events
 
   @Test
-  void aViewThatIsTooLargeForAnAgentGoesWithoutMetadataOrEvenAddresses() {
+  void anOversizedViewDropsMetadataAndThenAddresses() {
     assertThat(active(4_000, "n1:80").getAddress()).isEqualTo("n1:80");
     assertThat(active(4_000, "n1:80").getMetadataMap()).isEmpty();
     assertThat(active(4_000, "x".repeat(4_000)).getAddress()).isEmpty();
@@ -231,16 +231,16 @@ class CodecTest {
   }
 
   /** Encodes a view with 3,000 identical active members and returns the first of them. */
-  private io.baton.proto.v1.ActiveMember active(int metadata, String address) {
+  private io.baton.proto.v1.ActiveMember active(int metadataChars, String address) {
     ToAgent.Active active =
-        new ToAgent.Active(0, 1, "m", address, Map.of("k", "v".repeat(metadata)), true);
+        new ToAgent.Active(0, 1, "m", address, Map.of("k", "v".repeat(metadataChars)), true);
     ToAgent.GroupView view =
         new ToAgent.GroupView(7, 1, "g", 3_000, Collections.nCopies(3_000, active));
     return codec.encode(view).getGroupView().getActive(0);
   }
 
   @Test
-  void everyEventIsOneSentence() {
+  void everyEventHasAWellFormedText() {
     for (HistoryEvent.Type type : HistoryEvent.Type.values()) {
       for (Cause cause : Cause.values()) {
         String text = EventText.of(event(type, cause));
@@ -256,7 +256,7 @@ class CodecTest {
   }
 
   @Test
-  void anEventIsWrittenWhole() {
+  void encodesTheFieldsOfAnEvent() {
     Event event = EventCodec.encode(event(HistoryEvent.Type.LEASE_GRANTED, Cause.FREE_SLOT));
 
     assertThat(event.getType()).isEqualTo("LEASE_GRANTED");
@@ -268,8 +268,8 @@ class CodecTest {
   }
 
   @Test
-  void aHandoversRecordIsOneSentenceAndIsWrittenWhole() {
-    HandoverRecord seen =
+  void formatsAndEncodesAHandoverRecord() {
+    HandoverRecord automatic =
         new HandoverRecord(
             "db-0",
             4,
@@ -286,7 +286,7 @@ class CodecTest {
             0,
             1_012,
             1_340);
-    HandoverRecord ordered =
+    HandoverRecord manual =
         new HandoverRecord(
             "db-0",
             4,
@@ -304,17 +304,17 @@ class CodecTest {
             65_999,
             999);
 
-    assertThat(EventText.of(started(seen)))
+    assertThat(EventText.of(started(automatic)))
         .isEqualTo(
             "db-1 is active for group orders slot 0. Failover from db-0 (session expired, no"
                 + " renewal for 5.06 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms,"
                 + " granted +12 ms, active +340 ms.");
-    assertThat(EventText.of(started(ordered)))
+    assertThat(EventText.of(started(manual)))
         .endsWith(
             "Failover from db-0 (failover, \"disk: 12 MB free\", requested by ann@ops: upgrade,"
                 + " lease ended: forced, failed attempts: 2). Timeline: detected +0 ms, decided"
                 + " +60000 ms, freed +65000 ms, granted +64999 ms, active -1 ms.");
-    Event wire = EventCodec.encode(started(ordered));
+    Event wire = EventCodec.encode(started(manual));
     assertThat(wire.getHandover())
         .isEqualTo(
             Handover.newBuilder()
@@ -332,8 +332,8 @@ class CodecTest {
                 .setGrantedAtMillis(65_999)
                 .setActiveAtMillis(999)
                 .build());
-    assertThat(EventCodec.encode(started(seen)).getHandover().hasOrderedBy()).isFalse();
-    assertThat(EventCodec.encode(started(seen)).getHandover().getPosition()).isEqualTo(7);
+    assertThat(EventCodec.encode(started(automatic)).getHandover().hasOrderedBy()).isFalse();
+    assertThat(EventCodec.encode(started(automatic)).getHandover().getPosition()).isEqualTo(7);
   }
 
   private static HistoryEvent started(HandoverRecord record) {

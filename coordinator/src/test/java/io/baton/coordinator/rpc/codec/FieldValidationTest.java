@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FieldValidationTest {
   @ParameterizedTest
   @ValueSource(strings = {"n1:7000", "10.0.0.1:1", "baton-0.baton.svc:65535", "[::1]:7000"})
-  void anAddressIsAHostAndAPort(String address) {
+  void acceptsAHostAndPort(String address) {
     assertThat(FieldValidation.address("f", address)).isEqualTo(address);
   }
 
@@ -36,7 +36,7 @@ class FieldValidationTest {
         "n1:7000 ",
         "n1:70:00"
       })
-  void anythingElseIsRefused(String address) {
+  void rejectsAnInvalidAddress(String address) {
     assertThatThrownBy(() -> FieldValidation.address("f", address))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining(

@@ -44,7 +44,7 @@ final class MemberWarningsTest extends AdminTest {
     admin.createGroup(create("g").build());
   }
 
-  private long join(String group, String member, MemberLocation site, boolean current) {
+  private long join(String group, String member, MemberLocation location, boolean isCurrentAgent) {
     long session =
         ((Outcome.Applied) api.apply(CommandRequest.of(new AgentCommand.OpenSession(member))))
             .revision();
@@ -59,12 +59,12 @@ final class MemberWarningsTest extends AdminTest {
                 List.of(),
                 "",
                 Map.of(),
-                site,
+                location,
                 true,
                 true,
                 Readiness.READY,
                 0,
-                current)));
+                isCurrentAgent)));
     return session;
   }
 

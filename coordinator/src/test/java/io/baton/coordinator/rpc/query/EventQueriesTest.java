@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EventQueriesTest {
-  private static final int MOST_THAT_ANY_CLIENT_TAKES = 4 << 20;
+  private static final int MAX_CLIENT_MESSAGE_BYTES = 4 << 20;
 
   private static List<HistoryEvent> events(int count, String detail) {
     return LongStream.rangeClosed(1, count)
@@ -35,21 +35,21 @@ class EventQueriesTest {
   }
 
   @Test
-  void aPageOfLargeEventsIsShortAndTheNextOneFollowsOn() {
+  void shortensAPageOfLargeEventsAndReturnsItsLastRevision() {
     ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
 
-    long last = EventQueries.take(events(1_000, "x".repeat(64_000)), "", 1_000, page);
+    long last = EventQueries.fillPage(events(1_000, "x".repeat(64_000)), "", 1_000, page);
 
     assertThat(page.getEventsCount()).isBetween(2, 999);
     assertThat(page.getEvents(page.getEventsCount() - 1).getRevision()).isEqualTo(last);
-    assertThat(page.build().getSerializedSize()).isLessThan(MOST_THAT_ANY_CLIENT_TAKES);
+    assertThat(page.build().getSerializedSize()).isLessThan(MAX_CLIENT_MESSAGE_BYTES);
   }
 
   @Test
-  void aPageOfSmallEventsHasAllThatWereAskedFor() {
+  void fillsAPageOfSmallEventsUpToTheLimit() {
     ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
 
-    assertThat(EventQueries.take(events(1_000, "x"), "", 500, page)).isEqualTo(500);
+    assertThat(EventQueries.fillPage(events(1_000, "x"), "", 500, page)).isEqualTo(500);
     assertThat(page.getEventsCount()).isEqualTo(500);
   }
 }

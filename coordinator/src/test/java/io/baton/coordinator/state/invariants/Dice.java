@@ -19,17 +19,17 @@ final class Dice {
     return below(sides) == 0;
   }
 
-  <T> T of(List<T> choices) {
+  <T> T pick(List<T> choices) {
     return choices.get(below(choices.size()));
   }
 
   @SafeVarargs
-  final <T> T of(T... choices) {
+  final <T> T pick(T... choices) {
     return choices[below(choices.length)];
   }
 
   /** Returns the number, or occasionally a number that is off by one. */
-  long about(long number) {
-    return oneIn(12) ? number + of(-1, 1) : number;
+  long maybeOffByOne(long number) {
+    return oneIn(12) ? number + pick(-1, 1) : number;
   }
 }

@@ -50,9 +50,9 @@ final class EveryReachableStateTest {
 
   /** Checks the coverage of the walks, because walks that reach few states would pass trivially. */
   @Example
-  void theWalksTakeEveryCommandAndMakeEveryEvent() {
+  void theWalksCoverEveryCommandAndEveryEventType() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
-    Set<String> taken = new TreeSet<>();
+    Set<String> appliedCommands = new TreeSet<>();
     for (int start = 0; start < 430; start++) {
       Walk walk = new Walk();
       if (start >= 400) {
@@ -61,23 +61,23 @@ final class EveryReachableStateTest {
       for (int i = 0; i < 100; i++) {
         Step step = walk.step(1_000L * start + i);
         step.result().events().forEach(e -> events.add(e.type()));
-        taken.addAll(taken(step));
+        appliedCommands.addAll(appliedCommands(step));
       }
     }
     // A walk never restores a backup or rolls back its data. StateRestorerTest covers both.
     events.addAll(Set.of(HistoryEvent.Type.CLUSTER_RESTORED, HistoryEvent.Type.OLD_COPY_NOTICED));
-    taken.addAll(Set.of("Restore", "Witness"));
+    appliedCommands.addAll(Set.of("Restore", "Witness"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());
-    assertThat(taken).hasSameSizeAs(SealedRecords.of(Command.class));
+    assertThat(appliedCommands).hasSameSizeAs(SealedRecords.of(Command.class));
   }
 
-  private static Set<String> taken(Step step) {
-    Set<String> taken = new TreeSet<>();
+  private static Set<String> appliedCommands(Step step) {
+    Set<String> appliedCommands = new TreeSet<>();
     for (int i = 0; i < step.round().requests().size(); i++) {
       if (step.result().outcomes().get(i) instanceof Outcome.Applied) {
-        taken.add(step.round().requests().get(i).command().getClass().getSimpleName());
+        appliedCommands.add(step.round().requests().get(i).command().getClass().getSimpleName());
       }
     }
-    return taken;
+    return appliedCommands;
   }
 }

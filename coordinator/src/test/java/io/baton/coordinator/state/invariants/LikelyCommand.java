@@ -63,45 +63,45 @@ final class LikelyCommand {
 
   Command draw() {
     List<Supplier<Command>> choices =
-        new ArrayList<>(List.of(this::ofCluster, this::ofGroup, this::ofOperator));
+        new ArrayList<>(List.of(this::clusterCommand, this::groupCommand, this::operatorCommand));
     if (state.sessions().size() < 5) {
       choices.add(() -> new AgentCommand.OpenSession("agent-" + dice.below(3)));
     }
     if (!state.sessions().isEmpty()) {
-      choices.addAll(List.of(this::join, this::join, this::join, this::ofSession));
+      choices.addAll(List.of(this::join, this::join, this::join, this::sessionCommand));
     }
     if (state.groups().values().stream().anyMatch(g -> !g.members().isEmpty())) {
-      choices.addAll(List.of(this::ofMember, this::ofMember));
+      choices.addAll(List.of(this::memberCommand, this::memberCommand));
     }
     if (!leases().isEmpty()) {
-      choices.addAll(List.of(this::ofLease, this::ofLease, this::ofLease, this::switchover));
+      choices.addAll(List.of(this::leaseCommand, this::leaseCommand, this::leaseCommand, this::switchover));
     }
-    if (!leases().isEmpty() && state.cluster().hasReleases()) {
+    if (!leases().isEmpty() && state.cluster().supportsGracefulReleases()) {
       choices.addAll(
           Collections.nCopies(
               releaseWeight, () -> LikelyReleaseCommand.draw(state, dice, leases())));
     }
     if (!state.agreements().isEmpty() && !state.sessions().isEmpty()) {
-      choices.addAll(List.of(this::ofAgreement, this::ofAgreement));
+      choices.addAll(List.of(this::agreementCommand, this::agreementCommand));
     }
-    List<Command> answers = answers();
-    if (!answers.isEmpty()) {
-      choices.add(() -> dice.of(answers));
+    List<Command> clearingCommands = clearingCommands();
+    if (!clearingCommands.isEmpty()) {
+      choices.add(() -> dice.pick(clearingCommands));
     }
-    return dice.of(choices).get();
+    return dice.pick(choices).get();
   }
 
-  private Command ofCluster() {
-    String id = dice.of("n1", "n2");
+  private Command clusterCommand() {
+    String id = dice.pick("n1", "n2");
     CoordinatorInfo coordinator =
         new CoordinatorInfo(
-            id, dice.of("d1", "d2"), id + ":1", dice.of(id, id, "x") + ":2", "h", false);
-    return dice.of(
+            id, dice.pick("d1", "d2"), id + ":1", dice.pick(id, id, "x") + ":2", "h", false);
+    return dice.pick(
         new ClusterCommand.Found("c", 60_000, 5_000, List.of(coordinator)),
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RetireCoordinator(id),
-        dice.of(
+        dice.pick(
             new AccessCommand.GrantAccess(new Account("a", Account.Role.VIEWER, List.of(), "", id)),
             new AccessCommand.RevokeAccess("a"),
             new AccessCommand.EnforceAccess(!state.access().enforced())),
@@ -109,15 +109,15 @@ final class LikelyCommand {
         new LeaderCommand.SuspectSelf(id, state.cluster().suspectedTerm() + dice.below(2), 12, 20));
   }
 
-  private Command ofGroup() {
-    String name = dice.of(GROUPS);
+  private Command groupCommand() {
+    String name = dice.pick(GROUPS);
     Group group = state.group(name);
-    GroupSpec spec = spec(group == null ? fresh() : group.info().spec());
+    GroupSpec spec = spec(group == null ? newSpec() : group.info().spec());
     if (group == null) {
       return new GroupCommand.CreateGroup(name, spec);
     }
     List<Command> choices = new ArrayList<>();
-    long revision = dice.oneIn(2) ? 0 : dice.about(group.info().specRevision());
+    long revision = dice.oneIn(2) ? 0 : dice.maybeOffByOne(group.info().specRevision());
     choices.add(new GroupCommand.CreateGroup(name, spec));
     choices.add(new GroupCommand.UpdateGroup(name, spec, revision));
     choices.add(new GroupCommand.UpdateGroup(name, spec, revision));
@@ -127,76 +127,76 @@ final class LikelyCommand {
     group
         .info()
         .holds()
-        .forEach(h -> choices.add(new LeaderCommand.Settle(name, dice.about(h.specRevision()))));
-    return dice.of(choices);
+        .forEach(h -> choices.add(new LeaderCommand.Settle(name, dice.maybeOffByOne(h.specRevision()))));
+    return dice.pick(choices);
   }
 
-  private Command ofSession() {
+  private Command sessionCommand() {
     Session session = session();
-    long renewal = dice.about(session.renewalNumber());
-    return dice.of(
+    long renewal = dice.maybeOffByOne(session.renewalNumber());
+    return dice.pick(
         new AgentCommand.CloseSession(session.id()),
         new LeaderCommand.Takeover(session.id(), renewal),
         new LeaderCommand.ExpireSession(session.id(), renewal));
   }
 
   private Command join() {
-    String group = dice.of(GROUPS);
-    String id = dice.of(MEMBERS);
+    String group = dice.pick(GROUPS);
+    String id = dice.pick(MEMBERS);
     Session session = session();
     Group found = state.group(group);
     Member registered = found == null ? null : found.member(id);
     List<String> dead = registered == null ? List.of() : List.of(registered.incarnation());
     return new AgentCommand.Join(
-        dice.about(session.id()),
+        dice.maybeOffByOne(session.id()),
         group,
         id,
-        "i-" + dice.about(session.id()),
-        dice.of("", "dir", "dir", "elsewhere"),
+        "i-" + dice.maybeOffByOne(session.id()),
+        dice.pick("", "dir", "dir", "elsewhere"),
         dice.oneIn(2) ? dead : List.of("i-1"),
         "host:1",
-        Map.of("zone", dice.of("x", "y")),
+        Map.of("zone", dice.pick("x", "y")),
         site(id),
         !dice.oneIn(10),
         true,
-        dice.of(Readiness.READY, Readiness.READY, Readiness.SYNCING),
+        dice.pick(Readiness.READY, Readiness.READY, Readiness.SYNCING),
         0,
-        state.cluster().hasReleases() && !dice.oneIn(4));
+        state.cluster().supportsGracefulReleases() && !dice.oneIn(4));
   }
 
   private MemberLocation site(String id) {
     return new MemberLocation(
-        dice.of("", "h1", "h2"),
-        dice.of("", "x", "y"),
-        dice.of(1, 1, 3),
+        dice.pick("", "h1", "h2"),
+        dice.pick("", "x", "y"),
+        dice.pick(1, 1, 3),
         dice.oneIn(5) ? "" : id + ":7100");
   }
 
-  private Command ofAgreement() {
-    PeerAgreement agreement = dice.of(List.copyOf(state.agreements().values()));
+  private Command agreementCommand() {
+    PeerAgreement agreement = dice.pick(List.copyOf(state.agreements().values()));
     if (agreement.acknowledged().revision() != agreement.offered().revision()) {
       return new AgentCommand.AcknowledgePeers(
           agreement.session(),
           agreement.group(),
-          dice.about(agreement.epoch()),
-          dice.about(agreement.offered().revision()));
+          dice.maybeOffByOne(agreement.epoch()),
+          dice.maybeOffByOne(agreement.offered().revision()));
     }
     if (dice.oneIn(5)) {
       return new AgentCommand.Stopped(
-          session().id(), agreement.group(), 0, dice.about(agreement.epoch()));
+          session().id(), agreement.group(), 0, dice.maybeOffByOne(agreement.epoch()));
     }
     return dice.oneIn(3)
         ? expiry(agreement.session(), agreement.group())
-        : joinOf(agreement.group(), agreement);
+        : peerJoin(agreement.group(), agreement);
   }
 
   /**
    * Returns a join of a member that the agreement lists, as either the same or a new incarnation.
    */
-  private Command joinOf(String group, PeerAgreement agreement) {
-    List<Peer> named = new ArrayList<>(agreement.acknowledged().peers());
-    named.add(agreement.holder());
-    Peer peer = dice.of(named);
+  private Command peerJoin(String group, PeerAgreement agreement) {
+    List<Peer> listed = new ArrayList<>(agreement.acknowledged().peers());
+    listed.add(agreement.holder());
+    Peer peer = dice.pick(listed);
     Session session = session();
     boolean returns = dice.oneIn(2);
     return new AgentCommand.Join(
@@ -211,21 +211,21 @@ final class LikelyCommand {
         site(peer.member()),
         true,
         true,
-        dice.of(Readiness.READY, Readiness.READY, Readiness.SYNCING),
-        dice.oneIn(3) ? 0 : dice.about(agreement.epoch()));
+        dice.pick(Readiness.READY, Readiness.READY, Readiness.SYNCING),
+        dice.oneIn(3) ? 0 : dice.maybeOffByOne(agreement.epoch()));
   }
 
-  private Command ofMember() {
+  private Command memberCommand() {
     List<Member> members =
         state.groups().values().stream().flatMap(g -> g.members().values().stream()).toList();
-    Member member = dice.of(members);
+    Member member = dice.pick(members);
     if (state.cluster().featureLevel() >= FeatureLevel.SECOND && dice.oneIn(2)) {
       return LikelyLockCommand.draw(state, dice, member);
     }
-    long joined = dice.about(member.joinRevision());
-    return dice.of(
+    long joined = dice.maybeOffByOne(member.joinRevision());
+    return dice.pick(
         new AgentCommand.SetReadiness(
-            member.session(), member.group(), joined, dice.of(Readiness.values()), "disk"),
+            member.session(), member.group(), joined, dice.pick(Readiness.values()), "disk"),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
         expiry(member.session(), member.group()),
@@ -238,8 +238,8 @@ final class LikelyCommand {
     return new LeaderCommand.Disconnected(
         sessionId,
         groupName,
-        session == null ? 0 : dice.about(session.renewalNumber()),
-        group == null ? 0 : dice.about(group.info().specRevision()),
+        session == null ? 0 : dice.maybeOffByOne(session.renewalNumber()),
+        group == null ? 0 : dice.maybeOffByOne(group.info().specRevision()),
         1_000);
   }
 
@@ -249,85 +249,85 @@ final class LikelyCommand {
     return new LeaderCommand.Expire(
         sessionId,
         groupName,
-        session == null ? 0 : dice.about(session.renewalNumber()),
-        group == null ? 0 : dice.about(group.info().specRevision()),
+        session == null ? 0 : dice.maybeOffByOne(session.renewalNumber()),
+        group == null ? 0 : dice.maybeOffByOne(group.info().specRevision()),
         5_000);
   }
 
-  private Command ofLease() {
-    Lease lease = dice.of(leases());
-    long epoch = dice.about(lease.epoch());
-    long session = dice.about(lease.session());
+  private Command leaseCommand() {
+    Lease lease = dice.pick(leases());
+    long epoch = dice.maybeOffByOne(lease.epoch());
+    long session = dice.maybeOffByOne(lease.session());
     Lease.Revocation revocation = lease.revocation();
     Group group = state.group(lease.group());
     if (!lease.started() && dice.oneIn(3)) {
       return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
     }
-    return dice.of(
+    return dice.pick(
         new AgentCommand.Started(session, lease.group(), lease.slot(), epoch),
         new AgentCommand.Lapsed(
             session,
             lease.group(),
             lease.slot(),
             epoch,
-            dice.of(Cause.LAPSED, Cause.PROMOTION_FAILED, Cause.RESIGNED),
+            dice.pick(Cause.LAPSED, Cause.PROMOTION_FAILED, Cause.RESIGNED),
             ""),
         new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch),
         new LeaderCommand.ForceFree(
             lease.group(),
             lease.slot(),
             epoch,
-            revocation == null ? 0 : dice.about(revocation.revision()),
-            group == null ? 0 : dice.about(group.info().specRevision())),
+            revocation == null ? 0 : dice.maybeOffByOne(revocation.revision()),
+            group == null ? 0 : dice.maybeOffByOne(group.info().specRevision())),
         expiry(lease.session(), lease.group()));
   }
 
   private Command switchover() {
-    Lease lease = dice.of(leases());
+    Lease lease = dice.pick(leases());
     return new OperatorCommand.Switchover(
         lease.group(),
         lease.slot(),
-        dice.of("", "", lease.member(), dice.of(MEMBERS)),
-        dice.of("", dice.of(MEMBERS)),
-        dice.of(0L, 0L, 5_000L));
+        dice.pick("", "", lease.member(), dice.pick(MEMBERS)),
+        dice.pick("", dice.pick(MEMBERS)),
+        dice.pick(0L, 0L, 5_000L));
   }
 
   /** Returns an operator command other than a switchover. */
-  private Command ofOperator() {
-    String group = dice.of(GROUPS);
+  private Command operatorCommand() {
+    String group = dice.pick(GROUPS);
     int slot = dice.oneIn(2) ? 0 : dice.below(4);
     List<Command> choices = new ArrayList<>();
     choices.add(
-        new OperatorCommand.Failover(group, slot, dice.of("", dice.of(MEMBERS)), dice.oneIn(4)));
+        new OperatorCommand.Failover(group, slot, dice.pick("", dice.pick(MEMBERS)), dice.oneIn(4)));
     choices.add(new OperatorCommand.Failover(group, slot, "", dice.oneIn(4)));
     choices.add(new OperatorCommand.Revoke(group, slot, ""));
     if (!leases().isEmpty()) {
-      Lease lease = dice.of(leases());
+      Lease lease = dice.pick(leases());
       choices.add(new OperatorCommand.Failover(lease.group(), lease.slot(), "", false));
       choices.add(new OperatorCommand.Revoke(lease.group(), lease.slot(), ""));
     }
-    choices.add(new OperatorCommand.DrainMember(group, dice.of(MEMBERS), dice.oneIn(2)));
-    choices.add(new OperatorCommand.DrainHost(dice.of("h1", "h2"), dice.oneIn(3)));
-    choices.add(new OperatorCommand.Pause(dice.of("", group), dice.of(0L, 1_000L)));
+    choices.add(new OperatorCommand.DrainMember(group, dice.pick(MEMBERS), dice.oneIn(2)));
+    choices.add(new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(3)));
+    choices.add(new OperatorCommand.Pause(dice.pick("", group), dice.pick(0L, 1_000L)));
     choices.add(new OperatorCommand.Resume(""));
     choices.add(new OperatorCommand.Resume(group));
     choices.add(new OperatorCommand.Resume(group));
     choices.add(new OperatorCommand.Acknowledge(group));
-    return dice.of(choices);
+    return dice.pick(choices);
   }
 
   /** Returns commands that end something pending: a delay, a history page, a drain or flapping. */
-  private List<Command> answers() {
-    List<Command> answers = new ArrayList<>();
-    for (PendingDelay wait : state.waits()) {
-      answers.add(
+  private List<Command> clearingCommands() {
+    List<Command> clearingCommands = new ArrayList<>();
+    for (PendingDelay delay : state.pendingDelays()) {
+      clearingCommands.add(
           new LeaderCommand.WaitOver(
-              wait.group(), wait.kind(), wait.number(), dice.about(wait.revision())));
+              delay.group(), delay.kind(), delay.number(), dice.maybeOffByOne(delay.revision())));
     }
-    if (dice.oneIn(9) && !state.chronicles().isEmpty()) {
-      HistoryRetention chronicle = dice.of(List.copyOf(state.chronicles().values()));
-      answers.add(
-          new LeaderCommand.Forget(chronicle.group(), dice.about(chronicle.oldest().revision())));
+    if (dice.oneIn(9) && !state.historyRetentions().isEmpty()) {
+      HistoryRetention retention = dice.pick(List.copyOf(state.historyRetentions().values()));
+      clearingCommands.add(
+          new LeaderCommand.Forget(retention.group(), dice.maybeOffByOne(retention.oldest().revision())));
     }
     for (Group group : state.groups().values()) {
       String name = group.info().name();
@@ -335,12 +335,12 @@ final class LikelyCommand {
       operating
           .drained()
           .keySet()
-          .forEach(m -> answers.add(new OperatorCommand.DrainMember(name, m, false)));
-      if (operating.flapping()) {
-        answers.add(new OperatorCommand.Acknowledge(name));
+          .forEach(m -> clearingCommands.add(new OperatorCommand.DrainMember(name, m, false)));
+      if (operating.isFlapping()) {
+        clearingCommands.add(new OperatorCommand.Acknowledge(name));
       }
     }
-    return answers;
+    return clearingCommands;
   }
 
   /** Returns commands that create both groups and join every open session to each. */
@@ -348,9 +348,9 @@ final class LikelyCommand {
     List<Command> commands = new ArrayList<>();
     for (String group : GROUPS) {
       GroupSpec spec =
-          spec(fresh())
+          spec(newSpec())
               .withTtlMillis(5_000)
-              .withSettings(Map.of(GroupSetting.ON_DEMOTE_DEADLINE, dice.of(1L, 2L)));
+              .withSettings(Map.of(GroupSetting.ON_DEMOTE_DEADLINE, dice.pick(1L, 2L)));
       commands.add(new GroupCommand.CreateGroup(group, spec));
       for (Session session : state.sessions()) {
         String id = session.agent();
@@ -375,40 +375,40 @@ final class LikelyCommand {
     return commands;
   }
 
-  private GroupSpec spec(GroupSpec now) {
-    long ttl = dice.of(500L, 1_000L, 5_000L, 9_000L);
+  private GroupSpec spec(GroupSpec current) {
+    long ttl = dice.pick(500L, 1_000L, 5_000L, 9_000L);
     FailoverPolicy failover =
         new FailoverPolicy(
-            dice.oneIn(3) ? dice.of(FailoverPolicy.Kind.values()) : FailoverPolicy.Kind.AUTOMATIC,
-            dice.of(0L, 500L),
-            dice.of(0L, 0L, 700L),
-            dice.of(0L, 0L, 900L),
-            dice.of(0, 1, 2),
+            dice.oneIn(3) ? dice.pick(FailoverPolicy.Kind.values()) : FailoverPolicy.Kind.AUTOMATIC,
+            dice.pick(0L, 500L),
+            dice.pick(0L, 0L, 700L),
+            dice.pick(0L, 0L, 900L),
+            dice.pick(0, 1, 2),
             60_000,
-            dice.of(FailoverPolicy.Failback.values()),
-            loss(now.mode()));
+            dice.pick(FailoverPolicy.Failback.values()),
+            onCoordinatorLoss(current.mode()));
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
     members.put(
-        dice.of(MEMBERS), new Preference.MemberPreference(dice.of(-1, 0, 7, 7), dice.of(0, 2)));
+        dice.pick(MEMBERS), new Preference.MemberPreference(dice.pick(-1, 0, 7, 7), dice.pick(0, 2)));
     Preference preference =
         new Preference(
-            dice.of(List.of(), List.of("x", "y"), List.of("y")),
-            dice.of(Preference.ANY_LAG, 5L),
+            dice.pick(List.of(), List.of("x", "y"), List.of("y")),
+            dice.pick(Preference.ANY_LAG, 5L),
             members);
-    int slots = now.mode() == GroupMode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : now.slots();
+    int slots = current.mode() == GroupMode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : current.slots();
     return new GroupSpec(
-        now.mode(),
+        current.mode(),
         slots,
         dice.below(2),
         ttl,
         0,
         30_000,
-        dice.of(10_000L, 10_000L, 7_200_000L),
+        dice.pick(10_000L, 10_000L, 7_200_000L),
         2,
         failover,
         preference,
         List.of(),
-        settings(now.mode()),
+        settings(current.mode()),
         "");
   }
 
@@ -418,28 +418,28 @@ final class LikelyCommand {
    */
   private Map<GroupSetting, Long> settings(GroupMode mode) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
-    boolean known = state.cluster().featureLevel() >= FeatureLevel.SECOND;
+    boolean supported = state.cluster().featureLevel() >= FeatureLevel.SECOND;
     for (GroupSetting setting : GroupSetting.values()) {
       if (setting == GroupSetting.ON_DEMOTE_DEADLINE) {
-        if (dice.oneIn(state.cluster().hasReleases() ? 2 : 50)) {
+        if (dice.oneIn(state.cluster().supportsGracefulReleases() ? 2 : 50)) {
           settings.put(setting, 2L);
         }
-      } else if (setting.isFor(mode) && dice.oneIn(known ? 3 : 50)) {
-        settings.put(setting, dice.of(1L, 2L, 900L, 3_600_000L));
+      } else if (setting.appliesTo(mode) && dice.oneIn(supported ? 3 : 50)) {
+        settings.put(setting, dice.pick(1L, 2L, 900L, 3_600_000L));
       }
     }
     return settings;
   }
 
-  private FailoverPolicy.CoordinatorLoss loss(GroupMode mode) {
+  private FailoverPolicy.CoordinatorLoss onCoordinatorLoss(GroupMode mode) {
     return mode == GroupMode.ACTIVE_PASSIVE && !dice.oneIn(3)
         ? FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE
-        : dice.of(
+        : dice.pick(
             FailoverPolicy.CoordinatorLoss.STOP, FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED);
   }
 
-  private GroupSpec fresh() {
-    return dice.of(
+  private GroupSpec newSpec() {
+    return dice.pick(
         GroupSpec.of(GroupMode.ACTIVE_PASSIVE, 1),
         GroupSpec.of(GroupMode.ACTIVE_PASSIVE, 1),
         GroupSpec.of(GroupMode.N_ACTIVE, 2),
@@ -448,7 +448,7 @@ final class LikelyCommand {
   }
 
   private Session session() {
-    return dice.of(List.copyOf(state.sessions()));
+    return dice.pick(List.copyOf(state.sessions()));
   }
 
   private List<Lease> leases() {

@@ -20,17 +20,17 @@ final class LikelyLockCommand {
       return new LockCommand.Acquire(
           member.session(),
           member.group(),
-          dice.about(member.joinRevision()),
+          dice.maybeOffByOne(member.joinRevision()),
           1 + dice.below(4),
-          dice.of("Job", "Job", "a/b"),
-          dice.of(1, 1, 2, Integer.MAX_VALUE),
-          dice.of(0L, 0L, 900L),
+          dice.pick("Job", "Job", "a/b"),
+          dice.pick(1, 1, 2, Integer.MAX_VALUE),
+          dice.pick(0L, 0L, 900L),
           !dice.oneIn(4));
     }
-    LockClaimState claim = dice.of(claims);
+    LockClaimState claim = dice.pick(claims);
     return claim.session() == 0
-        ? new LockCommand.Rested(dice.about(claim.epoch()))
+        ? new LockCommand.Rested(dice.maybeOffByOne(claim.epoch()))
         : new LockCommand.Release(
-            claim.session(), claim.group(), dice.about(claim.number()), dice.of(0L, 0L, 900L));
+            claim.session(), claim.group(), dice.maybeOffByOne(claim.number()), dice.pick(0L, 0L, 900L));
   }
 }

@@ -24,41 +24,41 @@ final class LikelyReleaseCommand {
 
   static Command draw(ClusterState state, Dice dice, List<Lease> leases) {
     List<Lease> involved =
-        leases.stream().filter(lease -> lease.leaving() || lease.withdrawn()).toList();
-    Lease lease = dice.of(involved.isEmpty() || dice.oneIn(3) ? leases : involved);
+        leases.stream().filter(lease -> lease.isLeaving() || lease.withdrawn()).toList();
+    Lease lease = dice.pick(involved.isEmpty() || dice.oneIn(3) ? leases : involved);
     Group group = Objects.requireNonNull(state.group(lease.group()));
     String name = lease.group();
     long session = lease.session();
     int slot = lease.slot();
-    long epoch = dice.about(lease.epoch());
-    if (!lease.started() && !lease.leaving()) {
+    long epoch = dice.maybeOffByOne(lease.epoch());
+    if (!lease.started() && !lease.isLeaving()) {
       return new AgentCommand.Started(session, name, slot, epoch);
     }
-    PendingDelay deadline = state.waitOf(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
+    PendingDelay deadline = state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
     HandoverSelector selector =
-        dice.of(
+        dice.pick(
             new HandoverSelector.OfSlot(name, slot),
             new HandoverSelector.OfMember(name, lease.member()),
-            new HandoverSelector.OfHost(dice.of("h1", "h2")));
-    return dice.of(
-        new OperatorCommand.Switchover(name, slot, "", "", dice.of(0L, 5_000L), dice.oneIn(4)),
+            new HandoverSelector.OfHost(dice.pick("h1", "h2")));
+    return dice.pick(
+        new OperatorCommand.Switchover(name, slot, "", "", dice.pick(0L, 5_000L), dice.oneIn(4)),
         new OperatorCommand.DrainMember(name, lease.member(), !dice.oneIn(4)),
-        new OperatorCommand.DrainHost(dice.of("h1", "h2"), dice.oneIn(2)),
+        new OperatorCommand.DrainHost(dice.pick("h1", "h2"), dice.oneIn(2)),
         dice.oneIn(3)
             ? new OperatorCommand.ForceHandover(selector)
             : new OperatorCommand.AbortHandover(selector),
         new LeaderCommand.ReleaseOverdue(
             name,
             slot,
-            deadline == null ? 0 : dice.about(deadline.revision()),
-            dice.about(group.info().specRevision())),
+            deadline == null ? 0 : dice.maybeOffByOne(deadline.revision()),
+            dice.maybeOffByOne(group.info().specRevision())),
         new AgentCommand.Releasing(
             session,
             name,
             slot,
             epoch,
             dice.oneIn(4)
-                ? dice.of(Cause.LEFT, Cause.RESIGNED, Cause.LAPSED)
+                ? dice.pick(Cause.LEFT, Cause.RESIGNED, Cause.LAPSED)
                 : Cause.HANDOVER_ABORTED,
             ""),
         new AgentCommand.Stopped(
@@ -66,9 +66,9 @@ final class LikelyReleaseCommand {
             name,
             slot,
             epoch,
-            dice.of(StopRecord.CLEAN, StopRecord.forcedBecause("killed"))),
+            dice.pick(StopRecord.CLEAN, StopRecord.forcedBecause("killed"))),
         new AgentCommand.SetReadiness(
-            session, name, lease.joinRevision(), dice.of(Readiness.READY, Readiness.UNHEALTHY), ""),
+            session, name, lease.joinRevision(), dice.pick(Readiness.READY, Readiness.UNHEALTHY), ""),
         dice.oneIn(4)
             ? new AgentCommand.Lapsed(session, name, slot, epoch, Cause.SERVICE_FAILED, "")
             : new AgentCommand.EnableReleaseRequests(session, name, lease.joinRevision()));

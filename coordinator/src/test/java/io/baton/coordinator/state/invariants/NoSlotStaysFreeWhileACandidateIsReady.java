@@ -27,7 +27,7 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
     ClusterState state = step.after();
     state.groups().values().stream()
         .filter(g -> !g.info().deleting() && hasFreeSlot(state, g))
-        .forEach(g -> checkNobodyWaits(state, g));
+        .forEach(g -> assertNoCandidate(state, g));
   }
 
   private static boolean hasFreeSlot(ClusterState state, Group group) {
@@ -43,14 +43,14 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
   private static boolean mayBeGranted(
       @Nullable PeerAgreement agreement, Group group, Member member) {
     return agreement == null
-        || !agreement.isOpen(group)
+        || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().peers().stream()
             .anyMatch(
                 p ->
                     p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
   }
 
-  private static void checkNobodyWaits(ClusterState state, Group group) {
+  private static void assertNoCandidate(ClusterState state, Group group) {
     Set<Long> holders = new HashSet<>();
     group.slots().values().stream()
         .map(Slot::lease)
@@ -60,7 +60,7 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
     boolean sharded = group.info().spec().mode() == GroupMode.SHARDED;
     assertThat(group.members().values())
         .filteredOn(m -> m.readiness() == Readiness.READY)
-        .filteredOn(m -> !PlacementExplanation.drained(state, group, m))
+        .filteredOn(m -> !PlacementExplanation.isDrained(state, group, m))
         .filteredOn(m -> group.info().spec().preference().priority(m) >= 0)
         .filteredOn(m -> group.info().spec().preference().maxLag() == Preference.ANY_LAG)
         .filteredOn(m -> mayBeGranted(state.agreement(group.info().name()), group, m))

@@ -17,7 +17,7 @@ final class OneHolderPerSlot implements Invariant {
 
   @Override
   public void check(Step step) {
-    step.result().events().forEach(this::follow);
+    step.result().events().forEach(this::track);
     TreeMap<String, Long> held = new TreeMap<>();
     for (Group group : step.after().groups().values()) {
       for (Slot slot : group.slots().values()) {
@@ -30,7 +30,7 @@ final class OneHolderPerSlot implements Invariant {
     assertThat(held).isEqualTo(epochs);
   }
 
-  private void follow(HistoryEvent event) {
+  private void track(HistoryEvent event) {
     String slot = event.group() + "#" + event.slot();
     if (event.type() == HistoryEvent.Type.LEASE_GRANTED) {
       assertThat(epochs.put(slot, event.epoch()))

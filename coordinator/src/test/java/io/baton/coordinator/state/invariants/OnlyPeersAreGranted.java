@@ -13,80 +13,80 @@ import java.util.TreeMap;
  */
 final class OnlyPeersAreGranted implements Invariant {
   private final TreeMap<String, String> incarnations = new TreeMap<>();
-  private final TreeMap<String, Reliance> reliances = new TreeMap<>();
+  private final TreeMap<String, PeerLists> listsByGroup = new TreeMap<>();
   private final TreeMap<String, String> succeeded = new TreeMap<>();
 
   /** The peer lists of one lease, as maps from member id to incarnation. */
-  private static final class Reliance {
+  private static final class PeerLists {
     private final long epoch;
     private Map<String, String> offered = new TreeMap<>();
     private Map<String, String> acknowledged = new TreeMap<>();
-    private boolean open;
+    private boolean holderMayBeRunning;
 
-    Reliance(long epoch) {
+    PeerLists(long epoch) {
       this.epoch = epoch;
     }
   }
 
   @Override
   public void check(Step step) {
-    step.result().events().forEach(this::follow);
+    step.result().events().forEach(this::track);
   }
 
-  private void follow(HistoryEvent event) {
+  private void track(HistoryEvent event) {
     String group = event.group();
-    Reliance reliance = reliances.getOrDefault(group, new Reliance(0));
+    PeerLists lists = listsByGroup.getOrDefault(group, new PeerLists(0));
     switch (event.type()) {
-      case MEMBER_JOINED -> joined(event, reliance);
+      case MEMBER_JOINED -> onJoined(event, lists);
       case PEERS_OFFERED -> {
-        Reliance of = reliance.epoch == event.epoch() ? reliance : new Reliance(event.epoch());
-        of.offered = named(event);
-        reliances.put(group, of);
+        PeerLists current = lists.epoch == event.epoch() ? lists : new PeerLists(event.epoch());
+        current.offered = offeredPeers(event);
+        listsByGroup.put(group, current);
       }
-      case PEERS_ACKNOWLEDGED -> reliance.acknowledged = new TreeMap<>(reliance.offered);
+      case PEERS_ACKNOWLEDGED -> lists.acknowledged = new TreeMap<>(lists.offered);
       case LEASE_ENDED -> {
-        if (reliance.epoch == event.epoch()) {
-          reliance.open = event.cause() != Cause.STOPPED && event.cause() != Cause.PROVEN_DEAD;
+        if (lists.epoch == event.epoch()) {
+          lists.holderMayBeRunning = event.cause() != Cause.STOPPED && event.cause() != Cause.PROVEN_DEAD;
         }
       }
       case LEASE_STARTED, AGREEMENT_ENDED -> {
-        if (reliance.epoch != event.epoch()) {
-          reliances.remove(group);
+        if (lists.epoch != event.epoch()) {
+          listsByGroup.remove(group);
         }
       }
       case PEER_SUCCEEDED -> succeeded.put(group, event.member());
-      case LEASE_GRANTED -> granted(event, reliance);
+      case LEASE_GRANTED -> onGranted(event, lists);
       default -> {}
     }
   }
 
-  private static String process(HistoryEvent event, String member) {
+  private static String memberKey(HistoryEvent event, String member) {
     return event.group() + "/" + member;
   }
 
-  private void joined(HistoryEvent event, Reliance reliance) {
+  private void onJoined(HistoryEvent event, PeerLists lists) {
     String incarnation = event.details().getOrDefault("incarnation", "");
-    incarnations.put(process(event, event.member()), incarnation);
+    incarnations.put(memberKey(event, event.member()), incarnation);
     if (event.member().equals(succeeded.remove(event.group()))) {
-      reliance.acknowledged.put(event.member(), incarnation);
+      lists.acknowledged.put(event.member(), incarnation);
     }
   }
 
-  private Map<String, String> named(HistoryEvent event) {
+  private Map<String, String> offeredPeers(HistoryEvent event) {
     String peers = event.details().getOrDefault("peers", "");
-    TreeMap<String, String> named = new TreeMap<>();
+    TreeMap<String, String> offeredPeers = new TreeMap<>();
     for (String peer : peers.isEmpty() ? new String[0] : peers.split(",")) {
-      named.put(peer, incarnations.getOrDefault(process(event, peer), ""));
+      offeredPeers.put(peer, incarnations.getOrDefault(memberKey(event, peer), ""));
     }
-    return named;
+    return offeredPeers;
   }
 
-  private void granted(HistoryEvent event, Reliance reliance) {
-    if (reliance.open && !reliance.acknowledged.isEmpty()) {
-      assertThat(reliance.acknowledged)
+  private void onGranted(HistoryEvent event, PeerLists lists) {
+    if (lists.holderMayBeRunning && !lists.acknowledged.isEmpty()) {
+      assertThat(lists.acknowledged)
           .as("grant " + event)
           .containsEntry(
-              event.member(), incarnations.getOrDefault(process(event, event.member()), ""));
+              event.member(), incarnations.getOrDefault(memberKey(event, event.member()), ""));
     }
   }
 }

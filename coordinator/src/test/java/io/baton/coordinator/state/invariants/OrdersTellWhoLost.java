@@ -28,18 +28,18 @@ final class OrdersTellWhoLost implements Invariant {
     if (now == null || !(entity instanceof Slot before)) {
       return;
     }
-    Lease was = before.lease();
-    Lease is = now.map(Slot.class::cast).map(Slot::lease).orElse(null);
+    Lease oldLease = before.lease();
+    Lease newLease = now.map(Slot.class::cast).map(Slot::lease).orElse(null);
     List<Lease> changed = new ArrayList<>();
-    if (was != null
-        && (is == null
-            || was.epoch() != is.epoch()
-            || was.revoked() != is.revoked()
-            || !Objects.equals(was.release(), is.release()))) {
-      changed.add(was);
+    if (oldLease != null
+        && (newLease == null
+            || oldLease.epoch() != newLease.epoch()
+            || oldLease.isRevoked() != newLease.isRevoked()
+            || !Objects.equals(oldLease.release(), newLease.release()))) {
+      changed.add(oldLease);
     }
-    if (is != null && !sameLease(was, is)) {
-      changed.add(is);
+    if (newLease != null && !sameLease(oldLease, newLease)) {
+      changed.add(newLease);
     }
     for (Lease lease : changed) {
       assertThat(step.result().orders())

@@ -27,7 +27,7 @@ final class ReleasesAreWellFormed implements Invariant {
         GracefulRelease release = lease.pendingRelease();
         if (release != null && release.isRequest()) {
           assertThat(lease.started()).isTrue();
-          assertThat(lease.pinned()).isFalse();
+          assertThat(lease.isPinned()).isFalse();
           assertThat(Objects.requireNonNull(group.holder(lease)).handlesReleaseRequests()).isTrue();
         }
         if (release != null && !GracefulRelease.isVoluntary(release.cause())) {
@@ -36,26 +36,26 @@ final class ReleasesAreWellFormed implements Invariant {
       }
     }
     assertThat(
-            state.waits().stream()
-                .filter(wait -> wait.kind() == PendingDelay.Kind.RELEASE)
+            state.pendingDelays().stream()
+                .filter(delay -> delay.kind() == PendingDelay.Kind.RELEASE)
                 .map(PendingDelay::key))
         .containsExactlyElementsOf(deadlines);
-    state.waits().forEach(wait -> check(wait, state));
-    if (!state.cluster().hasReleases()) {
+    state.pendingDelays().forEach(delay -> check(delay, state));
+    if (!state.cluster().supportsGracefulReleases()) {
       assertThat(state.groups().values().stream().flatMap(Group::leases))
-          .noneMatch(lease -> lease.release() != null || lease.withdrawn() || lease.pinned());
+          .noneMatch(lease -> lease.release() != null || lease.withdrawn() || lease.isPinned());
       assertThat(step.result().events()).noneMatch(event -> event.details().containsKey("stop"));
     }
   }
 
-  private static void check(PendingDelay wait, ClusterState state) {
-    if (wait.kind() == PendingDelay.Kind.RELEASE) {
-      assertThat(wait.millis())
+  private static void check(PendingDelay delay, ClusterState state) {
+    if (delay.kind() == PendingDelay.Kind.RELEASE) {
+      assertThat(delay.millis())
           .isEqualTo(
-              Objects.requireNonNull(state.group(wait.group())).info().spec().demoteMillis());
-    } else if (wait.kind() == PendingDelay.Kind.RECOVERY) {
-      Lease lease = Objects.requireNonNull(state.group(wait.group())).lease((int) wait.number());
-      assertThat(Objects.requireNonNull(lease).leaving()).isFalse();
+              Objects.requireNonNull(state.group(delay.group())).info().spec().demoteMillis());
+    } else if (delay.kind() == PendingDelay.Kind.RECOVERY) {
+      Lease lease = Objects.requireNonNull(state.group(delay.group())).lease((int) delay.number());
+      assertThat(Objects.requireNonNull(lease).isLeaving()).isFalse();
     }
   }
 }

@@ -26,15 +26,15 @@ final class ReleasesRunTheirCourse implements Invariant {
 
   @Override
   public void check(Step step) {
-    step.result().events().forEach(this::follow);
+    step.result().events().forEach(this::track);
   }
 
-  private void follow(HistoryEvent event) {
+  private void track(HistoryEvent event) {
     String slot = event.group() + "#" + event.slot();
     switch (event.type()) {
       case LEASE_RELEASE_REQUESTED -> {
         releasing.put(event.epoch(), Objects.requireNonNull(event.cause()));
-        moved(slot, event);
+        onMove(slot, event);
       }
       case LEASE_RELEASE_ABORTED -> {
         releasing.remove(event.epoch());
@@ -46,7 +46,7 @@ final class ReleasesRunTheirCourse implements Invariant {
         if (releasing.remove(event.epoch()) != null) {
           assertThat(event.cause()).as("%s", event).isNotEqualTo(Cause.UNHEALTHY);
         }
-        moved(slot, event);
+        onMove(slot, event);
       }
       case LEASE_ENDED ->
           assertThat(releasing.remove(event.epoch()))
@@ -65,7 +65,7 @@ final class ReleasesRunTheirCourse implements Invariant {
     }
   }
 
-  private void moved(String slot, HistoryEvent event) {
+  private void onMove(String slot, HistoryEvent event) {
     if (event.cause() == Cause.SWITCHOVER) {
       abortedSlots.remove(slot);
     } else if (AUTOMATIC.contains(event.cause())) {

@@ -17,11 +17,11 @@ final class RevocationIsNeverWithdrawn implements Invariant {
   }
 
   private static void check(Slot before, Step step) {
-    Lease was = before.lease();
+    Lease oldLease = before.lease();
     Group group = step.after().group(before.group());
-    Lease is = group == null ? null : group.lease(before.index());
-    if (was != null && was.revoked() && is != null && is.epoch() == was.epoch()) {
-      assertThat(is.revocation()).isEqualTo(was.revocation());
+    Lease newLease = group == null ? null : group.lease(before.index());
+    if (oldLease != null && oldLease.isRevoked() && newLease != null && newLease.epoch() == oldLease.epoch()) {
+      assertThat(newLease.revocation()).isEqualTo(oldLease.revocation());
     }
   }
 }

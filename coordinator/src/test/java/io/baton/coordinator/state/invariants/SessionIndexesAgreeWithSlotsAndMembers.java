@@ -30,25 +30,25 @@ final class SessionIndexesAgreeWithSlotsAndMembers implements Invariant {
         }
       }
     }
-    Set<String> claims = new TreeSet<>();
-    step.after().sessions().forEach(s -> claims.addAll(claims(s)));
-    assertThat(claims).isEqualTo(facts);
+    Set<String> indexEntries = new TreeSet<>();
+    step.after().sessions().forEach(s -> indexEntries.addAll(indexEntries(s)));
+    assertThat(indexEntries).isEqualTo(facts);
   }
 
-  private static Set<String> claims(Session session) {
-    Set<String> claims = new TreeSet<>();
-    session.memberships().forEach((g, m) -> claims.add(session.id() + " is " + m + " of " + g));
+  private static Set<String> indexEntries(Session session) {
+    Set<String> indexEntries = new TreeSet<>();
+    session.memberships().forEach((g, m) -> indexEntries.add(session.id() + " is " + m + " of " + g));
     for (String group : session.groups()) {
       session
           .slotsIn(group)
-          .forEach(slot -> claims.add(session.id() + " holds " + slot + " of " + group));
+          .forEach(slot -> indexEntries.add(session.id() + " holds " + slot + " of " + group));
     }
     assertThat(session.holdsLeases())
-        .isEqualTo(claims.stream().anyMatch(c -> c.contains(" holds ")));
+        .isEqualTo(indexEntries.stream().anyMatch(c -> c.contains(" holds ")));
     if (session.superseded()) {
       assertThat(session.memberships()).isEmpty();
       assertThat(session.holdsNothing()).isFalse();
     }
-    return claims;
+    return indexEntries;
   }
 }

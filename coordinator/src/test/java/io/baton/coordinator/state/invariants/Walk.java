@@ -29,7 +29,7 @@ public final class Walk {
   private static final UUID PROPOSER = new UUID(0, 7);
 
   private final ClusterState state = ClusterState.empty();
-  private final List<CommandRequest> withId = new ArrayList<>();
+  private final List<CommandRequest> sentRequests = new ArrayList<>();
   private long rounds;
   private int releaseWeight = 3;
 
@@ -72,7 +72,7 @@ public final class Walk {
       }
     }
     List<CommandRequest> requests = new ArrayList<>();
-    int count = dice.of(0, 1, 1, 1, 1, 2, 3);
+    int count = dice.pick(0, 1, 1, 1, 1, 2, 3);
     for (int i = 0; i < count; i++) {
       requests.add(request(dice));
     }
@@ -83,29 +83,29 @@ public final class Walk {
     Map<String, ReplicationProgress> progress = new TreeMap<>();
     for (String group : session.memberships().keySet()) {
       if (dice.oneIn(2)) {
-        progress.put(group, new ReplicationProgress(dice.below(20), dice.of(-1, 500)));
+        progress.put(group, new ReplicationProgress(dice.below(20), dice.pick(-1, 500)));
       }
     }
     return progress;
   }
 
   private CommandRequest request(Dice dice) {
-    if (!withId.isEmpty() && dice.oneIn(10)) {
-      return dice.of(withId);
+    if (!sentRequests.isEmpty() && dice.oneIn(10)) {
+      return dice.pick(sentRequests);
     }
     RequestId id = id(dice);
-    Actor actor = new Actor(dice.of("alice", "bob"), dice.of("", "upgrade"));
+    Actor actor = new Actor(dice.pick("alice", "bob"), dice.pick("", "upgrade"));
     CommandRequest request =
         new CommandRequest(id, actor, new LikelyCommand(state, dice, releaseWeight).draw());
     if (id != null) {
-      withId.add(request);
+      sentRequests.add(request);
     }
     return request;
   }
 
   private @Nullable RequestId id(Dice dice) {
     return dice.oneIn(2)
-        ? new RequestId(dice.of("cli-1", "cli-2"), withId.size() + 1, state.revision())
+        ? new RequestId(dice.pick("cli-1", "cli-2"), sentRequests.size() + 1, state.revision())
         : null;
   }
 }

@@ -24,7 +24,7 @@ final class MembershipsTest {
   private final StateFixture cluster = StateFixture.withGroup();
 
   @Test
-  void aSessionIsNamedByTheRevisionAtWhichItOpened() {
+  void aSessionIdIsTheRevisionAtWhichItOpened() {
     long session = cluster.open("agent-1");
 
     assertThat(cluster.event(SESSION_OPENED).revision()).isEqualTo(session);
@@ -41,7 +41,7 @@ final class MembershipsTest {
   }
 
   @Test
-  void aMembershipIsNamedByTheRevisionOfItsJoin() {
+  void aMembershipIsIdentifiedByItsJoinRevision() {
     long session = cluster.open("agent-1");
 
     long joined = cluster.join(JoinBuilder.of(session, "orders", "db-1"));
@@ -52,19 +52,19 @@ final class MembershipsTest {
   }
 
   @Test
-  void anUnknownGroupIsNotMadeByAJoin() {
+  void aJoinDoesNotCreateAnUnknownGroup() {
     long session = cluster.open("agent-1");
 
-    cluster.refuse(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
+    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
   }
 
   @Test
   void aJoinNeedsASession() {
-    cluster.refuse(Code.NOT_FOUND, "session", JoinBuilder.of(99, "orders", "db-1").build());
+    cluster.assertRejected(Code.NOT_FOUND, "session", JoinBuilder.of(99, "orders", "db-1").build());
   }
 
   @Test
-  void aRepeatedJoinGetsItsStandingMembership() {
+  void aRepeatedJoinReturnsTheExistingMembership() {
     long session = cluster.open("agent-1");
     long joined = cluster.join(JoinBuilder.of(session, "orders", "db-1"));
 
@@ -73,28 +73,28 @@ final class MembershipsTest {
   }
 
   @Test
-  void aRepeatedJoinSaysHowReadyTheMemberIsNow() {
+  void aRepeatedJoinUpdatesTheReadiness() {
     long session = cluster.open("agent-1");
-    JoinBuilder join = JoinBuilder.of(session, "orders", "db-1").being(Readiness.SYNCING);
+    JoinBuilder join = JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING);
     long joined = cluster.join(join);
 
-    assertThat(cluster.join(join.being(Readiness.READY))).isEqualTo(joined);
+    assertThat(cluster.join(join.withReadiness(Readiness.READY))).isEqualTo(joined);
     assertThat(cluster.types()).containsExactly(READINESS_CHANGED, LEASE_GRANTED);
   }
 
   @Test
-  void aSessionIsOneMemberOfAGroup() {
+  void aSessionCannotJoinAGroupUnderTwoMemberIds() {
     long session = cluster.member("db-1");
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.ALREADY_EXISTS, "member", JoinBuilder.of(session, "orders", "db-2").build());
   }
 
   @Test
-  void aSessionIsOneIncarnation() {
+  void aSessionCannotChangeItsIncarnation() {
     long session = cluster.member("db-1");
 
-    cluster.refuse(
+    cluster.assertRejected(
         Code.ALREADY_EXISTS,
         "incarnation",
         JoinBuilder.of(session, "orders", "db-1").as("another").build());
@@ -112,9 +112,9 @@ final class MembershipsTest {
   }
 
   @Test
-  void aMemberThatIsSyncingIsNoCandidate() {
+  void aSyncingMemberIsNotACandidate() {
     long session = cluster.open("agent-1");
-    cluster.join(JoinBuilder.of(session, "orders", "db-1").being(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING));
     assertThat(cluster.holder("orders")).isEmpty();
 
     cluster.ready(session, "orders", Readiness.READY);
@@ -127,7 +127,7 @@ final class MembershipsTest {
    * Such an agent never reports check results, so waiting for them would block the member forever.
    */
   @Test
-  void aMemberWhoseAgentRunsNoChecksIsTakenAtItsWord() {
+  void theReadinessOfAnAgentThatRunsNoChecksIsTrusted() {
     GroupCheck check =
         new GroupCheck("db", GroupCheck.Kind.TCP, List.of("db:1"), 0, 2_000, 1_000, 1, 3);
     cluster.create("mail", GroupSpec.DEFAULT.withChecks(List.of(check)));
@@ -139,9 +139,9 @@ final class MembershipsTest {
   }
 
   @Test
-  void whereNobodyIsHealthyTheLeastBadIsActive() {
+  void anUnhealthyMemberBecomesActiveAsALastResort() {
     long session = cluster.open("agent-1");
-    cluster.join(JoinBuilder.of(session, "orders", "db-1").being(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING));
 
     cluster.ready(session, "orders", Readiness.UNHEALTHY);
 
@@ -150,7 +150,7 @@ final class MembershipsTest {
   }
 
   @Test
-  void readinessThatStandsAlreadyIsNoEvent() {
+  void unchangedReadinessProducesNoEvent() {
     long session = cluster.member("db-1");
 
     cluster.ready(session, "orders", Readiness.READY);
@@ -159,20 +159,20 @@ final class MembershipsTest {
   }
 
   @Test
-  void readinessAndLeavingNeedTheVeryMembership() {
+  void setReadinessAndLeaveMustMatchTheMembershipExactly() {
     long session = cluster.member("db-1");
     long joined = cluster.member("orders", "db-1").joinRevision();
 
     for (long wrong : new long[] {0, joined - 1, joined + 1}) {
-      cluster.refuse(
+      cluster.assertRejected(
           Code.NOT_FOUND,
           "join_revision",
           new AgentCommand.SetReadiness(session, "orders", wrong, Readiness.UNHEALTHY, ""));
-      cluster.refuse(
+      cluster.assertRejected(
           Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "orders", wrong));
     }
-    cluster.refuse(Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(99, "orders", joined));
-    cluster.refuse(
+    cluster.assertRejected(Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(99, "orders", joined));
+    cluster.assertRejected(
         Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "mail", joined));
   }
 
@@ -181,7 +181,7 @@ final class MembershipsTest {
     long session = cluster.member("db-1");
     long joined = cluster.member("orders", "db-1").joinRevision();
 
-    cluster.refuse(Code.PRECONDITION, "group", new AgentCommand.Leave(session, "orders", joined));
+    cluster.assertRejected(Code.PRECONDITION, "group", new AgentCommand.Leave(session, "orders", joined));
   }
 
   @Test
@@ -194,10 +194,10 @@ final class MembershipsTest {
 
     assertThat(cluster.types()).containsExactly(MEMBER_GONE);
     assertThat(cluster.event(MEMBER_GONE).cause()).isEqualTo(Cause.LEFT);
-    assertThat(cluster.group("orders").gone())
+    assertThat(cluster.group("orders").formerMembers())
         .singleElement()
         .satisfies(m -> assertThat(m.id()).isEqualTo("db-2"))
-        .satisfies(m -> assertThat(m.present()).isFalse());
+        .satisfies(m -> assertThat(m.isCurrent()).isFalse());
     assertThat(cluster.session(session).memberships()).isEmpty();
   }
 
@@ -208,19 +208,19 @@ final class MembershipsTest {
     cluster.accept(new AgentCommand.CloseSession(session));
     cluster.member("db-2");
 
-    assertThat(cluster.group("orders").gone()).isEmpty();
+    assertThat(cluster.group("orders").formerMembers()).isEmpty();
     assertThat(cluster.group("orders").members()).containsKey("db-2");
   }
 
   @Test
   void aGroupKeepsItsLast100GoneMembers() {
-    for (int i = 0; i < StateLimits.GONE_MEMBERS_KEPT + 1; i++) {
+    for (int i = 0; i < StateLimits.FORMER_MEMBERS_KEPT + 1; i++) {
       long session = cluster.open("agent-" + i);
-      cluster.join(JoinBuilder.of(session, "orders", "m" + i).being(Readiness.SYNCING));
+      cluster.join(JoinBuilder.of(session, "orders", "m" + i).withReadiness(Readiness.SYNCING));
       cluster.accept(new AgentCommand.CloseSession(session));
     }
 
-    assertThat(cluster.group("orders").gone())
+    assertThat(cluster.group("orders").formerMembers())
         .hasSize(100)
         .extracting(Member::id)
         .doesNotContain("m0")
@@ -240,13 +240,13 @@ final class MembershipsTest {
 
     assertThat(cluster.types()).containsExactly(MEMBER_GONE, SESSION_ENDED);
     assertThat(cluster.renew(session)).isZero();
-    cluster.refuse(Code.NOT_FOUND, "session", new AgentCommand.CloseSession(session));
+    cluster.assertRejected(Code.NOT_FOUND, "session", new AgentCommand.CloseSession(session));
   }
 
   @Test
   void aHolderCanNotClose() {
     long session = cluster.member("db-1");
 
-    cluster.refuse(Code.PRECONDITION, "session", new AgentCommand.CloseSession(session));
+    cluster.assertRejected(Code.PRECONDITION, "session", new AgentCommand.CloseSession(session));
   }
 }

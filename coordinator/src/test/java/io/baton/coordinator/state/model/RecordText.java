@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * strings.
  */
 public final class RecordText {
-  private static final Map<String, String> RECORDED =
+  private static final Map<String, String> RECORDED_NAMES =
       Map.ofEntries(
           Map.entry("AccessControl", "Access"),
           Map.entry("CommandRequest", "Request"),
@@ -60,7 +60,7 @@ public final class RecordText {
           WithheldFailovers.class, WithheldFailovers.NONE);
 
   private final String text;
-  private int at;
+  private int offset;
 
   private RecordText(String text) {
     this.text = text;
@@ -69,23 +69,23 @@ public final class RecordText {
   // ------------------------------------------------------------------ writing
 
   public static String write(Record record) {
-    StringBuilder parts = new StringBuilder();
-    for (RecordComponent part : record.getClass().getRecordComponents()) {
-      Object value = valueOf(record, part);
+    StringBuilder components = new StringBuilder();
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      Object value = valueOf(record, component);
       if (value != null && !isDefault(value)) {
-        parts.append(parts.isEmpty() ? "" : ",").append(recorded(part.getName())).append('=');
-        parts.append(writeValue(value));
+        components.append(components.isEmpty() ? "" : ",").append(recordedName(component.getName())).append('=');
+        components.append(writeValue(value));
       }
     }
-    return recorded(record.getClass().getSimpleName()) + "(" + parts + ")";
+    return recordedName(record.getClass().getSimpleName()) + "(" + components + ")";
   }
 
   /**
    * Returns the name that a record or component had when the logs were recorded, because the
    * digests depend on names.
    */
-  private static String recorded(String name) {
-    return RECORDED.getOrDefault(name, name);
+  private static String recordedName(String name) {
+    return RECORDED_NAMES.getOrDefault(name, name);
   }
 
   private static String writeValue(Object value) {
@@ -117,9 +117,9 @@ public final class RecordText {
         || value.equals(DEFAULTS.get(value.getClass()));
   }
 
-  private static @Nullable Object valueOf(Record record, RecordComponent part) {
+  private static @Nullable Object valueOf(Record record, RecordComponent component) {
     try {
-      return part.getAccessor().invoke(record);
+      return component.getAccessor().invoke(record);
     } catch (IllegalAccessException | InvocationTargetException e) {
       throw new IllegalStateException(e);
     }
@@ -131,36 +131,36 @@ public final class RecordText {
   public static <T> T read(Class<T> type, String text) {
     RecordText reader = new RecordText(text);
     T value = type.cast(reader.record(type));
-    if (reader.at != text.length()) {
+    if (reader.offset != text.length()) {
       throw reader.unexpected();
     }
     return value;
   }
 
   private Object record(Class<?> declared) {
-    Class<?> type = named(declared, word());
-    Map<String, RecordComponent> parts = new LinkedHashMap<>();
-    for (RecordComponent part : type.getRecordComponents()) {
-      parts.put(part.getName(), part);
+    Class<?> type = findRecordType(declared, token());
+    Map<String, RecordComponent> components = new LinkedHashMap<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      components.put(component.getName(), component);
     }
     Map<String, Object> values = new LinkedHashMap<>();
     expect('(');
-    while (!found(')')) {
-      String name = word();
-      RecordComponent part = parts.get(name);
-      if (part == null) {
+    while (!consume(')')) {
+      String name = token();
+      RecordComponent component = components.get(name);
+      if (component == null) {
         throw new IllegalArgumentException(type.getSimpleName() + " has no component " + name);
       }
       expect('=');
-      values.put(name, value(part.getGenericType()));
-      found(',');
+      values.put(name, value(component.getGenericType()));
+      consume(',');
     }
-    return construct(type, parts, values);
+    return construct(type, components, values);
   }
 
-  private static Class<?> named(Class<?> declared, String name) {
+  private static Class<?> findRecordType(Class<?> declared, String name) {
     return SealedRecords.of(declared).stream()
-        .filter(c -> recorded(c.getSimpleName()).equals(name))
+        .filter(c -> recordedName(c.getSimpleName()).equals(name))
         .findFirst()
         .orElseThrow(
             () -> new IllegalArgumentException(name + " is not a " + declared.getSimpleName()));
@@ -174,15 +174,15 @@ public final class RecordText {
           : map((Class<?>) arguments[0], arguments[1]);
     }
     Class<?> plain = (Class<?>) type;
-    return plain.isRecord() || plain.isSealed() ? record(plain) : scalar(plain, word());
+    return plain.isRecord() || plain.isSealed() ? record(plain) : scalar(plain, token());
   }
 
   private List<Object> list(Type element) {
     List<Object> values = new ArrayList<>();
     expect('[');
-    while (!found(']')) {
+    while (!consume(']')) {
       values.add(value(element));
-      found(',');
+      consume(',');
     }
     return values;
   }
@@ -190,41 +190,41 @@ public final class RecordText {
   private Map<Object, Object> map(Class<?> keyType, Type element) {
     Map<Object, Object> values = new LinkedHashMap<>();
     expect('{');
-    while (!found('}')) {
-      Object key = scalar(keyType, word());
+    while (!consume('}')) {
+      Object key = scalar(keyType, token());
       expect('=');
       values.put(key, value(element));
-      found(',');
+      consume(',');
     }
     return values;
   }
 
-  private static Object scalar(Class<?> type, String word) {
+  private static Object scalar(Class<?> type, String token) {
     if (type == long.class || type == Long.class) {
-      return Long.valueOf(word);
+      return Long.valueOf(token);
     }
     if (type == int.class) {
-      return Integer.valueOf(word);
+      return Integer.valueOf(token);
     }
     if (type == boolean.class) {
-      return Boolean.valueOf(word);
+      return Boolean.valueOf(token);
     }
     if (type.isEnum()) {
       return Arrays.stream(type.getEnumConstants())
-          .filter(c -> c.toString().equals(word))
+          .filter(c -> c.toString().equals(token))
           .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException(word + " is not a constant of " + type));
+          .orElseThrow(() -> new IllegalArgumentException(token + " is not a constant of " + type));
     }
-    return word;
+    return token;
   }
 
   private static Object construct(
-      Class<?> type, Map<String, RecordComponent> parts, Map<String, Object> values) {
+      Class<?> type, Map<String, RecordComponent> components, Map<String, Object> values) {
     Class<?>[] types =
-        parts.values().stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+        components.values().stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     @Nullable Object[] arguments = new @Nullable Object[types.length];
     int i = 0;
-    for (String name : parts.keySet()) {
+    for (String name : components.keySet()) {
       arguments[i] = values.containsKey(name) ? values.get(name) : defaultOf(types[i]);
       i++;
     }
@@ -258,30 +258,30 @@ public final class RecordText {
 
   // ------------------------------------------------------------------ tokens
 
-  private String word() {
-    int start = at;
-    while (at < text.length() && "()[]{}=,".indexOf(text.charAt(at)) < 0) {
-      at++;
+  private String token() {
+    int start = offset;
+    while (offset < text.length() && "()[]{}=,".indexOf(text.charAt(offset)) < 0) {
+      offset++;
     }
-    return URLDecoder.decode(text.substring(start, at), StandardCharsets.UTF_8);
+    return URLDecoder.decode(text.substring(start, offset), StandardCharsets.UTF_8);
   }
 
-  private boolean found(char c) {
-    if (at >= text.length()) {
+  private boolean consume(char c) {
+    if (offset >= text.length()) {
       throw unexpected();
     }
-    boolean here = text.charAt(at) == c;
-    at += here ? 1 : 0;
+    boolean here = text.charAt(offset) == c;
+    offset += here ? 1 : 0;
     return here;
   }
 
   private void expect(char c) {
-    if (!found(c)) {
+    if (!consume(c)) {
       throw unexpected();
     }
   }
 
   private IllegalArgumentException unexpected() {
-    return new IllegalArgumentException("unexpected input at offset " + at + " of: " + text);
+    return new IllegalArgumentException("unexpected input at offset " + offset + " of: " + text);
   }
 }

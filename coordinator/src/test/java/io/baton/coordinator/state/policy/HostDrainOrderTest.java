@@ -33,7 +33,7 @@ final class HostDrainOrderTest {
   private final StateFixture cluster = new StateFixture();
 
   @Test
-  void noTurnIsMissedWhateverHappensBefore() throws Exception {
+  void noRecordedRoundLeavesAHostDrainStepPending() throws Exception {
     ClusterState state = ClusterState.empty();
     int drained = 0;
     for (Round round : RecordedLog.rounds(Files.readAllLines(RECORDED))) {
@@ -62,23 +62,23 @@ final class HostDrainOrderTest {
 
     cluster.accept(new OperatorCommand.DrainHost("h1", true));
     while (left.size() < GROUPS) {
-      List<Lease> onTheWay = onTheWay();
-      assertThat(onTheWay).hasSize(1);
-      left.add(onTheWay.get(0).group());
-      cluster.accept(StateFixture.stopped(onTheWay.get(0)));
-      assertThat(onTheWay()).isEmpty();
-      cluster.accept(StateFixture.started(cluster.lease(onTheWay.get(0).group(), 0)));
+      List<Lease> revokedLeases = revokedLeases();
+      assertThat(revokedLeases).hasSize(1);
+      left.add(revokedLeases.get(0).group());
+      cluster.accept(StateFixture.stopped(revokedLeases.get(0)));
+      assertThat(revokedLeases()).isEmpty();
+      cluster.accept(StateFixture.started(cluster.lease(revokedLeases.get(0).group(), 0)));
     }
 
     assertThat(left).isSorted().doesNotHaveDuplicates();
-    assertThat(onTheWay()).isEmpty();
+    assertThat(revokedLeases()).isEmpty();
   }
 
-  private List<Lease> onTheWay() {
+  private List<Lease> revokedLeases() {
     return cluster.state().groups().values().stream()
         .flatMap(group -> group.slots().values().stream())
         .map(Slot::lease)
-        .filter(lease -> lease != null && lease.revoked())
+        .filter(lease -> lease != null && lease.isRevoked())
         .toList();
   }
 

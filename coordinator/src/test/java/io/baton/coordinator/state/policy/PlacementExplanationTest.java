@@ -26,56 +26,56 @@ final class PlacementExplanationTest {
   // ------------------------------------------------------------------ sharded groups
 
   @Test
-  void aSharedOutSlotWouldGoToWhoseShareHasRoomWhateverItsPriority() {
-    evenlyShared(5);
+  void aShardWouldGoToAMemberBelowItsShareRegardlessOfPriority() {
+    createBalancedGroup(5);
 
-    PlacementExplanation why = explain(1);
+    PlacementExplanation explanation = explain(1);
 
-    assertThat(why.holder()).isEqualTo("b");
-    assertThat(why.chosen()).isEqualTo("b");
-    assertThat(why.candidates())
+    assertThat(explanation.holder()).isEqualTo("b");
+    assertThat(explanation.chosen()).isEqualTo("b");
+    assertThat(explanation.candidates())
         .containsExactly(
             candidate("b", FailoverRule.SHARE), candidate("a", FailoverRule.NOT_FIRST));
   }
 
   @Test
-  void whatIsSaidOfASharedOutSlotIsDoneOnceItIsFree() {
-    evenlyShared(5);
+  void aFreedShardGoesToThePredictedMember() {
+    createBalancedGroup(5);
     for (int slot = 0; slot < 5; slot++) {
-      assertDone(explain(slot));
+      assertPredictionHolds(explain(slot));
     }
   }
 
   @Test
-  void aSharedOutSlotOfWhoHasTooManyWouldGoToAnother() {
-    unevenlyShared();
+  void aShardOfAMemberAboveItsShareWouldGoToAnotherMember() {
+    createUnbalancedGroup();
 
-    PlacementExplanation why = explain(0);
+    PlacementExplanation explanation = explain(0);
 
-    assertThat(why.holder()).isEqualTo("a");
-    assertThat(why.candidates())
+    assertThat(explanation.holder()).isEqualTo("a");
+    assertThat(explanation.candidates())
         .containsExactly(
             candidate("b", FailoverRule.SHARE), candidate("a", FailoverRule.NOT_FIRST));
-    assertDone(why);
+    assertPredictionHolds(explanation);
   }
 
   /** Makes the holder give up the slot, and asserts that the predicted member gets it. */
-  private void assertDone(PlacementExplanation said) {
-    Lease lease = cluster.lease("orders", said.slot());
-    if (!lease.revoked()) {
+  private void assertPredictionHolds(PlacementExplanation predicted) {
+    Lease lease = cluster.lease("orders", predicted.slot());
+    if (!lease.isRevoked()) {
       cluster.accept(StateFixture.lapsed(lease, Cause.RESIGNED));
     }
     cluster.accept(StateFixture.stopped(lease));
 
     HistoryEvent grant = cluster.event(LEASE_GRANTED);
-    assertThat(grant.slot()).isEqualTo(said.slot());
-    assertThat(grant.member()).as("slot %d", said.slot()).isEqualTo(said.chosen());
-    cluster.accept(StateFixture.started(cluster.lease("orders", said.slot())));
+    assertThat(grant.slot()).isEqualTo(predicted.slot());
+    assertThat(grant.member()).as("slot %d", predicted.slot()).isEqualTo(predicted.chosen());
+    cluster.accept(StateFixture.started(cluster.lease("orders", predicted.slot())));
   }
 
   @Test
-  void aSharedOutSlotThatIsOnItsWayGoesToItsTargetIfThatOneHasRoomYet() {
-    evenlyShared(6);
+  void aMovingShardGoesToItsTargetOnlyIfThatIsStillBelowItsShare() {
+    createBalancedGroup(6);
     cluster.member("c");
     List<Lease> moving = moving();
     assertThat(moving).hasSize(2);
@@ -88,22 +88,22 @@ final class PlacementExplanationTest {
             candidate("a", FailoverRule.NOT_FIRST),
             candidate("b", FailoverRule.NOT_FIRST),
             candidate("d", FailoverRule.NOT_FIRST));
-    assertDone(first);
+    assertPredictionHolds(first);
     PlacementExplanation second = explain(moving.get(1).slot());
     assertThat(second.candidates()).startsWith(candidate("d", FailoverRule.SHARE));
-    assertDone(second);
+    assertPredictionHolds(second);
   }
 
   private List<Lease> moving() {
     return cluster.group("orders").slots().values().stream()
         .map(slot -> cluster.lease("orders", slot.index()))
-        .filter(Lease::revoked)
+        .filter(Lease::isRevoked)
         .toList();
   }
 
   @Test
-  void whoIsNoCandidateForASharedOutSlotIsSaidToBeNone() {
-    evenlyShared(5);
+  void anExcludedMemberIsListedWithTheRuleThatExcludesIt() {
+    createBalancedGroup(5);
     cluster.accept(new OperatorCommand.DrainMember("orders", "b", true));
 
     assertThat(explain(0).candidates())
@@ -111,21 +111,21 @@ final class PlacementExplanationTest {
   }
 
   @Test
-  void aSharedOutSlotThatIsHeldBackGoesToNobodyByThePlan() {
-    evenlyShared(5);
+  void noMemberIsChosenForABlockedShard() {
+    createBalancedGroup(5);
     cluster.accept(new OperatorCommand.Pause("orders", 0));
 
-    PlacementExplanation why = explain(1);
+    PlacementExplanation explanation = explain(1);
 
-    assertThat(why.chosen()).isEmpty();
-    assertThat(why.heldBack()).isEqualTo(FailoverRule.PAUSED);
+    assertThat(explanation.chosen()).isEmpty();
+    assertThat(explanation.heldBack()).isEqualTo(FailoverRule.PAUSED);
   }
 
   /**
    * Creates a sharded group in which member a, with priority 10, holds the even slots, and b holds
    * the odd ones.
    */
-  private void evenlyShared(int slots) {
+  private void createBalancedGroup(int slots) {
     create("mode=sharded priority.a=10 slots=" + slots);
     cluster.accept(new OperatorCommand.Pause("orders", 0));
     cluster.member("a");
@@ -141,8 +141,8 @@ final class PlacementExplanationTest {
    * Creates a sharded group in which member a holds all slots. Member b has rejoined after a
    * failure, but the cool-down prevents rebalancing.
    */
-  private void unevenlyShared() {
-    evenlyShared(5);
+  private void createUnbalancedGroup() {
+    createBalancedGroup(5);
     cluster.accept(cluster.expiry(cluster.lease("orders", 1).session(), "orders"));
     cluster.accept(StateFixture.started(cluster.lease("orders", 1)));
     cluster.accept(StateFixture.started(cluster.lease("orders", 3)));
@@ -153,7 +153,7 @@ final class PlacementExplanationTest {
   // ------------------------------------------------------------------ all-active groups
 
   @Test
-  void whereSlotsComeAndGoTheNextOneIsExplainedIfNobodyHoldsTheFirst() {
+  void anAllActiveGroupExplainsItsNextSlotIfSlotZeroIsNotHeld() {
     create("mode=all-active slots=0");
     assertThat(explain(0).slot()).isZero();
     assertThat(explain(0).candidates()).isEmpty();
@@ -163,11 +163,11 @@ final class PlacementExplanationTest {
 
     cluster.accept(cluster.expiry(a, "orders"));
 
-    PlacementExplanation why = explain(0);
-    assertThat(why.slot()).isZero();
-    assertThat(why.holder()).isEmpty();
-    assertThat(why.chosen()).isEmpty();
-    assertThat(why.candidates()).containsExactly(candidate("b", FailoverRule.HOLDS_A_LEASE));
+    PlacementExplanation explanation = explain(0);
+    assertThat(explanation.slot()).isZero();
+    assertThat(explanation.holder()).isEmpty();
+    assertThat(explanation.chosen()).isEmpty();
+    assertThat(explanation.candidates()).containsExactly(candidate("b", FailoverRule.HOLDS_A_LEASE));
   }
 
   @Test
@@ -182,7 +182,7 @@ final class PlacementExplanationTest {
   }
 
   @Test
-  void aSlotThatIsNotThereIsNotExplained() {
+  void anUnknownSlotHasNoExplanation() {
     create("mode=all-active slots=0");
     cluster.create("mail");
 

@@ -19,7 +19,7 @@ final class PlacementTest {
   private final StateFixture cluster = StateFixture.withGroup();
 
   @Test
-  void theOnlyCandidateIsSaidToBeTheOnlyOne() {
+  void aSingleCandidateIsRecordedAsTheOnlyCandidate() {
     join("db-2", Readiness.SYNCING);
     join("db-3", Readiness.UNHEALTHY);
     join("db-1", Readiness.READY);
@@ -43,14 +43,14 @@ final class PlacementTest {
   }
 
   @Test
-  void whoYieldedLeastRecentlyComesBeforeTheSmallestId() {
+  void theLeastRecentYieldTakesPrecedenceOverTheSmallestId() {
     cluster.member("db-1");
     cluster.member("db-2");
-    moveOn();
+    resignHolder();
     assertThat(cluster.holder("orders")).isEqualTo("db-2");
     cluster.member("db-3");
 
-    moveOn();
+    resignHolder();
 
     assertExplained(
         candidate("db-3", FailoverRule.LEAST_RECENT_YIELD),
@@ -66,7 +66,7 @@ final class PlacementTest {
 
     String holders = cluster.holder("orders");
     for (int i = 0; i < 5; i++) {
-      moveOn();
+      resignHolder();
       holders += " " + cluster.holder("orders");
     }
 
@@ -81,13 +81,13 @@ final class PlacementTest {
     cluster.accept(cluster.expiry(first, "orders"));
     cluster.member("db-1");
 
-    moveOn();
+    resignHolder();
 
     assertThat(cluster.holder("orders")).isEqualTo("db-3");
   }
 
   @Test
-  void theOperatorsTargetComesBeforeAll() {
+  void theOperatorsTargetTakesPrecedence() {
     cluster.member("db-1");
     cluster.member("db-2");
     cluster.member("db-3");
@@ -116,7 +116,7 @@ final class PlacementTest {
   }
 
   @Test
-  void aSlotWithoutCandidateIsGrantedToTheFirstWhoGetsReady() {
+  void aSlotWithoutACandidateGoesToTheFirstMemberThatBecomesReady() {
     long first = cluster.member("db-1");
     cluster.accept(cluster.expiry(first, "orders"));
     assertThat(cluster.holder("orders")).isEmpty();
@@ -129,10 +129,10 @@ final class PlacementTest {
 
   private void join(String member, Readiness readiness) {
     long session = cluster.open("agent-" + member);
-    cluster.join(JoinBuilder.of(session, "orders", member).being(readiness));
+    cluster.join(JoinBuilder.of(session, "orders", member).withReadiness(readiness));
   }
 
-  private void moveOn() {
+  private void resignHolder() {
     cluster.accept(StateFixture.lapsed(cluster.lease("orders"), Cause.RESIGNED));
     cluster.accept(StateFixture.stopped(cluster.lease("orders")));
   }
@@ -141,7 +141,7 @@ final class PlacementTest {
     HistoryEvent grant = cluster.event(LEASE_GRANTED);
     assertThat(grant.candidates()).containsExactly(candidates);
     assertThat(grant.candidatesOmitted()).isZero();
-    assertThat(Arrays.stream(candidates).filter(c -> c.rule().chosen()))
+    assertThat(Arrays.stream(candidates).filter(c -> c.rule().choosesMember()))
         .singleElement()
         .extracting(Candidate::member)
         .isEqualTo(grant.member());

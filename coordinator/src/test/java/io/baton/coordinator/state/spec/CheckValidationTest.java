@@ -39,7 +39,7 @@ final class CheckValidationTest {
     "GRPC, 127.0.0.1:1|orders",
     "COMMAND, /bin/check|--quick",
   })
-  void whatCanBeLookedAtIsTaken(Kind kind, String target) {
+  void aValidTargetIsAccepted(Kind kind, String target) {
     assertThat(CheckValidation.checks(List.of(check(kind, target)))).isNull();
   }
 
@@ -79,28 +79,28 @@ final class CheckValidationTest {
     "DISK, /var|/tmp, disk",
     "COMMAND, '', command",
   })
-  void whatCanNotIsRefusedByItsField(Kind kind, String target, String field) {
+  void anInvalidTargetIsRejectedWithTheFieldName(Kind kind, String target, String field) {
     Rejected refused = CheckValidation.checks(List.of(check(kind, target)));
 
     assertThat(refused).extracting(Rejected::field).isEqualTo("spec.checks.c." + field);
   }
 
   @Test
-  void whatNoSystemCallTakesIsRefused() {
-    for (GroupCheck wrong :
+  void illegalCharactersAndAZeroDiskThresholdAreRejected() {
+    for (GroupCheck invalid :
         List.of(
             check(Kind.HTTP, List.of("http://h/a|b")),
             check(Kind.DISK, List.of("/var\0")),
             check(Kind.DISK, List.of("/var\n/tmp")),
             check(Kind.DISK, List.of("/var\u007f")),
             check(Kind.COMMAND, List.of("sh", "-c", "a\0b")))) {
-      assertThat(CheckValidation.checks(List.of(wrong)))
-          .as(wrong.toString())
+      assertThat(CheckValidation.checks(List.of(invalid)))
+          .as(invalid.toString())
           .extracting(Rejected::field)
-          .isEqualTo("spec.checks.c." + wrong.kind().name().toLowerCase(Locale.ROOT));
+          .isEqualTo("spec.checks.c." + invalid.kind().name().toLowerCase(Locale.ROOT));
     }
-    GroupCheck noRoom = new GroupCheck("c", Kind.DISK, List.of("/var"), 0, 2_000, 1_000, 1, 3);
-    assertThat(CheckValidation.checks(List.of(noRoom)))
+    GroupCheck zeroThreshold = new GroupCheck("c", Kind.DISK, List.of("/var"), 0, 2_000, 1_000, 1, 3);
+    assertThat(CheckValidation.checks(List.of(zeroThreshold)))
         .extracting(Rejected::field)
         .isEqualTo("spec.checks.c.min_free_bytes");
     assertThat(CheckValidation.checks(List.of(check(Kind.COMMAND, List.of("sh", "-c", "a\nb")))))
@@ -113,11 +113,11 @@ final class CheckValidationTest {
    */
   @Test
   @Timeout(10)
-  void aTargetOfMegabytesIsJudgedAtOnce() {
+  void aTargetOfSeveralMegabytesIsValidatedQuickly() {
     for (String part : List.of("a", "a.", "a-", "1.", "1:", "/%41", "_")) {
       String text = part.repeat(1_000_000);
       for (String url : List.of("http://" + text, "http://h/" + text, text + ":80")) {
-        assertThat(CheckTarget.isServer(url)).isFalse();
+        assertThat(CheckTarget.isGrpcAddress(url)).isFalse();
         assertThatCode(() -> CheckTarget.isUrl(url)).doesNotThrowAnyException();
         assertThatCode(() -> CheckTarget.isAddress(url)).doesNotThrowAnyException();
       }
@@ -135,7 +135,7 @@ final class CheckValidationTest {
         "http://[::]:1",
         "http://[1:2:3:4:5:6:7:8]",
       })
-  void aUrlThatIsTakenHasAHostForJavaToo(String url) {
+  void javaParsesAHostFromEveryAcceptedUrl(String url) {
     assertThat(CheckTarget.isUrl(url)).isTrue();
     assertThat(URI.create(url).getHost()).isNotNull();
   }
@@ -151,7 +151,7 @@ final class CheckValidationTest {
     "2000, 1000, 1, 0, fall",
     "2000, 1000, 1, 101, fall",
   })
-  void howItIsRunHasItsBounds(long interval, long timeout, int rise, int fall, String field) {
+  void intervalTimeoutRiseAndFallAreBounded(long interval, long timeout, int rise, int fall, String field) {
     GroupCheck check =
         new GroupCheck("c", Kind.DISK, List.of("/"), 1, interval, timeout, rise, fall);
 
@@ -161,11 +161,11 @@ final class CheckValidationTest {
   }
 
   @Test
-  void thereAreAtMost16EachOfItsOwnNameAndNotTooLongTogether() {
+  void theNumberNamesAndTotalSizeOfChecksAreValidated() {
     List<GroupCheck> sixteen = IntStream.range(0, 16).mapToObj(i -> named("c" + i, "h:1")).toList();
     assertThat(CheckValidation.checks(sixteen)).isNull();
     List<GroupCheck> oneMore = IntStream.range(0, 17).mapToObj(i -> named("c" + i, "h:1")).toList();
-    for (List<GroupCheck> wrong :
+    for (List<GroupCheck> invalid :
         List.of(
             oneMore,
             List.of(named("c", "h:1"), named("c", "h:2")),
@@ -181,7 +181,7 @@ final class CheckValidationTest {
                     1,
                     3)),
             List.of(check(Kind.COMMAND, emptyArguments(8_191))))) {
-      assertThat(CheckValidation.checks(wrong))
+      assertThat(CheckValidation.checks(invalid))
           .extracting(Rejected::field)
           .isEqualTo("spec.checks");
     }

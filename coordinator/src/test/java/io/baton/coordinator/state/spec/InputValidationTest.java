@@ -28,11 +28,11 @@ final class InputValidationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "Orders", "-orders", ".orders", "or ders", "or/ders", "ördérs", "a\n"})
-  void aNameThatIsNoneIsRefusedWhereverItStands(String name) {
-    cluster.refuse(Code.INVALID, "name", new GroupCommand.CreateGroup(name, GroupSpec.DEFAULT));
-    cluster.refuse(Code.INVALID, "group", JoinBuilder.of(session, name, "db-1").build());
-    cluster.refuse(Code.INVALID, "member", JoinBuilder.of(session, "orders", name).build());
-    cluster.refuse(
+  void anInvalidNameIsRejectedInEveryField(String name) {
+    cluster.assertRejected(Code.INVALID, "name", new GroupCommand.CreateGroup(name, GroupSpec.DEFAULT));
+    cluster.assertRejected(Code.INVALID, "group", JoinBuilder.of(session, name, "db-1").build());
+    cluster.assertRejected(Code.INVALID, "member", JoinBuilder.of(session, "orders", name).build());
+    cluster.assertRejected(
         Code.INVALID,
         "id",
         new ClusterCommand.RegisterCoordinator(
@@ -43,7 +43,7 @@ final class InputValidationTest {
   void aNameHasAtMost63Characters() {
     cluster.create("a".repeat(63));
     Outcome.Rejected rejected =
-        cluster.refuse(
+        cluster.assertRejected(
             Code.INVALID,
             "name",
             new GroupCommand.CreateGroup("a".repeat(5_000), GroupSpec.DEFAULT));
@@ -56,24 +56,24 @@ final class InputValidationTest {
   void aTtlOutOfBoundsIsRefused(long ttlMillis) {
     GroupSpec absurd = GroupSpec.DEFAULT.withTtlMillis(ttlMillis);
 
-    cluster.refuse(Code.INVALID, "spec.ttl_millis", new GroupCommand.CreateGroup("mail", absurd));
-    cluster.refuse(
+    cluster.assertRejected(Code.INVALID, "spec.ttl_millis", new GroupCommand.CreateGroup("mail", absurd));
+    cluster.assertRejected(
         Code.INVALID, "spec.ttl_millis", new GroupCommand.UpdateGroup("orders", absurd, 0));
   }
 
   @Test
-  void aTtlAtItsBoundsIsTaken() {
+  void aTtlAtItsBoundsIsAccepted() {
     cluster.create("fast", GroupSpec.DEFAULT.withTtlMillis(1_000));
     cluster.create("slow", GroupSpec.DEFAULT.withTtlMillis(60_000));
   }
 
   @Test
-  void theLargestTtlIsTheClustersOwn() {
-    StateFixture founded = new StateFixture();
-    founded.accept(new ClusterCommand.Found("c-1", 10_000, 5_000, java.util.List.of()));
+  void theMaximumTtlIsSetAtBootstrap() {
+    StateFixture bootstrapped = new StateFixture();
+    bootstrapped.accept(new ClusterCommand.Found("c-1", 10_000, 5_000, java.util.List.of()));
 
-    founded.create("slow", GroupSpec.DEFAULT.withTtlMillis(10_000));
-    founded.refuse(
+    bootstrapped.create("slow", GroupSpec.DEFAULT.withTtlMillis(10_000));
+    bootstrapped.assertRejected(
         Code.INVALID,
         "spec.ttl_millis",
         new GroupCommand.CreateGroup("slower", GroupSpec.DEFAULT.withTtlMillis(10_001)));
@@ -82,11 +82,11 @@ final class InputValidationTest {
   @ParameterizedTest
   @ValueSource(longs = {Long.MIN_VALUE, 0, 3_600_001, Long.MAX_VALUE})
   void aCallbackTimeOutOfBoundsIsRefused(long millis) {
-    cluster.refuse(
+    cluster.assertRejected(
         Code.INVALID,
         "spec.promote_millis",
         new GroupCommand.CreateGroup("mail", spec(millis, 1_000, "")));
-    cluster.refuse(
+    cluster.assertRejected(
         Code.INVALID,
         "spec.demote_millis",
         new GroupCommand.CreateGroup("mail", spec(1_000, millis, "")));
@@ -95,7 +95,7 @@ final class InputValidationTest {
   @Test
   void aSpecHasAtMost64Kilobytes() {
     cluster.create("large", spec(1, 1, "u".repeat(StateLimits.MAX_SPEC_BYTES)));
-    cluster.refuse(
+    cluster.assertRejected(
         Code.INVALID,
         "spec",
         new GroupCommand.CreateGroup(
@@ -103,16 +103,16 @@ final class InputValidationTest {
   }
 
   @Test
-  void aJoinNamesItsIncarnation() {
-    cluster.refuse(Code.INVALID, "incarnation", join().as("").build());
-    cluster.refuse(Code.INVALID, "incarnation", join().as(LONG).build());
+  void aJoinRequiresAValidIncarnation() {
+    cluster.assertRejected(Code.INVALID, "incarnation", join().as("").build());
+    cluster.assertRejected(Code.INVALID, "incarnation", join().as(LONG).build());
   }
 
   @Test
-  void aJoinsTextsAreBounded() {
-    cluster.refuse(Code.INVALID, "directory", join().from(LONG).build());
-    cluster.refuse(Code.INVALID, "address", join().at(LONG).build());
-    cluster.refuse(
+  void theFieldsOfAJoinAreLimitedInSize() {
+    cluster.assertRejected(Code.INVALID, "directory", join().from(LONG).build());
+    cluster.assertRejected(Code.INVALID, "address", join().at(LONG).build());
+    cluster.assertRejected(
         Code.INVALID,
         "dead_incarnations",
         join().declaringDead(Collections.nCopies(65, "i").toArray(String[]::new)).build());
@@ -120,7 +120,7 @@ final class InputValidationTest {
 
   @Test
   void metadataIsBoundedByKeysAndValuesTogether() {
-    cluster.refuse(Code.INVALID, "metadata", join().with(Map.of("k", "v".repeat(4_096))).build());
+    cluster.assertRejected(Code.INVALID, "metadata", join().with(Map.of("k", "v".repeat(4_096))).build());
     cluster.accept(join().with(Map.of("k", "v".repeat(4_095))).build());
   }
 

@@ -9,7 +9,7 @@ import net.jqwik.api.constraints.StringLength;
 
 final class NamePatternTest {
   @Property(seed = "1", tries = 3_000)
-  void itAgreesWithARegularExpression(
+  void matchesLikeTheEquivalentRegularExpression(
       @ForAll @Chars({'a', 'b', '*'}) @StringLength(max = 5) String pattern,
       @ForAll @Chars({'a', 'b'}) @StringLength(max = 5) String name) {
     assertThat(NamePattern.matches(pattern, name))

@@ -23,7 +23,7 @@ final class BatonClients implements LoadClients {
   private static final int PROMOTE_MILLIS = 30_000;
 
   private final List<ManagedChannel> channels;
-  private final EndpointRotation turns;
+  private final EndpointRotation rotation;
   private final List<Client> clients;
 
   /** The state of one client, which has at most one request in flight. */
@@ -39,46 +39,46 @@ final class BatonClients implements LoadClients {
     }
   }
 
-  BatonClients(BatonNodes nodes, int count, Duration attempt) throws InterruptedException {
+  BatonClients(BatonNodes nodes, int count, Duration attemptTimeout) throws InterruptedException {
     channels = nodes.cluster().harnessEndpoints().stream().map(GrpcCalls::channel).toList();
     int leader = nodes.leader();
-    turns = new EndpointRotation(count, channels.size(), client -> leader, attempt);
+    rotation = new EndpointRotation(count, channels.size(), client -> leader, attemptTimeout);
     long base = nodes.revision();
     List<CompletableFuture<Client>> created = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       CreateGroupRequest request = BatonNodes.newGroup(base, GroupSpec.getDefaultInstance());
       created.add(
-          GrpcCalls.answer(stub(leader).createGroup(request))
-              .thenApply(answer -> new Client(request.getName(), answer.getRevision())));
+          GrpcCalls.response(stub(leader).createGroup(request))
+              .thenApply(response -> new Client(request.getName(), response.getRevision())));
     }
     clients = created.stream().map(CompletableFuture::join).toList();
   }
 
   @Override
   public CompletableFuture<?> write(int client) {
-    Client asking = clients.get(client);
-    long sequence = asking.sequence.incrementAndGet();
+    Client state = clients.get(client);
+    long sequence = state.sequence.incrementAndGet();
     UpdateGroupRequest request =
         UpdateGroupRequest.newBuilder()
             .setId(
                 RequestId.newBuilder()
-                    .setClient(asking.id)
+                    .setClient(state.id)
                     .setSequence(sequence)
-                    .setBaseRevision(asking.revision)
+                    .setBaseRevision(state.revision)
                     .setAnsweredBelow(sequence))
-            .setName(asking.group)
+            .setName(state.group)
             .setSpec(GroupSpec.newBuilder().setPromoteMillis(PROMOTE_MILLIS + sequence % 1_000))
             .build();
-    return turns
-        .ask(client, node -> GrpcCalls.answer(stub(node).updateGroup(request)))
-        .thenAccept(answer -> asking.revision = answer.getRevision());
+    return rotation
+        .send(client, node -> GrpcCalls.response(stub(node).updateGroup(request)))
+        .thenAccept(response -> state.revision = response.getRevision());
   }
 
   @Override
   public CompletableFuture<?> read(int client) {
     GetGroupRequest request =
         GetGroupRequest.newBuilder().setName(clients.get(client).group).build();
-    return turns.ask(client, node -> GrpcCalls.answer(stub(node).getGroup(request)));
+    return rotation.send(client, node -> GrpcCalls.response(stub(node).getGroup(request)));
   }
 
   private AdminServiceFutureStub stub(int node) {

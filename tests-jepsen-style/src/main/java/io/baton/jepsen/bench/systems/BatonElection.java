@@ -28,13 +28,13 @@ final class BatonElection implements ElectionPair {
   BatonElection(BatonNodes nodes) throws InterruptedException {
     this.nodes = nodes;
     this.group = nodes.group();
-    enter("a");
-    enter("b");
+    startAgent("a");
+    startAgent("b");
     this.active = promotions.take().member();
     awaitBoth();
   }
 
-  private void enter(String member) {
+  private void startAgent(String member) {
     agents.put(
         member,
         nodes.agent(
@@ -46,10 +46,10 @@ final class BatonElection implements ElectionPair {
 
   private void awaitBoth() throws InterruptedException {
     ListMembersRequest request = ListMembersRequest.newBuilder().setGroup(group).build();
-    var leader = nodes.cluster().admin(nodes.leader(), BatonNodes.PATIENCE);
+    var leader = nodes.cluster().admin(nodes.leader(), BatonNodes.TIMEOUT);
     Await.until(
         "two members",
-        BatonNodes.PATIENCE,
+        BatonNodes.TIMEOUT,
         () ->
             leader.listMembers(request).getMembersList().stream()
                     .filter(BatonElection::isCandidate)
@@ -65,13 +65,13 @@ final class BatonElection implements ElectionPair {
   @Override
   public long handOver() throws InterruptedException {
     String leaving = active;
-    long asked = System.nanoTime();
+    long requestedNanos = System.nanoTime();
     Objects.requireNonNull(agents.get(leaving)).close();
     Promotion next = promotions.take();
     active = next.member();
-    enter(leaving);
+    startAgent(leaving);
     awaitBoth();
-    return next.nanos() - asked;
+    return next.nanos() - requestedNanos;
   }
 
   @Override

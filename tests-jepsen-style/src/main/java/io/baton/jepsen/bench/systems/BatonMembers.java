@@ -28,20 +28,20 @@ final class BatonMembers implements IdleMembers {
     }
     Await.until(
         members + " members",
-        BatonNodes.PATIENCE,
+        BatonNodes.TIMEOUT,
         () -> agents.stream().allMatch(Agent::isConnected));
     joinedRevision = nodes.revision();
   }
 
   @Override
-  public int lost() throws InterruptedException {
+  public int lostSessions() throws InterruptedException {
     int lost = 0;
     long next = joinedRevision + 1;
     while (next != 0) {
       ListEventsResponse page =
           nodes
               .cluster()
-              .admin(nodes.leader(), BatonNodes.PATIENCE)
+              .admin(nodes.leader(), BatonNodes.TIMEOUT)
               .listEvents(
                   ListEventsRequest.newBuilder()
                       .setGroup(group)

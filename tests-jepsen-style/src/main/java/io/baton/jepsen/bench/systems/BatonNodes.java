@@ -38,8 +38,8 @@ import java.util.stream.IntStream;
 
 /** A Baton cluster that runs from an unpacked distribution. */
 public final class BatonNodes implements SystemUnderTest {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration ATTEMPT = Duration.ofSeconds(10);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
   private static final int SHORTEST_TTL_MILLIS = 1_000;
   private static final int PROMOTE_MILLIS = 20_000;
 
@@ -88,12 +88,12 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public ProcessSuspension hold(int node) {
-    return cluster.hold(node);
+  public ProcessSuspension freeze(int node) {
+    return cluster.freeze(node);
   }
 
   @Override
-  public boolean serves(int node) {
+  public boolean isServing(int node) {
     return cluster.localStatus(node).isPresent();
   }
 
@@ -106,9 +106,9 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean takesWrites() {
+  public boolean acceptsWrites() {
     return IntStream.range(0, cluster.size())
-        .anyMatch(node -> takesWrites(cluster.admin(node, ATTEMPT)));
+        .anyMatch(node -> takesWrites(cluster.admin(node, ATTEMPT_TIMEOUT)));
   }
 
   /** Tries to create a group on the given coordinator, and returns whether that succeeded. */
@@ -123,7 +123,7 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public List<String> role() throws InterruptedException {
+  public List<String> createElection() throws InterruptedException {
     String group = group(SHORTEST_TTL_MILLIS);
     return List.of(name, String.join(",", cluster.harnessEndpoints()), group);
   }
@@ -139,7 +139,7 @@ public final class BatonNodes implements SystemUnderTest {
 
   private String group(GroupSpec spec) throws InterruptedException {
     CreateGroupRequest request = newGroup(revision(), spec);
-    var unused = cluster.admin(leader(), PATIENCE).createGroup(request);
+    var unused = cluster.admin(leader(), TIMEOUT).createGroup(request);
     return request.getName();
   }
 
@@ -161,12 +161,12 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   long revision() throws InterruptedException {
-    return cluster.admin(leader(), PATIENCE).hello(HelloRequest.getDefaultInstance()).getRevision();
+    return cluster.admin(leader(), TIMEOUT).hello(HelloRequest.getDefaultInstance()).getRevision();
   }
 
   @Override
   public int leader() throws InterruptedException {
-    return cluster.awaitLeader(PATIENCE);
+    return cluster.awaitLeader(TIMEOUT);
   }
 
   public LocalCluster cluster() {
@@ -174,14 +174,14 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public LoadClients connect(int count, Duration attempt) throws InterruptedException {
-    return new BatonClients(this, count, attempt);
+  public LoadClients connect(int count, Duration attemptTimeout) throws InterruptedException {
+    return new BatonClients(this, count, attemptTimeout);
   }
 
   @Override
-  public WatcherSet gather(int watchers) throws InterruptedException {
+  public WatcherSet connectWatchers(int watchers) throws InterruptedException {
     String group = group();
-    AdminServiceBlockingStub leader = cluster.admin(leader(), PATIENCE);
+    AdminServiceBlockingStub leader = cluster.admin(leader(), TIMEOUT);
     AtomicInteger changes = new AtomicInteger(PROMOTE_MILLIS);
     long base = revision();
     return new BatonWatchers(
@@ -200,7 +200,7 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public ElectionPair contest() throws InterruptedException {
+  public ElectionPair startElectionPair() throws InterruptedException {
     return new BatonElection(this);
   }
 
@@ -210,28 +210,28 @@ public final class BatonNodes implements SystemUnderTest {
   }
 
   @Override
-  public SessionSet crowd(int size) throws InterruptedException {
+  public SessionSet createSessions(int size) throws InterruptedException {
     String group = group(BatonSessions.TTL_MILLIS);
     return new BatonSessions(
-        cluster.harnessEndpoints().get(leader()), group, size, () -> present(group, size));
+        cluster.harnessEndpoints().get(leader()), group, size, () -> countPresent(group, size));
   }
 
-  private int present(String group, int unknown) throws InterruptedException {
+  private int countPresent(String group, int fallback) throws InterruptedException {
     try {
       return cluster
-          .admin(leader(), PATIENCE)
+          .admin(leader(), TIMEOUT)
           .getGroup(GetGroupRequest.newBuilder().setName(group).build())
           .getGroup()
           .getMembersPresent();
-    } catch (StatusRuntimeException anotherLeads) {
-      return unknown;
+    } catch (StatusRuntimeException notLeader) {
+      return fallback;
     }
   }
 
   @Override
-  public void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
+  public void measureSpecificMetrics(BiConsumer<BenchmarkMetric, Double> results)
       throws InterruptedException {
-    new BatonCliBenchmark(home, this, figures).run();
+    new BatonCliBenchmark(home, this, results).run();
   }
 
   Agent agent(String group, String member, AgentRuntime runtime, Consumer<Lease> active) {

@@ -28,16 +28,16 @@ final class BatonSessions implements SessionSet {
   static final int TTL_MILLIS = 3_000;
 
   private final String group;
-  private final Count left;
+  private final SessionCounter left;
   private final List<ManagedChannel> channels;
   private final List<SessionCall> members;
 
   /** Counts the sessions that are alive on the servers. */
-  interface Count {
+  interface SessionCounter {
     int now() throws InterruptedException;
   }
 
-  BatonSessions(String server, String group, int size, Count left) {
+  BatonSessions(String server, String group, int size, SessionCounter left) {
     this.group = group;
     this.left = left;
     channels = Stream.generate(() -> GrpcCalls.channel(server)).limit(CONNECTIONS).toList();
@@ -85,18 +85,18 @@ final class BatonSessions implements SessionSet {
       if (!joined.isDone()) {
         return joined;
       }
-      CompletableFuture<Void> answer = new CompletableFuture<>();
-      renewed = answer;
-      Throwable ended = end;
-      if (ended != null) {
-        answer.completeExceptionally(ended);
-        return answer;
+      CompletableFuture<Void> response = new CompletableFuture<>();
+      renewed = response;
+      Throwable failure = end;
+      if (failure != null) {
+        response.completeExceptionally(failure);
+        return response;
       }
       KeepAlive keepalive = KeepAlive.newBuilder().setNumber(keepalives.incrementAndGet()).build();
       synchronized (this) {
         stream.onNext(AgentMessage.newBuilder().setKeepAlive(keepalive).build());
       }
-      return answer;
+      return response;
     }
 
     @Override
@@ -113,10 +113,10 @@ final class BatonSessions implements SessionSet {
     }
 
     @Override
-    public void onError(Throwable why) {
-      end = why;
-      joined.completeExceptionally(why);
-      renewed.completeExceptionally(why);
+    public void onError(Throwable cause) {
+      end = cause;
+      joined.completeExceptionally(cause);
+      renewed.completeExceptionally(cause);
     }
 
     @Override
@@ -156,7 +156,7 @@ final class BatonSessions implements SessionSet {
   }
 
   @Override
-  public int left() throws InterruptedException {
+  public int remaining() throws InterruptedException {
     return left.now();
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
  */
 final class BatonWatchers implements WatcherSet {
   private final List<ManagedChannel> channels = new ArrayList<>();
-  private final CountDownLatch unready;
+  private final CountDownLatch pendingWatchers;
   private final Runnable change;
   private volatile EventArrivals arrivals;
 
@@ -29,7 +29,7 @@ final class BatonWatchers implements WatcherSet {
    */
   BatonWatchers(List<String> addresses, WatchRequest request, int watchers, Runnable change)
       throws InterruptedException {
-    this.unready = new CountDownLatch(watchers);
+    this.pendingWatchers = new CountDownLatch(watchers);
     this.change = change;
     // Absorbs the events that arrive before the first call to change().
     this.arrivals = new EventArrivals(watchers);
@@ -38,7 +38,7 @@ final class BatonWatchers implements WatcherSet {
       channels.add(channel);
       WatchServiceGrpc.newStub(channel).watch(request, new Listener(i));
     }
-    unready.await();
+    pendingWatchers.await();
   }
 
   private final class Listener implements StreamObserver<WatchResponse> {
@@ -51,7 +51,7 @@ final class BatonWatchers implements WatcherSet {
     @Override
     public void onNext(WatchResponse response) {
       if (response.getEventsCount() == 0) {
-        unready.countDown(); // A heartbeat shows that the watch is established.
+        pendingWatchers.countDown(); // A heartbeat shows that the watch is established.
       } else {
         arrivals.heard(number);
       }

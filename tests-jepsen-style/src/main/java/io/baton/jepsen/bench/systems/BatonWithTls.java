@@ -20,10 +20,10 @@ public final class BatonWithTls {
 
   private BatonWithTls() {}
 
-  public static void run(BenchmarkSequence course, Path home) throws InterruptedException {
-    Path keys = TemporaryDirectories.temporary("baton-keys.");
+  public static void run(BenchmarkSequence sequence, Path home) throws InterruptedException {
+    Path keys = TemporaryDirectories.create("baton-keys.");
     new OperatorShell(home, keys, Map.of())
-        .type(
+        .run(
             "baton certs init; baton certs issue coordinator-any --host 127.0.0.1; baton certs"
                 + " issue client");
     System.setProperty(Credentials.PROPERTY, keys.resolve("client").toString());
@@ -32,7 +32,7 @@ public final class BatonWithTls {
         new BatonNodes(
             NAME,
             new ClusterPlan(3, home, flags, BatonNodes.options(), CoordinatorPlacement.LOOPBACK))) {
-      course.runLoads(nodes);
+      sequence.runLoads(nodes);
     } finally {
       System.clearProperty(Credentials.PROPERTY);
       TemporaryDirectories.delete(keys);

@@ -25,10 +25,10 @@ final class EtcdClients implements LoadClients {
   private final List<ManagedChannel> channels;
   private final List<ByteString> keys;
   private final AtomicLong value = new AtomicLong();
-  private final EndpointRotation turns;
+  private final EndpointRotation rotation;
 
-  EtcdClients(EtcdNodes nodes, int count, Duration attempt) {
-    turns = new EndpointRotation(count, ServerProcesses.COUNT, client -> client, attempt);
+  EtcdClients(EtcdNodes nodes, int count, Duration attemptTimeout) {
+    rotation = new EndpointRotation(count, ServerProcesses.COUNT, client -> client, attemptTimeout);
     channels =
         IntStream.range(0, ServerProcesses.COUNT)
             .mapToObj(nodes::address)
@@ -40,13 +40,13 @@ final class EtcdClients implements LoadClients {
   @Override
   public CompletableFuture<?> write(int client) {
     PutRequest request = EtcdNodes.put(keys.get(client), value.incrementAndGet());
-    return turns.ask(client, node -> GrpcCalls.answer(stub(node).put(request)));
+    return rotation.send(client, node -> GrpcCalls.response(stub(node).put(request)));
   }
 
   @Override
   public CompletableFuture<?> read(int client) {
     RangeRequest request = RangeRequest.newBuilder().setKey(keys.get(client)).build();
-    return turns.ask(client, node -> GrpcCalls.answer(stub(node).range(request)));
+    return rotation.send(client, node -> GrpcCalls.response(stub(node).range(request)));
   }
 
   private KVFutureStub stub(int node) {

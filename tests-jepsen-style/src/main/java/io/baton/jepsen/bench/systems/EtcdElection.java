@@ -29,7 +29,7 @@ final class EtcdElection implements ElectionPair {
     }
 
     private CompletableFuture<CampaignResponse> campaign() {
-      return GrpcCalls.answer(
+      return GrpcCalls.response(
           ElectionGrpc.newFutureStub(channel)
               .campaign(CampaignRequest.newBuilder().setName(name).setLease(lease).build()));
     }
@@ -50,9 +50,9 @@ final class EtcdElection implements ElectionPair {
   @Override
   public long handOver() {
     CompletableFuture<Long> promotion = waiting.campaign.thenApply(response -> System.nanoTime());
-    long asked = System.nanoTime();
+    long requestedNanos = System.nanoTime();
     elected.resign();
-    long nanos = promotion.join() - asked;
+    long nanos = promotion.join() - requestedNanos;
     Candidacy before = elected;
     elected = waiting;
     waiting = before;

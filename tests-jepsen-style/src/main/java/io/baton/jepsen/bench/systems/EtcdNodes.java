@@ -38,10 +38,10 @@ public final class EtcdNodes implements SystemUnderTest {
   /** The TTL of a member's session, equal to Baton's default. */
   static final long TTL_SECONDS = 5;
 
-  private static final int ATTEMPT_SECONDS = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int ATTEMPT_TIMEOUT_SECONDS = 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Path directory = TemporaryDirectories.temporary("baton-etcd.");
+  private final Path directory = TemporaryDirectories.create("baton-etcd.");
   private final List<Integer> ports = FreePorts.free(2 * ServerProcesses.COUNT);
   private final ServerProcesses processes = new ServerProcesses("etcd", directory, this::command);
 
@@ -93,25 +93,25 @@ public final class EtcdNodes implements SystemUnderTest {
   }
 
   @Override
-  public ProcessSuspension hold(int node) {
-    return processes.hold(node);
+  public ProcessSuspension freeze(int node) {
+    return processes.freeze(node);
   }
 
   @Override
   public int leader() throws InterruptedException {
     return Await.value(
         "etcd's leader",
-        PATIENCE,
-        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::leads).boxed().findFirst());
+        TIMEOUT,
+        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::isLeader).boxed().findFirst());
   }
 
-  private boolean leads(int node) {
-    return asked(
+  private boolean isLeader(int node) {
+    return query(
         node,
         channel -> {
           StatusResponse status =
               MaintenanceGrpc.newBlockingStub(channel)
-                  .withDeadlineAfter(ATTEMPT_SECONDS, TimeUnit.SECONDS)
+                  .withDeadlineAfter(ATTEMPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                   .status(StatusRequest.getDefaultInstance());
           return status.getLeader() == status.getHeader().getMemberId();
         });
@@ -123,27 +123,27 @@ public final class EtcdNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean takesWrites() {
-    return serves(0);
+  public boolean acceptsWrites() {
+    return isServing(0);
   }
 
   @Override
-  public boolean serves(int node) {
-    return asked(
+  public boolean isServing(int node) {
+    return query(
         node,
         channel -> {
           var unused =
               KVGrpc.newBlockingStub(channel)
-                  .withDeadlineAfter(ATTEMPT_SECONDS, TimeUnit.SECONDS)
+                  .withDeadlineAfter(ATTEMPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                   .put(put(key(), 1));
           return true;
         });
   }
 
-  private boolean asked(int node, Predicate<ManagedChannel> question) {
+  private boolean query(int node, Predicate<ManagedChannel> check) {
     ManagedChannel channel = GrpcCalls.channel(address(node));
     try {
-      return question.test(channel);
+      return check.test(channel);
     } catch (StatusRuntimeException notUp) {
       return false;
     } finally {
@@ -167,22 +167,22 @@ public final class EtcdNodes implements SystemUnderTest {
   }
 
   @Override
-  public LoadClients connect(int count, Duration attempt) {
-    return new EtcdClients(this, count, attempt);
+  public LoadClients connect(int count, Duration attemptTimeout) {
+    return new EtcdClients(this, count, attemptTimeout);
   }
 
   @Override
-  public WatcherSet gather(int watchers) throws InterruptedException {
+  public WatcherSet connectWatchers(int watchers) throws InterruptedException {
     return new EtcdWatchers(this, watchers);
   }
 
   @Override
-  public List<String> role() {
+  public List<String> createElection() {
     return List.of(name(), address(0), "r-" + UUID.randomUUID());
   }
 
   @Override
-  public ElectionPair contest() {
+  public ElectionPair startElectionPair() {
     return new EtcdElection(this);
   }
 
@@ -199,7 +199,7 @@ public final class EtcdNodes implements SystemUnderTest {
     joined.forEach(CompletableFuture::join);
     return new IdleMembers() {
       @Override
-      public int lost() {
+      public int lostSessions() {
         return (int) sessions.stream().filter(EtcdSession::isLost).count();
       }
 
@@ -211,13 +211,13 @@ public final class EtcdNodes implements SystemUnderTest {
   }
 
   @Override
-  public SessionSet crowd(int size) {
+  public SessionSet createSessions(int size) {
     return new EtcdSessions(this, size);
   }
 
   /** Grants a new lease. */
   static CompletableFuture<Long> lease(ManagedChannel channel, long ttlSeconds) {
-    return GrpcCalls.answer(
+    return GrpcCalls.response(
             LeaseGrpc.newFutureStub(channel)
                 .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build()))
         .thenApply(granted -> granted.getID());

@@ -52,7 +52,7 @@ public final class EtcdSession implements AutoCloseable {
     return open()
         .thenCompose(
             lease ->
-                GrpcCalls.answer(
+                GrpcCalls.response(
                     KVGrpc.newFutureStub(channel)
                         .put(
                             EtcdNodes.put(EtcdNodes.key(), 1).toBuilder()
@@ -62,7 +62,7 @@ public final class EtcdSession implements AutoCloseable {
 
   private void keepAlive(long lease) {
     StreamObserver<LeaseKeepAliveRequest> stream =
-        LeaseGrpc.newStub(channel).leaseKeepAlive(new KeepAliveAnswers());
+        LeaseGrpc.newStub(channel).leaseKeepAlive(new KeepAliveObserver());
     long pause = TimeUnit.SECONDS.toMillis(ttlSeconds) / 3;
     LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
     keepalives =
@@ -75,7 +75,7 @@ public final class EtcdSession implements AutoCloseable {
     return lost;
   }
 
-  private final class KeepAliveAnswers implements StreamObserver<LeaseKeepAliveResponse> {
+  private final class KeepAliveObserver implements StreamObserver<LeaseKeepAliveResponse> {
     @Override
     public void onNext(LeaseKeepAliveResponse response) {
       lost |= response.getTTL() <= 0;

@@ -46,12 +46,12 @@ final class EtcdSessions implements SessionSet {
     }
 
     CompletableFuture<?> renew(long lease) {
-      CompletableFuture<Void> answer = new CompletableFuture<>();
-      waiting.put(lease, answer);
+      CompletableFuture<Void> response = new CompletableFuture<>();
+      waiting.put(lease, response);
       synchronized (keepalives) {
         keepalives.onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
       }
-      return answer;
+      return response;
     }
 
     @Override
@@ -66,7 +66,7 @@ final class EtcdSessions implements SessionSet {
 
     @Override
     public void onError(Throwable end) {
-      waiting.values().forEach(answer -> answer.completeExceptionally(end));
+      waiting.values().forEach(response -> response.completeExceptionally(end));
     }
 
     @Override
@@ -86,7 +86,7 @@ final class EtcdSessions implements SessionSet {
         .thenCompose(
             lease -> {
               leases.set(session, lease);
-              return GrpcCalls.answer(KVGrpc.newFutureStub(channel).put(key(session, lease)));
+              return GrpcCalls.response(KVGrpc.newFutureStub(channel).put(key(session, lease)));
             });
   }
 
@@ -115,7 +115,7 @@ final class EtcdSessions implements SessionSet {
   }
 
   @Override
-  public int left() {
+  public int remaining() {
     ByteString end = EtcdNodes.bytes(prefix.replace('/', '0'));
     RangeRequest all =
         RangeRequest.newBuilder()

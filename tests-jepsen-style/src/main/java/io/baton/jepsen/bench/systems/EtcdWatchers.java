@@ -22,12 +22,12 @@ import java.util.concurrent.CountDownLatch;
 final class EtcdWatchers implements WatcherSet {
   private final ByteString key = EtcdNodes.key();
   private final List<ManagedChannel> channels = new ArrayList<>();
-  private final CountDownLatch unready;
+  private final CountDownLatch pendingWatchers;
   private volatile EventArrivals arrivals = new EventArrivals(0);
   private int changes;
 
   EtcdWatchers(EtcdNodes nodes, int watchers) throws InterruptedException {
-    unready = new CountDownLatch(watchers);
+    pendingWatchers = new CountDownLatch(watchers);
     WatchRequest request =
         WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
@@ -37,7 +37,7 @@ final class EtcdWatchers implements WatcherSet {
       channels.add(channel);
       WatchGrpc.newStub(channel).watch(new Listener(i)).onNext(request);
     }
-    unready.await();
+    pendingWatchers.await();
   }
 
   private final class Listener implements StreamObserver<WatchResponse> {
@@ -50,7 +50,7 @@ final class EtcdWatchers implements WatcherSet {
     @Override
     public void onNext(WatchResponse response) {
       if (response.getCreated()) {
-        unready.countDown();
+        pendingWatchers.countDown();
       } else if (response.getEventsCount() > 0) {
         arrivals.heard(number);
       }

@@ -21,20 +21,20 @@ import org.apache.ratis.util.TimeDuration;
 /** A client for the {@link RatisMain} servers, based on the Ratis client library. */
 final class RatisClients implements AutoCloseable {
   private static final UUID GROUP = new UUID(1, 1);
-  private static final int MOST_WAITING = 1_000;
-  private static final TimeDuration PAUSE = TimeDuration.valueOf(20, TimeUnit.MILLISECONDS);
+  private static final int MAX_IN_FLIGHT = 1_000;
+  private static final TimeDuration RETRY_DELAY = TimeDuration.valueOf(20, TimeUnit.MILLISECONDS);
   private static final Message COMMAND = Message.valueOf("a small command of thirty bytes");
 
   private final RaftClient client;
 
   RatisClients(List<Integer> ports) {
     RaftProperties properties = new RaftProperties();
-    RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, MOST_WAITING);
+    RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, MAX_IN_FLIGHT);
     client =
         RaftClient.newBuilder()
             .setProperties(properties)
             .setRaftGroup(group(ports))
-            .setRetryPolicy(RetryPolicies.retryForeverWithSleep(PAUSE))
+            .setRetryPolicy(RetryPolicies.retryForeverWithSleep(RETRY_DELAY))
             .build();
   }
 

@@ -15,8 +15,8 @@ public final class RatisLocks implements LockService {
 
   public RatisLocks(int count) throws InterruptedException {
     nodes.start();
-    Await.until("Ratis to accept writes", BatonNodes.PATIENCE, nodes::takesWrites);
-    clients = nodes.connect(count, BatonNodes.PATIENCE);
+    Await.until("Ratis to accept writes", BatonNodes.TIMEOUT, nodes::acceptsWrites);
+    clients = nodes.connect(count, BatonNodes.TIMEOUT);
   }
 
   @Override

@@ -53,25 +53,25 @@ public final class RatisMain {
                 storage.exists()
                     ? RaftStorage.StartupOption.RECOVER
                     : RaftStorage.StartupOption.FORMAT)
-            .setStateMachine(new Nothing(services::changed))
+            .setStateMachine(new NotifyingStateMachine(services::notifyWatchers))
             .build();
     server.start();
     services.start(Integer.parseInt(arguments[2]), server::submitClientRequestAsync);
     Thread.currentThread().join();
   }
 
-  private static final class Nothing extends BaseStateMachine {
-    private final Runnable changed;
+  private static final class NotifyingStateMachine extends BaseStateMachine {
+    private final Runnable onApplied;
 
-    Nothing(Runnable changed) {
-      this.changed = changed;
+    NotifyingStateMachine(Runnable onApplied) {
+      this.onApplied = onApplied;
     }
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
       updateLastAppliedTermIndex(
           transaction.getLogEntry().getTerm(), transaction.getLogEntry().getIndex());
-      changed.run();
+      onApplied.run();
       return CompletableFuture.completedFuture(Message.EMPTY);
     }
   }

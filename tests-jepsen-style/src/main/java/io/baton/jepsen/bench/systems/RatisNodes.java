@@ -37,9 +37,9 @@ import java.util.stream.Collectors;
 public final class RatisNodes implements SystemUnderTest {
   public static final String NAME = "Ratis alone";
 
-  private static final int ATTEMPT_SECONDS = 10;
+  private static final int ATTEMPT_TIMEOUT_SECONDS = 10;
 
-  private final Path directory = TemporaryDirectories.temporary("baton-ratis.");
+  private final Path directory = TemporaryDirectories.create("baton-ratis.");
   private final List<Integer> free = FreePorts.free(2 * ServerProcesses.COUNT);
   private final List<Integer> peers = free.subList(0, ServerProcesses.COUNT);
   private final List<Integer> ports = free.subList(ServerProcesses.COUNT, free.size());
@@ -74,7 +74,7 @@ public final class RatisNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean grants() {
+  public boolean hasFailover() {
     return false;
   }
 
@@ -94,8 +94,8 @@ public final class RatisNodes implements SystemUnderTest {
   }
 
   @Override
-  public ProcessSuspension hold(int node) {
-    return servers.hold(node);
+  public ProcessSuspension freeze(int node) {
+    return servers.freeze(node);
   }
 
   @Override
@@ -112,10 +112,10 @@ public final class RatisNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean serves(int node) {
+  public boolean isServing(int node) {
     ManagedChannel channel = GrpcCalls.channel(address(node));
     try {
-      GrpcCalls.answer(
+      GrpcCalls.response(
               AdminServiceGrpc.newFutureStub(channel)
                   .getGroup(GetGroupRequest.getDefaultInstance()))
           .join();
@@ -128,9 +128,9 @@ public final class RatisNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean takesWrites() {
+  public boolean acceptsWrites() {
     try (RatisClients client = new RatisClients(peers)) {
-      client.write().orTimeout(ATTEMPT_SECONDS, TimeUnit.SECONDS).join();
+      client.write().orTimeout(ATTEMPT_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
       return true;
     } catch (CompletionException notUp) {
       return false;
@@ -142,7 +142,7 @@ public final class RatisNodes implements SystemUnderTest {
   }
 
   @Override
-  public LoadClients connect(int count, Duration attempt) {
+  public LoadClients connect(int count, Duration attemptTimeout) {
     RatisClients writers = new RatisClients(peers);
     ManagedChannel reader = GrpcCalls.channel(address(leader()));
     return new LoadClients() {
@@ -153,7 +153,7 @@ public final class RatisNodes implements SystemUnderTest {
 
       @Override
       public CompletableFuture<?> read(int client) {
-        return GrpcCalls.answer(
+        return GrpcCalls.response(
             AdminServiceGrpc.newFutureStub(reader).getGroup(GetGroupRequest.getDefaultInstance()));
       }
 
@@ -170,9 +170,9 @@ public final class RatisNodes implements SystemUnderTest {
    * next heartbeat.
    */
   @Override
-  public WatcherSet gather(int watchers) throws InterruptedException {
+  public WatcherSet connectWatchers(int watchers) throws InterruptedException {
     RatisClients writer = new RatisClients(peers);
-    WatcherSet audience =
+    WatcherSet watcherSet =
         new BatonWatchers(
             List.of(address(leader())),
             WatchRequest.getDefaultInstance(),
@@ -181,26 +181,26 @@ public final class RatisNodes implements SystemUnderTest {
     return new WatcherSet() {
       @Override
       public List<Long> change() throws InterruptedException {
-        return audience.change();
+        return watcherSet.change();
       }
 
       @Override
       public void close() {
-        audience.close();
+        watcherSet.close();
         writer.close();
       }
     };
   }
 
   @Override
-  public List<String> role() {
+  public List<String> createElection() {
     throw new IllegalStateException("bare Ratis has no elections for clients");
   }
 
   /** Approximates a handover with one log entry and one notification to a watcher. */
   @Override
-  public ElectionPair contest() throws InterruptedException {
-    WatcherSet next = gather(1);
+  public ElectionPair startElectionPair() throws InterruptedException {
+    WatcherSet next = connectWatchers(1);
     return new ElectionPair() {
       @Override
       public long handOver() throws InterruptedException {
@@ -216,33 +216,33 @@ public final class RatisNodes implements SystemUnderTest {
 
   @Override
   public IdleMembers join(int members) throws InterruptedException {
-    SessionSet crowd = crowd(members);
-    BulkJoin.all(crowd);
-    SessionRenewer renewals = new SessionRenewer(crowd);
+    SessionSet sessions = createSessions(members);
+    BulkJoin.joinAll(sessions);
+    SessionRenewer renewer = new SessionRenewer(sessions);
     return new IdleMembers() {
       @Override
-      public int lost() {
+      public int lostSessions() {
         return 0;
       }
 
       @Override
       public void close() {
-        renewals.close();
-        crowd.close();
+        renewer.close();
+        sessions.close();
       }
     };
   }
 
   @Override
-  public SessionSet crowd(int size) {
+  public SessionSet createSessions(int size) {
     return new BatonSessions(address(leader()), "floor", size, () -> size);
   }
 
   @Override
-  public void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
+  public void measureSpecificMetrics(BiConsumer<BenchmarkMetric, Double> results)
       throws InterruptedException {
     try {
-      figures.accept(
+      results.accept(
           BenchmarkMetric.STATUS, SingleCallMain.cpuSeconds(directory, address(leader())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

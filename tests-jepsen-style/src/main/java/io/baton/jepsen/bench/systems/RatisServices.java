@@ -62,18 +62,18 @@ final class RatisServices {
   }
 
   /** Notifies all watchers of a new log entry. Called on the thread that applies entries. */
-  void changed() {
-    WatchResponse news = WatchResponse.newBuilder().addEvents(Event.newBuilder()).build();
+  void notifyWatchers() {
+    WatchResponse notification = WatchResponse.newBuilder().addEvents(Event.newBuilder()).build();
     synchronized (watchers) {
-      List.copyOf(watchers).forEach(watcher -> watcher.onNext(news));
+      List.copyOf(watchers).forEach(watcher -> watcher.onNext(notification));
     }
   }
 
   private static final class Reads extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
-    public void getGroup(GetGroupRequest request, StreamObserver<GetGroupResponse> answer) {
-      answer.onNext(GetGroupResponse.getDefaultInstance());
-      answer.onCompleted();
+    public void getGroup(GetGroupRequest request, StreamObserver<GetGroupResponse> response) {
+      response.onNext(GetGroupResponse.getDefaultInstance());
+      response.onCompleted();
     }
   }
 

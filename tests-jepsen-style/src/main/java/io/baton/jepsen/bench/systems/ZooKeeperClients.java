@@ -19,10 +19,10 @@ final class ZooKeeperClients implements LoadClients {
   private final List<ZooKeeperSession> sessions;
   private final List<String> paths;
   private final AtomicLong value = new AtomicLong();
-  private final EndpointRotation turns;
+  private final EndpointRotation rotation;
 
-  ZooKeeperClients(ZooKeeperNodes nodes, int count, Duration attempt) {
-    turns = new EndpointRotation(count, ServerProcesses.COUNT, client -> client, attempt);
+  ZooKeeperClients(ZooKeeperNodes nodes, int count, Duration attemptTimeout) {
+    rotation = new EndpointRotation(count, ServerProcesses.COUNT, client -> client, attemptTimeout);
     sessions =
         IntStream.range(0, ServerProcesses.COUNT)
             .mapToObj(i -> new ZooKeeperSession(nodes.address(i)))
@@ -39,35 +39,35 @@ final class ZooKeeperClients implements LoadClients {
 
   @Override
   public CompletableFuture<?> write(int client) {
-    return turns.ask(client, node -> write(client, handle(node)));
+    return rotation.send(client, node -> write(client, handle(node)));
   }
 
   private CompletableFuture<Object> write(int client, ZooKeeper handle) {
-    CompletableFuture<Object> answer = new CompletableFuture<>();
+    CompletableFuture<Object> response = new CompletableFuture<>();
     handle.setData(
         paths.get(client),
         ZooKeeperNodes.value(value.incrementAndGet()),
         -1,
-        (code, path, context, stat) -> ZooKeeperSession.complete(answer, code, stat),
+        (code, path, context, stat) -> ZooKeeperSession.complete(response, code, stat),
         null);
-    return answer;
+    return response;
   }
 
   @Override
   public CompletableFuture<?> read(int client) {
-    return turns.ask(client, node -> read(client, handle(node)));
+    return rotation.send(client, node -> read(client, handle(node)));
   }
 
   /** Reads after a sync on the same connection, because a read alone may be stale. */
   private CompletableFuture<Object> read(int client, ZooKeeper handle) {
-    CompletableFuture<Object> answer = new CompletableFuture<>();
+    CompletableFuture<Object> response = new CompletableFuture<>();
     handle.sync(paths.get(client), (code, path, context) -> {}, null);
     handle.getData(
         paths.get(client),
         false,
-        (code, path, context, data, stat) -> ZooKeeperSession.complete(answer, code, data),
+        (code, path, context, data, stat) -> ZooKeeperSession.complete(response, code, data),
         null);
-    return answer;
+    return response;
   }
 
   @Override

@@ -70,9 +70,9 @@ final class ZooKeeperElection implements ElectionPair {
 
   @Override
   public long handOver() throws InterruptedException {
-    long asked = System.nanoTime();
+    long requestedNanos = System.nanoTime();
     active.leave();
-    long nanos = promotions.take() - asked;
+    long nanos = promotions.take() - requestedNanos;
     Latch before = active;
     active = waiting;
     waiting = before;

@@ -38,11 +38,11 @@ import org.apache.zookeeper.ZooKeeper;
  * start scripts use.
  */
 public final class ZooKeeperNodes implements SystemUnderTest {
-  private static final int OTHER_FILES = 1_000;
+  private static final int RESERVED_FILE_DESCRIPTORS = 1_000;
   private static final int PORTS = 3;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Path directory = TemporaryDirectories.temporary("baton-zookeeper.");
+  private final Path directory = TemporaryDirectories.create("baton-zookeeper.");
   private final List<Integer> ports = FreePorts.free(PORTS * ServerProcesses.COUNT);
   private final ServerProcesses processes =
       new ServerProcesses("zookeeper", directory, this::command);
@@ -139,24 +139,24 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   }
 
   @Override
-  public ProcessSuspension hold(int node) {
-    return processes.hold(node);
+  public ProcessSuspension freeze(int node) {
+    return processes.freeze(node);
   }
 
   @Override
   public int leader() throws InterruptedException {
     return Await.value(
         "ZooKeeper's leader",
-        PATIENCE,
-        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::leads).boxed().findFirst());
+        TIMEOUT,
+        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::isLeader).boxed().findFirst());
   }
 
-  private boolean leads(int node) {
+  private boolean isLeader(int node) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(node, 0))) {
       socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      return answer.contains("Mode: leader");
+      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+      return response.contains("Mode: leader");
     } catch (IOException notUp) {
       return false;
     }
@@ -168,14 +168,14 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   }
 
   @Override
-  public boolean takesWrites() {
-    return serves(0);
+  public boolean acceptsWrites() {
+    return isServing(0);
   }
 
   @Override
-  public boolean serves(int node) {
+  public boolean isServing(int node) {
     try (ZooKeeperSession session = new ZooKeeperSession(address(node))) {
-      if (!session.connectsAtOnce()) {
+      if (!session.connectsOnFirstAttempt()) {
         return false;
       }
       String unused = create(session.handle(), CreateMode.PERSISTENT);
@@ -202,22 +202,22 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   }
 
   @Override
-  public LoadClients connect(int count, Duration attempt) {
-    return new ZooKeeperClients(this, count, attempt);
+  public LoadClients connect(int count, Duration attemptTimeout) {
+    return new ZooKeeperClients(this, count, attemptTimeout);
   }
 
   @Override
-  public WatcherSet gather(int watchers) {
+  public WatcherSet connectWatchers(int watchers) {
     return new ZooKeeperWatchers(this, watchers);
   }
 
   @Override
-  public List<String> role() {
+  public List<String> createElection() {
     return List.of(name(), addresses(), "r-" + UUID.randomUUID());
   }
 
   @Override
-  public ElectionPair contest() throws InterruptedException {
+  public ElectionPair startElectionPair() throws InterruptedException {
     return new ZooKeeperElection(this);
   }
 
@@ -234,7 +234,7 @@ public final class ZooKeeperNodes implements SystemUnderTest {
     joined.forEach(CompletableFuture::join);
     return new IdleMembers() {
       @Override
-      public int lost() {
+      public int lostSessions() {
         return (int) sessions.stream().filter(ZooKeeperSession::isLost).count();
       }
 
@@ -246,15 +246,15 @@ public final class ZooKeeperNodes implements SystemUnderTest {
   }
 
   @Override
-  public SessionSet crowd(int size) {
+  public SessionSet createSessions(int size) {
     return new ZooKeeperSessions(this, size);
   }
 
   /** Checks the file descriptor limit, because each session needs its own connection. */
   @Override
-  public boolean holds(int sessions) {
+  public boolean canHoldSessions(int sessions) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-        && system.getMaxFileDescriptorCount() > sessions + OTHER_FILES;
+        && system.getMaxFileDescriptorCount() > sessions + RESERVED_FILE_DESCRIPTORS;
   }
 
   @Override

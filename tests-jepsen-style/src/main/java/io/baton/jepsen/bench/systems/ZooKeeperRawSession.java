@@ -26,14 +26,14 @@ import org.apache.zookeeper.proto.RequestHeader;
  */
 final class ZooKeeperRawSession {
   private static final int PING = -2;
-  private static final int LONGEST_ANSWER = 4_096;
+  private static final int MAX_RESPONSE_BYTES = 4_096;
 
   private final SocketChannel channel;
   private final String path;
-  private final ByteBuffer heard = ByteBuffer.allocate(LONGEST_ANSWER);
+  private final ByteBuffer readBuffer = ByteBuffer.allocate(MAX_RESPONSE_BYTES);
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
   private final Queue<CompletableFuture<Void>> pings = new ArrayDeque<>();
-  private int answers;
+  private int responseCount;
 
   /** Sends the connect request. The session is established when {@link #joined} completes. */
   ZooKeeperRawSession(SocketChannel channel, int timeoutMillis, String path) {
@@ -48,12 +48,12 @@ final class ZooKeeperRawSession {
 
   /** Sends a ping. May be called from any thread. */
   CompletableFuture<Void> ping() {
-    CompletableFuture<Void> answer = new CompletableFuture<>();
+    CompletableFuture<Void> response = new CompletableFuture<>();
     synchronized (this) {
-      pings.add(answer);
+      pings.add(response);
       send(new RequestHeader(PING, ZooDefs.OpCode.ping));
     }
-    return answer;
+    return response;
   }
 
   private void create() {
@@ -83,37 +83,37 @@ final class ZooKeeperRawSession {
     }
   }
 
-  private synchronized void fail(IOException why) {
-    joined.completeExceptionally(why);
-    pings.forEach(ping -> ping.completeExceptionally(why));
+  private synchronized void fail(IOException cause) {
+    joined.completeExceptionally(cause);
+    pings.forEach(ping -> ping.completeExceptionally(cause));
     pings.clear();
   }
 
   /** Reads the available responses, and returns false if the connection is closed. */
   boolean read() {
     try {
-      if (channel.read(heard) < 0) {
+      if (channel.read(readBuffer) < 0) {
         throw new EOFException("the server closed the connection");
       }
     } catch (IOException e) {
       fail(e);
       return false;
     }
-    heard.flip();
-    while (heard.remaining() >= Integer.BYTES
-        && heard.remaining() >= Integer.BYTES + heard.getInt(heard.position())) {
-      heard.position(heard.position() + Integer.BYTES + heard.getInt(heard.position()));
-      answered();
+    readBuffer.flip();
+    while (readBuffer.remaining() >= Integer.BYTES
+        && readBuffer.remaining() >= Integer.BYTES + readBuffer.getInt(readBuffer.position())) {
+      readBuffer.position(readBuffer.position() + Integer.BYTES + readBuffer.getInt(readBuffer.position()));
+      onResponse();
     }
-    heard.compact();
+    readBuffer.compact();
     return true;
   }
 
-  private void answered() {
-    answers++;
-    if (answers == 1) {
+  private void onResponse() {
+    responseCount++;
+    if (responseCount == 1) {
       create();
-    } else if (answers == 2) {
+    } else if (responseCount == 2) {
       joined.complete(null);
     } else {
       CompletableFuture<Void> ping;

@@ -24,9 +24,9 @@ final class ZooKeeperSession implements AutoCloseable {
    * The time to wait for the first connection attempt. The client waits up to a second before it
    * retries.
    */
-  private static final int AT_ONCE_MILLIS = 200;
+  private static final int FIRST_ATTEMPT_MILLIS = 200;
 
-  private static final int CLOSERS = 100;
+  private static final int CLOSE_THREADS = 100;
 
   private final CountDownLatch connected = new CountDownLatch(1);
   private final ZooKeeper handle;
@@ -58,9 +58,9 @@ final class ZooKeeperSession implements AutoCloseable {
     return handle;
   }
 
-  boolean connectsAtOnce() {
+  boolean connectsOnFirstAttempt() {
     try {
-      return connected.await(AT_ONCE_MILLIS, TimeUnit.MILLISECONDS);
+      return connected.await(FIRST_ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -80,17 +80,17 @@ final class ZooKeeperSession implements AutoCloseable {
     return joined;
   }
 
-  static <T> void complete(CompletableFuture<T> answer, int code, T value) {
+  static <T> void complete(CompletableFuture<T> response, int code, T value) {
     if (code == KeeperException.Code.OK.intValue()) {
-      answer.complete(value);
+      response.complete(value);
     } else {
-      answer.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
+      response.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
     }
   }
 
   /** Closes the sessions in parallel, because each close takes the client a tenth of a second. */
   static void closeAll(List<ZooKeeperSession> sessions) {
-    ExecutorService threads = Executors.newFixedThreadPool(CLOSERS);
+    ExecutorService threads = Executors.newFixedThreadPool(CLOSE_THREADS);
     sessions.forEach(session -> threads.execute(session::close));
     threads.shutdown();
     try {

@@ -19,15 +19,15 @@ final class ZooKeeperSessions implements SessionSet {
   private static final int TTL_MILLIS = 4_000;
 
   private final ZooKeeperNodes nodes;
-  private final ZooKeeperSession asking;
+  private final ZooKeeperSession querySession;
   private final String parent;
   private final AtomicReferenceArray<@Nullable ZooKeeperRawSession> sessions;
   private final Selector selector;
 
   ZooKeeperSessions(ZooKeeperNodes nodes, int size) {
     this.nodes = nodes;
-    asking = new ZooKeeperSession(nodes.address(0));
-    parent = ZooKeeperNodes.create(asking.handle(), CreateMode.PERSISTENT);
+    querySession = new ZooKeeperSession(nodes.address(0));
+    parent = ZooKeeperNodes.create(querySession.handle(), CreateMode.PERSISTENT);
     sessions = new AtomicReferenceArray<>(size);
     try {
       selector = Selector.open();
@@ -43,13 +43,13 @@ final class ZooKeeperSessions implements SessionSet {
   public CompletableFuture<?> join(int session) {
     try {
       SocketChannel channel = SocketChannel.open(nodes.socket(session));
-      ZooKeeperRawSession wire =
+      ZooKeeperRawSession rawSession =
           new ZooKeeperRawSession(channel, TTL_MILLIS, parent + "/" + session);
-      sessions.set(session, wire);
+      sessions.set(session, rawSession);
       channel.configureBlocking(false);
-      channel.register(selector, SelectionKey.OP_READ, wire);
+      channel.register(selector, SelectionKey.OP_READ, rawSession);
       selector.wakeup();
-      return wire.joined();
+      return rawSession.joined();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -85,16 +85,16 @@ final class ZooKeeperSessions implements SessionSet {
 
   @Override
   public CompletableFuture<?> renew(int session) {
-    ZooKeeperRawSession wire = sessions.get(session);
-    return wire == null || !wire.joined().isDone()
+    ZooKeeperRawSession rawSession = sessions.get(session);
+    return rawSession == null || !rawSession.joined().isDone()
         ? CompletableFuture.completedFuture(null)
-        : wire.ping();
+        : rawSession.ping();
   }
 
   @Override
-  public int left() throws InterruptedException {
+  public int remaining() throws InterruptedException {
     try {
-      return asking.handle().getAllChildrenNumber(parent);
+      return querySession.handle().getAllChildrenNumber(parent);
     } catch (KeeperException e) {
       throw new IllegalStateException(e);
     }
@@ -109,11 +109,11 @@ final class ZooKeeperSessions implements SessionSet {
       throw new UncheckedIOException(e);
     }
     for (int i = 0; i < sessions.length(); i++) {
-      ZooKeeperRawSession wire = sessions.get(i);
-      if (wire != null) {
-        wire.close();
+      ZooKeeperRawSession rawSession = sessions.get(i);
+      if (rawSession != null) {
+        rawSession.close();
       }
     }
-    asking.close();
+    querySession.close();
   }
 }

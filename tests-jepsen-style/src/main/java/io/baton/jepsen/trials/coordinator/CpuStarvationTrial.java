@@ -30,49 +30,49 @@ import java.util.regex.Pattern;
 public final class CpuStarvationTrial {
   private static final int PERCENT = 20;
   private static final int COORDINATORS = 3;
-  private static final double MOST_SECONDS = 10;
-  private static final long STAYS_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int SKIPPED = 77;
+  private static final double MAX_SECONDS = 10;
+  private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int EXIT_SKIPPED = 77;
 
   /**
    * Matches the lines that a coordinator logs when the first entry of its own term is committed,
    * and when it loses the leadership.
    */
-  private static final Pattern LEADS = Pattern.compile("leads( no more|): term=([0-9]+)");
+  private static final Pattern LEADERSHIP_LINE = Pattern.compile("leads( no more|): term=([0-9]+)");
 
-  private final TrialLog transcript;
+  private final TrialLog log;
   private final List<CpuShare> shares;
   private final LocalCluster cluster;
 
-  private CpuStarvationTrial(TrialLog transcript, List<CpuShare> shares, LocalCluster cluster) {
-    this.transcript = transcript;
+  private CpuStarvationTrial(TrialLog log, List<CpuShare> shares, LocalCluster cluster) {
+    this.log = log;
     this.shares = shares;
     this.cluster = cluster;
   }
 
   /** The leader of a term, and the time at which it was observed. */
-  private record Reign(int index, long term, long sinceNanos) {}
+  private record Leadership(int index, long term, long sinceNanos) {}
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
+      TrialLog log = new TrialLog(out);
       List<CpuShare> shares = new ArrayList<>();
       try {
         for (int i = 0; i < COORDINATORS; i++) {
           Optional<CpuShare> share = CpuShare.of(PERCENT);
           if (share.isEmpty()) {
             out.println("skipped: \"starved\" needs root and the cgroup CPU controller");
-            return SKIPPED;
+            return EXIT_SKIPPED;
           }
           shares.add(share.get());
         }
         try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(COORDINATORS))) {
-          CpuStarvationTrial starved = new CpuStarvationTrial(transcript, shares, cluster);
+          CpuStarvationTrial starved = new CpuStarvationTrial(log, shares, cluster);
           for (int i = 1; i <= options.trials(); i++) {
             starved.run(i);
           }
-          if (transcript.count() > 0) {
+          if (log.violationCount() > 0) {
             cluster.keepFiles();
             out.println("logs are in " + cluster.directory());
           }
@@ -80,7 +80,7 @@ public final class CpuStarvationTrial {
       } finally {
         shares.forEach(CpuShare::close);
       }
-      return transcript.conclude("starved");
+      return log.finish("starved");
     };
   }
 
@@ -90,23 +90,23 @@ public final class CpuStarvationTrial {
         cluster.kill9(i);
       }
     }
-    long before = leading().term();
+    long before = currentLeadership().term();
     long started = System.nanoTime();
     for (int i = 0; i < COORDINATORS; i++) {
       cluster.start(i);
-      shares.get(i).hold(cluster.pid(i));
+      shares.get(i).addProcess(cluster.pid(i));
     }
-    Await.until("two coordinators to be reachable", PATIENCE, () -> reachable() >= 2);
+    Await.until("two coordinators to be reachable", TIMEOUT, () -> reachable() >= 2);
     long reached = System.nanoTime();
-    Reign first = awaitLeaderThatStays(before);
+    Leadership first = awaitStableLeader(before);
     double elected = seconds(reached, first.sinceNanos());
 
     long killed = System.nanoTime();
     cluster.kill9(first.index());
-    Reign second = awaitLeaderThatStays(first.term());
+    Leadership second = awaitStableLeader(first.term());
     double replaced = seconds(killed, second.sinceNanos());
 
-    transcript.say(
+    log.print(
         "trial %d: leader elected %.1f s after two coordinators were reachable (%.1f s after the"
             + " start, %d terms later), next leader %.1f s after the kill (%d terms later)",
         trial,
@@ -115,8 +115,8 @@ public final class CpuStarvationTrial {
         first.term() - before,
         replaced,
         second.term() - first.term());
-    if (Math.max(elected, replaced) > MOST_SECONDS) {
-      transcript.broken("trial %d: no leader for more than %.0f s", trial, MOST_SECONDS);
+    if (Math.max(elected, replaced) > MAX_SECONDS) {
+      log.recordViolation("trial %d: no leader for more than %.0f s", trial, MAX_SECONDS);
     }
   }
 
@@ -143,18 +143,18 @@ public final class CpuStarvationTrial {
     }
   }
 
-  private Reign awaitLeaderThatStays(long before) throws InterruptedException {
-    Reign[] last = {leading()};
+  private Leadership awaitStableLeader(long before) throws InterruptedException {
+    Leadership[] last = {currentLeadership()};
     return Await.value(
         "a stable leader; the logs are in " + cluster.directory(),
-        PATIENCE,
+        TIMEOUT,
         () -> {
-          Reign now = leading();
+          Leadership now = currentLeadership();
           if (now.term() != last[0].term()) {
             last[0] = now;
           }
-          boolean stays = now.sinceNanos() - last[0].sinceNanos() >= STAYS_NANOS;
-          return stays && now.term() > before ? Optional.of(last[0]) : Optional.empty();
+          boolean stable = now.sinceNanos() - last[0].sinceNanos() >= STABLE_NANOS;
+          return stable && now.term() > before ? Optional.of(last[0]) : Optional.empty();
         });
   }
 
@@ -163,22 +163,22 @@ public final class CpuStarvationTrial {
    * leader never logs that. This method reads the logs, because requests would use up the
    * coordinators' CPU share.
    */
-  private Reign leading() {
-    Reign newest = new Reign(-1, 0, System.nanoTime());
+  private Leadership currentLeadership() {
+    Leadership newest = new Leadership(-1, 0, System.nanoTime());
     for (int i = 0; i < COORDINATORS; i++) {
       long term = 0;
-      Matcher said = LEADS.matcher(log(i));
-      while (said.find()) {
-        term = said.group(1).isEmpty() ? Long.parseLong(said.group(2)) : 0;
+      Matcher matcher = LEADERSHIP_LINE.matcher(readLog(i));
+      while (matcher.find()) {
+        term = matcher.group(1).isEmpty() ? Long.parseLong(matcher.group(2)) : 0;
       }
       if (term > newest.term()) {
-        newest = new Reign(i, term, newest.sinceNanos());
+        newest = new Leadership(i, term, newest.sinceNanos());
       }
     }
     return newest;
   }
 
-  private String log(int index) {
+  private String readLog(int index) {
     try {
       return Files.exists(cluster.log(index)) ? Files.readString(cluster.log(index)) : "";
     } catch (IOException e) {

@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
  */
 public final class DeposedLeaderTrial implements Experiment {
   private static final String GROUP = "trials";
-  private static final Duration RECOVERY = Duration.ofSeconds(60);
-  private static final Duration ELECTION = Duration.ofSeconds(20);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(20);
   private static final long READ_MILLIS = 10;
   private static final long WRITE_MILLIS = 20;
   private static final long KEEPALIVE_MILLIS = 20;
@@ -44,7 +44,7 @@ public final class DeposedLeaderTrial implements Experiment {
   private static final int WATCHED_SECONDS = 2;
 
   /** The load before the partition. */
-  private enum Before {
+  private enum PriorLoad {
     /** Reads, commands and keepalives. */
     BUSY,
     /** One session with one keepalive per second. */
@@ -52,7 +52,7 @@ public final class DeposedLeaderTrial implements Experiment {
     /** No load at all, so that there are not even empty rounds. */
     SILENT;
 
-    static Before of(int trial) {
+    static PriorLoad of(int trial) {
       return trial % 2 == 0 ? BUSY : trial % 4 == 1 ? QUIET : SILENT;
     }
   }
@@ -73,25 +73,25 @@ public final class DeposedLeaderTrial implements Experiment {
    */
   public static Experiment selfCheck() {
     return (options, out) ->
-        new DeposedLeaderTrial(true).run(options, out) == BROKEN ? KEPT : BROKEN;
+        new DeposedLeaderTrial(true).run(options, out) == FAILED ? PASSED : FAILED;
   }
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    TrialLog transcript = new TrialLog(out);
-    run(options.trials(), transcript);
-    return transcript.conclude("deposed");
+    TrialLog log = new TrialLog(out);
+    run(options.trials(), log);
+    return log.finish("deposed");
   }
 
-  private void run(int trials, TrialLog transcript) throws InterruptedException {
-    Path directory = TemporaryDirectories.temporary("baton-cluster.");
+  private void run(int trials, TrialLog log) throws InterruptedException {
+    Path directory = TemporaryDirectories.create("baton-cluster.");
     try (ProxyNetwork network = new ProxyNetwork(directory);
         LocalCluster cluster = LocalCluster.started(plan(network), directory);
-        RetryingAdminClient commands = new RetryingAdminClient(cluster.harnessEndpoints())) {
-      commands.create(GROUP, 5_000);
+        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.harnessEndpoints())) {
+      adminClient.create(GROUP, 5_000);
       for (int trial = 0; trial < trials; trial++) {
-        one(trial, cluster, network, transcript);
-        if (transcript.count() > 0) {
+        runTrial(trial, cluster, network, log);
+        if (log.violationCount() > 0) {
           cluster.keepFiles();
         }
       }
@@ -102,9 +102,9 @@ public final class DeposedLeaderTrial implements Experiment {
     return ClusterPlan.of(3).withPlacement(ids -> ids.stream().map(network::coordinator).toList());
   }
 
-  private void one(int trial, LocalCluster cluster, TestNetwork network, TrialLog transcript)
+  private void runTrial(int trial, LocalCluster cluster, TestNetwork network, TrialLog log)
       throws InterruptedException {
-    Before before = Before.of(trial);
+    PriorLoad priorLoad = PriorLoad.of(trial);
     int leader = awaitAgreement(cluster);
     String id = cluster.id(leader);
     Acknowledgements acknowledgements = new Acknowledgements();
@@ -113,30 +113,30 @@ public final class DeposedLeaderTrial implements Experiment {
       clients.add(
           new PinnedClient(cluster.id(i), cluster.channel(i), GROUP, localReads, acknowledgements));
     }
-    DeposedLeaderChecker judge;
+    DeposedLeaderChecker checker;
     try (OpenLoopLoad load = new OpenLoopLoad()) {
-      if (before == Before.BUSY) {
+      if (priorLoad == PriorLoad.BUSY) {
         start(load, clients);
       }
-      if (before != Before.SILENT) {
+      if (priorLoad != PriorLoad.SILENT) {
         RawSession session = new RawSession(id, cluster.channel(leader), acknowledgements);
-        load.every(before == Before.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
-        Await.until("the session to open", RECOVERY, session::isOpen);
+        load.every(priorLoad == PriorLoad.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
+        Await.until("the session to open", RECOVERY_TIMEOUT, session::isOpen);
       }
-      TimeUnit.SECONDS.sleep(before == Before.BUSY ? BUSY_SECONDS : IDLE_SECONDS);
+      TimeUnit.SECONDS.sleep(priorLoad == PriorLoad.BUSY ? BUSY_SECONDS : IDLE_SECONDS);
 
       network.partition(List.of(id), others(cluster, leader));
-      long cutNanos = System.nanoTime();
-      if (before != Before.BUSY) {
+      long partitionNanos = System.nanoTime();
+      if (priorLoad != PriorLoad.BUSY) {
         start(load, clients);
       }
       RawSession late = new RawSession(id, cluster.channel(leader), acknowledgements);
       load.every(KEEPALIVE_MILLIS, late::keepAlive);
-      judge = watch(id, cutNanos, acknowledgements, transcript);
+      checker = watch(id, partitionNanos, acknowledgements, log);
       network.heal();
     }
     awaitAgreement(cluster);
-    report(trial, before, judge, acknowledgements, transcript);
+    report(trial, priorLoad, checker, acknowledgements, log);
   }
 
   private static List<String> others(LocalCluster cluster, int leader) {
@@ -158,53 +158,53 @@ public final class DeposedLeaderTrial implements Experiment {
    * clients keep sending requests to the old leader.
    */
   private static DeposedLeaderChecker watch(
-      String id, long cutNanos, Acknowledgements acknowledgements, TrialLog transcript)
+      String id, long partitionNanos, Acknowledgements acknowledgements, TrialLog log)
       throws InterruptedException {
     DeposedLeaderChecker open =
-        new DeposedLeaderChecker(id, cutNanos, cutNanos + ELECTION.multipliedBy(2).toNanos());
+        new DeposedLeaderChecker(id, partitionNanos, partitionNanos + ELECTION_TIMEOUT.multipliedBy(2).toNanos());
     try {
       Await.until(
           "a successor of " + id + " to acknowledge a command",
-          ELECTION,
-          () -> open.firstCommandElsewhere(acknowledgements.answers()).isPresent());
-    } catch (IllegalStateException nobody) {
-      transcript.broken("no successor of %s acknowledged a command within %s", id, ELECTION);
+          ELECTION_TIMEOUT,
+          () -> open.firstCommandElsewhere(acknowledgements.responses()).isPresent());
+    } catch (IllegalStateException timeout) {
+      log.recordViolation("no successor of %s acknowledged a command within %s", id, ELECTION_TIMEOUT);
     }
     TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
-    return new DeposedLeaderChecker(id, cutNanos, System.nanoTime());
+    return new DeposedLeaderChecker(id, partitionNanos, System.nanoTime());
   }
 
   private static void report(
       int trial,
-      Before before,
-      DeposedLeaderChecker judge,
+      PriorLoad priorLoad,
+      DeposedLeaderChecker checker,
       Acknowledgements acknowledgements,
-      TrialLog transcript) {
-    List<AcknowledgedResponse> answers = acknowledgements.answers();
-    List<String> violations = judge.violations(answers);
-    Optional<AcknowledgedResponse> elsewhere = judge.firstCommandElsewhere(answers);
+      TrialLog log) {
+    List<AcknowledgedResponse> responses = acknowledgements.responses();
+    List<String> violations = checker.violations(responses);
+    Optional<AcknowledgedResponse> elsewhere = checker.firstCommandElsewhere(responses);
     var requests = acknowledgements.requests();
-    long reads = judge.sentMeanwhile(requests, Kind.READ);
-    long commands = judge.sentMeanwhile(requests, Kind.COMMAND);
-    long keepalives = judge.sentMeanwhile(requests, Kind.KEEPALIVE);
-    transcript.say(
+    long reads = checker.countSentDuringPartition(requests, Kind.READ);
+    long adminClient = checker.countSentDuringPartition(requests, Kind.COMMAND);
+    long keepalives = checker.countSentDuringPartition(requests, Kind.KEEPALIVE);
+    log.print(
         "trial %2d %-6s %s partitioned; %s acknowledged a command after %.0f ms; sent to %s"
             + " meanwhile: %d reads, %d commands, %d session messages; %d responses checked, %d"
             + " violations",
         trial + 1,
-        before,
-        judge.leader(),
+        priorLoad,
+        checker.leader(),
         elsewhere.map(AcknowledgedResponse::node).orElse("no coordinator"),
-        elsewhere.map(a -> judge.sinceCut(a.answeredNanos())).orElse(Double.NaN),
-        judge.leader(),
+        elsewhere.map(a -> checker.millisSinceCut(a.receivedNanos())).orElse(Double.NaN),
+        checker.leader(),
         reads,
-        commands,
+        adminClient,
         keepalives,
-        answers.size(),
+        responses.size(),
         violations.size());
-    transcript.broken(violations);
-    if (reads < 50 || commands < 20 || keepalives < 1) {
-      transcript.broken("trial %d is inconclusive: too few requests were sent", trial + 1);
+    log.recordViolation(violations);
+    if (reads < 50 || adminClient < 20 || keepalives < 1) {
+      log.recordViolation("trial %d is inconclusive: too few requests were sent", trial + 1);
     }
   }
 
@@ -215,7 +215,7 @@ public final class DeposedLeaderTrial implements Experiment {
   private static int awaitAgreement(LocalCluster cluster) throws InterruptedException {
     return Await.value(
         "all three coordinators to report the same leader",
-        RECOVERY,
+        RECOVERY_TIMEOUT,
         () -> {
           OptionalInt leader = cluster.leader();
           if (leader.isEmpty()) {

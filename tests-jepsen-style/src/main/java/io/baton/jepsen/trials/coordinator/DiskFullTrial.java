@@ -29,23 +29,23 @@ import java.util.concurrent.TimeUnit;
 public final class DiskFullTrial {
   private static final int DISK_MEGABYTES = 160;
   private static final long WATERMARK_BYTES = 48L << 20;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration GLANCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final int WATCHED_SECONDS = 8;
   private static final List<Integer> ALL = List.of(0, 1, 2);
 
-  private final TrialLog transcript;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(GLANCE).build();
+  private final TrialLog log;
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE_TIMEOUT).build();
 
-  private DiskFullTrial(TrialLog transcript) {
-    this.transcript = transcript;
+  private DiskFullTrial(TrialLog log) {
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
-      new DiskFullTrial(transcript).run();
-      return transcript.conclude("full");
+      TrialLog log = new TrialLog(out);
+      new DiskFullTrial(log).run();
+      return log.finish("full");
     };
   }
 
@@ -65,8 +65,8 @@ public final class DiskFullTrial {
         cluster.startAll();
         cluster.awaitServing();
         for (boolean leader : new boolean[] {false, true}) {
-          for (boolean slowly : new boolean[] {true, false}) {
-            one(cluster, disks, leader, slowly);
+          for (boolean gradually : new boolean[] {true, false}) {
+            runCase(cluster, disks, leader, gradually);
           }
         }
       } finally {
@@ -80,47 +80,47 @@ public final class DiskFullTrial {
     }
   }
 
-  private void one(LocalCluster cluster, List<SmallDisk> disks, boolean leader, boolean slowly)
+  private void runCase(LocalCluster cluster, List<SmallDisk> disks, boolean leader, boolean gradually)
       throws InterruptedException {
-    int node = (cluster.awaitLeader(PATIENCE) + (leader ? 0 : 1)) % 3;
-    String what = cluster.id(node) + (leader ? ", the leader," : ", a follower,");
-    transcript.say("the disk of %s fills up %s", what, slowly ? "gradually" : "suddenly");
+    int node = (cluster.awaitLeader(TIMEOUT) + (leader ? 0 : 1)) % 3;
+    String description = cluster.id(node) + (leader ? ", the leader," : ", a follower,");
+    log.print("the disk of %s fills up %s", description, gradually ? "gradually" : "suddenly");
     SmallDisk disk = disks.get(node);
     Map<String, Long> acknowledged;
     try (GroupWriter writer =
         GroupWriter.tolerant(
-            "f" + System.nanoTime() % 1_000_000, cluster.endpoints(), transcript)) {
-      if (slowly) {
+            "f" + System.nanoTime() % 1_000_000, cluster.endpoints(), log)) {
+      if (gradually) {
         disk.fillTo(WATERMARK_BYTES - (8 << 20));
         TimeUnit.SECONDS.sleep(2);
         requireServing(cluster, node, "read-only");
       }
       disk.fillTo(0);
-      awaitDeathOrService(cluster, node);
+      awaitExitOrService(cluster, node);
       requireCluster(cluster);
       disk.empty();
       if (!cluster.isRunning(node)) {
         cluster.start(node);
       }
       try {
-        cluster.awaitServing(node, PATIENCE);
-      } catch (IllegalStateException dead) {
-        transcript.broken("%s does not restart: %s", what, LogFiles.lastLine(cluster.log(node)));
-        throw dead;
+        cluster.awaitServing(node, TIMEOUT);
+      } catch (IllegalStateException failure) {
+        log.recordViolation("%s does not restart: %s", description, LogFiles.lastLine(cluster.log(node)));
+        throw failure;
       }
       int before = writer.acknowledged().size();
       Await.until(
           "commands to be acknowledged again",
-          PATIENCE,
+          TIMEOUT,
           () -> writer.acknowledged().size() > before);
       acknowledged = writer.acknowledged();
     }
-    transcript.say("  %s is serving again", cluster.id(node));
-    ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
+    log.print("  %s is serving again", cluster.id(node));
+    ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
     check(cluster, acknowledged);
   }
 
-  private void awaitDeathOrService(LocalCluster cluster, int node) throws InterruptedException {
+  private void awaitExitOrService(LocalCluster cluster, int node) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WATCHED_SECONDS);
     while (cluster.isRunning(node) && System.nanoTime() - end < 0) {
       TimeUnit.MILLISECONDS.sleep(100);
@@ -131,9 +131,9 @@ public final class DiskFullTrial {
     }
     int status = cluster.terminate(node);
     String lastLine = LogFiles.lastLine(cluster.log(node));
-    transcript.say("  %s exited with status %d: %s", cluster.id(node), status, lastLine);
+    log.print("  %s exited with status %d: %s", cluster.id(node), status, lastLine);
     if (status == 0 || !lastLine.startsWith("baton: ")) {
-      transcript.broken(
+      log.recordViolation(
           "%s exited without a proper error: status %d, last line: %s",
           cluster.id(node), status, lastLine);
     }
@@ -143,55 +143,55 @@ public final class DiskFullTrial {
    * Checks that a running coordinator responds, and that it serves a linearizable read if it
    * reports itself as the leader.
    */
-  private void requireServing(LocalCluster cluster, int node, String when)
+  private void requireServing(LocalCluster cluster, int node, String diskState)
       throws InterruptedException {
     String id = cluster.id(node);
     try {
       HttpRequest health =
           HttpRequest.newBuilder(URI.create("http://" + cluster.httpAddress(node) + "/health"))
-              .timeout(GLANCE)
+              .timeout(PROBE_TIMEOUT)
               .build();
       int status = http.send(health, HttpResponse.BodyHandlers.discarding()).statusCode();
       var local =
           cluster
-              .admin(node, GLANCE)
+              .admin(node, PROBE_TIMEOUT)
               .getStatus(GetStatusRequest.newBuilder().setLocal(true).build());
-      boolean leads = local.getLeaderId().equals(id);
-      if (leads) {
-        cluster.admin(node, GLANCE).getStatus(GetStatusRequest.getDefaultInstance());
+      boolean isLeader = local.getLeaderId().equals(id);
+      if (isLeader) {
+        cluster.admin(node, PROBE_TIMEOUT).getStatus(GetStatusRequest.getDefaultInstance());
       }
-      transcript.say(
+      log.print(
           "  %s (%s): /health returned %d; served a local read%s",
-          id, when, status, leads ? " and, as the leader, a linearizable one" : "");
+          id, diskState, status, isLeader ? " and, as the leader, a linearizable one" : "");
       if (status != 200) {
-        transcript.broken("%s is running (%s) but is not healthy: HTTP %d", id, when, status);
+        log.recordViolation("%s is running (%s) but is not healthy: HTTP %d", id, diskState, status);
       }
-    } catch (IOException | StatusRuntimeException silent) {
+    } catch (IOException | StatusRuntimeException unresponsive) {
       if (cluster.isRunning(node)) {
-        transcript.broken("%s is running (%s) but does not serve requests: %s", id, when, silent);
+        log.recordViolation("%s is running (%s) but does not serve requests: %s", id, diskState, unresponsive);
       }
     }
   }
 
   private void requireCluster(LocalCluster cluster) throws InterruptedException {
-    long begun = System.nanoTime();
-    int leader = cluster.awaitLeader(PATIENCE);
-    transcript.say(
+    long startNanos = System.nanoTime();
+    int leader = cluster.awaitLeader(TIMEOUT);
+    log.print(
         "  the cluster responds, with leader %s (waited %.1f s)",
-        cluster.id(leader), (System.nanoTime() - begun) / 1e9);
+        cluster.id(leader), (System.nanoTime() - startNanos) / 1e9);
   }
 
   private void check(LocalCluster cluster, Map<String, Long> acknowledged) {
-    try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
-      var present = commands.groups().keySet();
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+      var present = adminClient.groups().keySet();
       acknowledged.keySet().stream()
           .filter(group -> !present.contains(group))
           .forEach(
               group ->
-                  transcript.broken(
+                  log.recordViolation(
                       "the creation of group %s was acknowledged, but the group is missing",
                       group));
     }
-    transcript.say("  %d acknowledged commands checked", acknowledged.size());
+    log.print("  %d acknowledged commands checked", acknowledged.size());
   }
 }

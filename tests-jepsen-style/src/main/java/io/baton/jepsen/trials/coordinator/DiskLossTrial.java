@@ -23,108 +23,108 @@ import java.util.concurrent.TimeUnit;
  * vote would complete a majority. After it is removed and added under a new id, it must catch up.
  */
 public final class DiskLossTrial {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int COMMANDS = 50;
   private static final int WATCHED_SECONDS = 5;
 
-  private final TrialLog transcript;
+  private final TrialLog log;
 
-  private DiskLossTrial(TrialLog transcript) {
-    this.transcript = transcript;
+  private DiskLossTrial(TrialLog log) {
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
-      new DiskLossTrial(transcript).run();
-      return transcript.conclude("wipe");
+      TrialLog log = new TrialLog(out);
+      new DiskLossTrial(log).run();
+      return log.finish("wipe");
     };
   }
 
   private void run() throws InterruptedException {
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3));
-        RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
+        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
       Map<String, Long> acknowledged = new TreeMap<>();
-      create(commands, "before", acknowledged);
-      int wiped = (cluster.awaitLeader(PATIENCE) + 1) % 3;
-      int witness = (wiped + 1) % 3;
+      create(adminClient, "before", acknowledged);
+      int wiped = (cluster.awaitLeader(TIMEOUT) + 1) % 3;
+      int survivor = (wiped + 1) % 3;
       int absent = (wiped + 2) % 3;
 
       for (int i = 0; i < 3; i++) {
         cluster.kill9(i);
       }
       TemporaryDirectories.delete(cluster.dataDirectory(wiped));
-      transcript.say(
+      log.print(
           "%s is wiped, %s is down: the vote of %s would elect %s",
-          cluster.id(wiped), cluster.id(absent), cluster.id(wiped), cluster.id(witness));
-      cluster.start(witness);
+          cluster.id(wiped), cluster.id(absent), cluster.id(wiped), cluster.id(survivor));
+      cluster.start(survivor);
       cluster.start(wiped);
       awaitRefusal(cluster, wiped);
       TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
       if (cluster.leader().isPresent()) {
-        transcript.broken("%s became the leader without a majority", cluster.id(witness));
+        log.recordViolation("%s became the leader without a majority", cluster.id(survivor));
       }
       cluster.start(absent);
-      cluster.awaitServing(witness, PATIENCE);
-      cluster.awaitServing(absent, PATIENCE);
-      create(commands, "without", acknowledged);
+      cluster.awaitServing(survivor, TIMEOUT);
+      cluster.awaitServing(absent, TIMEOUT);
+      create(adminClient, "without", acknowledged);
       cluster.start(wiped);
       awaitRefusal(cluster, wiped);
 
-      int added = replace(cluster, commands, wiped);
-      create(commands, "after", acknowledged);
-      ReplicaComparison.compare(cluster, List.of(witness, absent, added), PATIENCE, transcript);
+      int added = replace(cluster, adminClient, wiped);
+      create(adminClient, "after", acknowledged);
+      ReplicaComparison.compare(cluster, List.of(survivor, absent, added), TIMEOUT, log);
       cluster.start(wiped);
       awaitRefusal(cluster, wiped);
 
       cluster.kill9(absent);
-      create(commands, "with", acknowledged);
-      transcript.say(
+      create(adminClient, "with", acknowledged);
+      log.print(
           "with %s down, %s votes and commands succeed", cluster.id(absent), cluster.id(added));
-      checkAll(commands, acknowledged);
-      if (transcript.count() > 0) {
+      checkAll(adminClient, acknowledged);
+      if (log.violationCount() > 0) {
         cluster.keepFiles();
       }
     }
   }
 
   private static void create(
-      RetryingAdminClient commands, String name, Map<String, Long> acknowledged) {
+      RetryingAdminClient adminClient, String name, Map<String, Long> acknowledged) {
     for (int i = 0; i < COMMANDS; i++) {
-      acknowledged.put(name + "-" + i, commands.create(name + "-" + i, 5_000));
+      acknowledged.put(name + "-" + i, adminClient.create(name + "-" + i, 5_000));
     }
   }
 
   private void awaitRefusal(LocalCluster cluster, int wiped) throws InterruptedException {
     Await.until(
         cluster.id(wiped) + " to refuse to start with its empty directory",
-        PATIENCE,
+        TIMEOUT,
         () -> !cluster.isRunning(wiped));
     int status = cluster.terminate(wiped);
     String lastLine = LogFiles.lastLine(cluster.log(wiped));
-    transcript.say("  %s exited with status %d: %s", cluster.id(wiped), status, lastLine);
+    log.print("  %s exited with status %d: %s", cluster.id(wiped), status, lastLine);
     if (status == 0 || !lastLine.contains("coordinator " + cluster.id(wiped))) {
-      transcript.broken(
+      log.recordViolation(
           "%s did not report why it refuses to start: status %d, last line: %s",
           cluster.id(wiped), status, lastLine);
     }
   }
 
   /** Replaces the wiped coordinator, and returns the index of the new one. */
-  private int replace(LocalCluster cluster, RetryingAdminClient commands, int wiped)
+  private int replace(LocalCluster cluster, RetryingAdminClient adminClient, int wiped)
       throws InterruptedException {
-    var left =
-        commands
+    var remaining =
+        adminClient
             .client()
-            .once(
+            .sendWithoutRetry(
                 stub ->
                     stub.removeCoordinator(
                         RemoveCoordinatorRequest.newBuilder()
                             .setId(cluster.id(wiped))
                             .setAllowShrink(true)
                             .build()));
-    transcript.say(
-        "%s was removed; %d coordinators remain", cluster.id(wiped), left.getCoordinatorsCount());
+    log.print(
+        "%s was removed; %d coordinators remain", cluster.id(wiped), remaining.getCoordinatorsCount());
     int added = cluster.plan();
     cluster.start(added);
     AddCoordinatorRequest request =
@@ -134,12 +134,12 @@ public final class DiskLossTrial {
             .setHttpAddress(cluster.httpAddress(added))
             .setRaftAddress(cluster.raftAddress(added))
             .build();
-    long begun = System.nanoTime();
-    Await.until(cluster.id(added) + " to be added", PATIENCE, () -> isAdded(commands, request));
-    cluster.awaitServing(added, PATIENCE);
-    transcript.say(
+    long startNanos = System.nanoTime();
+    Await.until(cluster.id(added) + " to be added", TIMEOUT, () -> tryAdd(adminClient, request));
+    cluster.awaitServing(added, TIMEOUT);
+    log.print(
         "%s was added and is serving after %.1f s",
-        cluster.id(added), (System.nanoTime() - begun) / 1e9);
+        cluster.id(added), (System.nanoTime() - startNanos) / 1e9);
     return added;
   }
 
@@ -147,9 +147,9 @@ public final class DiskLossTrial {
    * Tries to add the coordinator. The request fails with a precondition error until the new
    * coordinator can report its data directory.
    */
-  private boolean isAdded(RetryingAdminClient commands, AddCoordinatorRequest request) {
+  private boolean tryAdd(RetryingAdminClient adminClient, AddCoordinatorRequest request) {
     try {
-      commands.client().once(stub -> stub.addCoordinator(request));
+      adminClient.client().sendWithoutRetry(stub -> stub.addCoordinator(request));
       return true;
     } catch (CommandFailure refused) {
       if (refused.code() != ExitCode.PRECONDITION) {
@@ -159,15 +159,15 @@ public final class DiskLossTrial {
     }
   }
 
-  private void checkAll(RetryingAdminClient commands, Map<String, Long> acknowledged) {
-    var present = commands.groups();
+  private void checkAll(RetryingAdminClient adminClient, Map<String, Long> acknowledged) {
+    var present = adminClient.groups();
     acknowledged.forEach(
         (group, revision) -> {
           if (!present.containsKey(group)
               || present.get(group).getCreatedRevision() != revision.longValue()) {
-            transcript.broken("group %s, acknowledged at revision %d, is missing", group, revision);
+            log.recordViolation("group %s, acknowledged at revision %d, is missing", group, revision);
           }
         });
-    transcript.say("%d acknowledged commands checked", acknowledged.size());
+    log.print("%d acknowledged commands checked", acknowledged.size());
   }
 }

@@ -32,55 +32,55 @@ public final class KillAllTrial {
   private static final int AGENTS = 24;
   private static final int TTL_MILLIS = 3_000;
   private static final int LOAD_SECONDS = 4;
-  private static final Duration RETURN = Duration.ofSeconds(90);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(90);
 
-  private final TrialLog transcript;
+  private final TrialLog log;
 
-  private KillAllTrial(TrialLog transcript) {
-    this.transcript = transcript;
+  private KillAllTrial(TrialLog log) {
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
-      new KillAllTrial(transcript).run();
-      return transcript.conclude("killall");
+      TrialLog log = new TrialLog(out);
+      new KillAllTrial(log).run();
+      return log.finish("killall");
     };
   }
 
   private void run() throws InterruptedException {
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3));
-        RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
+        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
       List<String> groups = IntStream.range(0, GROUPS).mapToObj(i -> "g" + i).toList();
       for (String group : groups) {
-        commands.create(group, TTL_MILLIS);
+        adminClient.create(group, TTL_MILLIS);
       }
-      FleetListener listener = new FleetListener(transcript);
+      FleetListener listener = new FleetListener(log);
       List<GroupWriter> writers = new ArrayList<>();
-      try (AgentFleet crowd = new AgentFleet()) {
-        crowd.start(AGENTS, groups, cluster.endpoints(), listener);
-        awaitEverybody(crowd);
+      try (AgentFleet fleet = new AgentFleet()) {
+        fleet.start(AGENTS, groups, cluster.endpoints(), listener);
+        awaitFleet(fleet);
         for (int i = 0; i < WRITERS; i++) {
-          writers.add(new GroupWriter("w" + i, cluster.endpoints(), transcript));
+          writers.add(new GroupWriter("w" + i, cluster.endpoints(), log));
         }
         for (int round = 1; round <= ROUNDS; round++) {
           TimeUnit.SECONDS.sleep(LOAD_SECONDS);
-          killAndReturn(round, cluster, crowd, writers);
-          check(round, commands, listener, writers);
+          killAndRestart(round, cluster, fleet, writers);
+          check(round, adminClient, listener, writers);
         }
       } finally {
         writers.forEach(GroupWriter::close);
       }
-      check(ROUNDS + 1, commands, listener, writers);
-      ReplicaComparison.compare(cluster, List.of(0, 1, 2), Duration.ofSeconds(30), transcript);
-      if (transcript.count() > 0) {
+      check(ROUNDS + 1, adminClient, listener, writers);
+      ReplicaComparison.compare(cluster, List.of(0, 1, 2), Duration.ofSeconds(30), log);
+      if (log.violationCount() > 0) {
         cluster.keepFiles();
       }
     }
   }
 
-  private void killAndReturn(
-      int round, LocalCluster cluster, AgentFleet crowd, List<GroupWriter> writers)
+  private void killAndRestart(
+      int round, LocalCluster cluster, AgentFleet fleet, List<GroupWriter> writers)
       throws InterruptedException {
     int before = acknowledged(writers).size();
     List<Thread> killers =
@@ -91,46 +91,46 @@ public final class KillAllTrial {
     for (Thread killer : killers) {
       killer.join();
     }
-    long dead = System.nanoTime();
+    long killedNanos = System.nanoTime();
     cluster.startAll();
     cluster.awaitServing();
-    double served = (System.nanoTime() - dead) / 1e9;
-    awaitEverybody(crowd);
-    int back = acknowledged(writers).size();
+    double served = (System.nanoTime() - killedNanos) / 1e9;
+    awaitFleet(fleet);
+    int afterRestart = acknowledged(writers).size();
     Await.until(
-        "commands after the restart", RETURN, () -> acknowledged(writers).size() >= back + WRITERS);
-    transcript.say(
+        "commands after the restart", RECOVERY_TIMEOUT, () -> acknowledged(writers).size() >= afterRestart + WRITERS);
+    log.print(
         "round %d: killed after %d acknowledged commands; serving after %.1f s; %d agents connected"
             + " and %d active after %.1f s",
-        round, before, served, crowd.connected(), crowd.active(), (System.nanoTime() - dead) / 1e9);
+        round, before, served, fleet.connected(), fleet.active(), (System.nanoTime() - killedNanos) / 1e9);
   }
 
-  private static void awaitEverybody(AgentFleet crowd) throws InterruptedException {
+  private static void awaitFleet(AgentFleet fleet) throws InterruptedException {
     try {
       Await.until(
           "every agent to connect and every group to have an active member",
-          RETURN,
-          () -> crowd.connected() == crowd.size() && crowd.active() == GROUPS);
-    } catch (IllegalStateException inVain) {
+          RECOVERY_TIMEOUT,
+          () -> fleet.connected() == fleet.size() && fleet.active() == GROUPS);
+    } catch (IllegalStateException failure) {
       throw new IllegalStateException(
           "%d of %d agents are connected, %d of %d groups are active; the agents report: %s"
-              .formatted(crowd.connected(), crowd.size(), crowd.active(), GROUPS, crowd.problems()),
-          inVain);
+              .formatted(fleet.connected(), fleet.size(), fleet.active(), GROUPS, fleet.problems()),
+          failure);
     }
   }
 
   /** Checks that a read returns everything that was acknowledged before it. */
   private void check(
-      int round, RetryingAdminClient commands, FleetListener listener, List<GroupWriter> writers) {
+      int round, RetryingAdminClient adminClient, FleetListener listener, List<GroupWriter> writers) {
     Map<String, Long> acknowledged = acknowledged(writers);
     Map<String, Long> epochs = listener.newestEpochs();
-    Map<String, Group> present = commands.groups();
+    Map<String, Group> present = adminClient.groups();
     int missing = 0;
     for (Map.Entry<String, Long> created : acknowledged.entrySet()) {
       Group group = present.get(created.getKey());
       if (group == null || group.getCreatedRevision() != created.getValue()) {
         missing++;
-        transcript.broken(
+        log.recordViolation(
             "round %d: group %s, acknowledged at revision %d, is %s",
             round,
             created.getKey(),
@@ -139,7 +139,7 @@ public final class KillAllTrial {
       }
     }
     epochs.forEach((group, epoch) -> checkEpoch(round, present.get(group), epoch));
-    transcript.say(
+    log.print(
         "  %d acknowledged commands checked, %d missing; epochs %s",
         acknowledged.size(), missing, new TreeMap<>(epochs));
   }
@@ -150,7 +150,7 @@ public final class KillAllTrial {
     }
     for (Lease lease : group.getLeasesList()) {
       if (lease.getEpoch() < epoch) {
-        transcript.broken(
+        log.recordViolation(
             "round %d: group %s is at epoch %d, but epoch %d was granted earlier",
             round, group.getName(), lease.getEpoch(), epoch);
       }

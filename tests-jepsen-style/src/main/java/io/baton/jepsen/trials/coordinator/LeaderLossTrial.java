@@ -26,7 +26,7 @@ public final class LeaderLossTrial {
    */
   private static final long WATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-  private static final Duration CALM = Duration.ofSeconds(1);
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
 
   private LeaderLossTrial() {}
 
@@ -37,46 +37,46 @@ public final class LeaderLossTrial {
             new TimedExperiment.Variant(
                 "leader, kill -9: longest gap in acknowledged writes",
                 ttl -> TimeBounds.median(1_200),
-                stage -> trial(stage, stage.cluster()::kill9, leader -> {})),
+                trialCluster -> trial(trialCluster, trialCluster.cluster()::kill9, leader -> {})),
             new TimedExperiment.Variant(
                 "leader, SIGSTOP: longest gap in acknowledged writes",
                 ttl -> TimeBounds.NONE,
-                stage -> trial(stage, stage.cluster()::hold, stage.cluster()::releaseAll))));
+                trialCluster -> trial(trialCluster, trialCluster.cluster()::freeze, trialCluster.cluster()::releaseAll))));
   }
 
   /** An action on one coordinator. */
-  private interface Deed {
-    void to(int coordinator);
+  private interface CoordinatorAction {
+    void apply(int coordinator);
   }
 
-  private static TrialResult trial(TrialCluster stage, Deed lose, Deed bringBack)
+  private static TrialResult trial(TrialCluster trialCluster, CoordinatorAction inject, CoordinatorAction repair)
       throws InterruptedException {
-    UnaffectedMembers everybody = new UnaffectedMembers(stage.members());
-    int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
-    if (stage.status().getGroupsList().stream()
+    UnaffectedMembers allMembers = new UnaffectedMembers(trialCluster.members());
+    int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
+    if (trialCluster.status().getGroupsList().stream()
         .noneMatch(group -> group.getName().equals(AcknowledgedWrites.GROUP))) {
-      stage.createGroup(AcknowledgedWrites.GROUP);
+      trialCluster.createGroup(AcknowledgedWrites.GROUP);
     }
     try (AcknowledgedWrites writes =
-        AcknowledgedWrites.start(stage.cluster(), leader, stage.status().getRevision())) {
-      Await.until("the first writes", TrialCluster.PATIENCE, () -> writes.count() >= 20);
+        AcknowledgedWrites.start(trialCluster.cluster(), leader, trialCluster.status().getRevision())) {
+      Await.until("the first writes", TrialCluster.TIMEOUT, () -> writes.count() >= 20);
       long lost = System.nanoTime();
-      lose.to(leader);
-      long watched = lost + TimeUnit.MILLISECONDS.toNanos(stage.ttlMillis()) + WATCHED_NANOS;
-      Await.until("the TTL to pass", TrialCluster.PATIENCE, () -> System.nanoTime() - watched >= 0);
+      inject.apply(leader);
+      long watched = lost + TimeUnit.MILLISECONDS.toNanos(trialCluster.ttlMillis()) + WATCHED_NANOS;
+      Await.until("the TTL to pass", TrialCluster.TIMEOUT, () -> System.nanoTime() - watched >= 0);
       Await.until(
           "writes after the loss of the leader",
-          TrialCluster.PATIENCE,
-          () -> writes.anySince(lost + CALM.toNanos()));
-      bringBack.to(leader);
-      long back = System.nanoTime();
+          TrialCluster.TIMEOUT,
+          () -> writes.hasAcknowledgedSince(lost + SETTLE_TIME.toNanos()));
+      repair.apply(leader);
+      long repairedNanos = System.nanoTime();
       Await.until(
           "the cluster to settle",
-          TrialCluster.PATIENCE,
-          () -> System.nanoTime() - back >= CALM.toNanos());
-      List<String> broken = new ArrayList<>(stage.broken());
-      broken.addAll(everybody.disturbed());
-      return TrialResult.of(writes.longestGapNanos(lost), writes.count() + " writes", broken);
+          TrialCluster.TIMEOUT,
+          () -> System.nanoTime() - repairedNanos >= SETTLE_TIME.toNanos());
+      List<String> violations = new ArrayList<>(trialCluster.violations());
+      violations.addAll(allMembers.roleChanges());
+      return TrialResult.of(writes.longestGapNanos(lost), writes.count() + " writes", violations);
     }
   }
 }

@@ -25,17 +25,17 @@ public final class ReplacementTrial implements Experiment {
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    TrialLog transcript = new TrialLog(out);
+    TrialLog log = new TrialLog(out);
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3));
-        SteadyFleet crowd = new SteadyFleet(AGENTS, cluster.endpoints(), transcript)) {
+        SteadyFleet fleet = new SteadyFleet(AGENTS, cluster.endpoints(), log)) {
       Deque<Integer> old = new ArrayDeque<>(List.of(0, 1, 2));
       List<Integer> fresh = List.of(cluster.plan(), cluster.plan(), cluster.plan());
-      try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "written", transcript)) {
+      try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "written", log)) {
         for (int next : fresh) {
-          int leader = cluster.awaitLeader(TrialCluster.PATIENCE);
+          int leader = cluster.awaitLeader(TrialCluster.TIMEOUT);
           int leaving = old.remove(leader) ? leader : old.remove();
           replace(cluster, leaving, next);
-          crowd.judge(
+          fleet.checkRolesUnchanged(
               cluster.id(leaving)
                   + (leaving == leader ? ", the leader," : "")
                   + " replaced by "
@@ -44,7 +44,7 @@ public final class ReplacementTrial implements Experiment {
         }
       }
     }
-    return transcript.conclude("replaced");
+    return log.finish("replaced");
   }
 
   /** Replaces one coordinator with the commands from the manual. */
@@ -52,11 +52,11 @@ public final class ReplacementTrial implements Experiment {
     cluster.start(fresh);
     Await.until(
         "the port of " + cluster.id(fresh),
-        TrialCluster.PATIENCE,
+        TrialCluster.TIMEOUT,
         () -> cluster.channel(fresh).getState(true) == ConnectivityState.READY);
-    OperatorShell console = OperatorShell.of(cluster);
-    console.type(
-        console
+    OperatorShell shell = OperatorShell.of(cluster);
+    shell.run(
+        shell
             .lines("operations/disaster-recovery.md", "Replacing a coordinator")
             .replace("n1 n4", cluster.id(old) + " " + cluster.id(fresh))
             .replace("10.0.0.4:7000", cluster.apiAddress(fresh))

@@ -18,21 +18,21 @@ import java.util.function.BooleanSupplier;
  * purged the entries that it needs. Each must recover the same state as the others.
  */
 public final class RestartTrial {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final List<Integer> ALL = List.of(0, 1, 2);
   private static final int WRITERS = 8;
 
-  private final TrialLog transcript;
+  private final TrialLog log;
 
-  private RestartTrial(TrialLog transcript) {
-    this.transcript = transcript;
+  private RestartTrial(TrialLog log) {
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
-      new RestartTrial(transcript).run();
-      return transcript.conclude("restart");
+      TrialLog log = new TrialLog(out);
+      new RestartTrial(log).run();
+      return log.finish("restart");
     };
   }
 
@@ -44,24 +44,24 @@ public final class RestartTrial {
                 "--advanced.kept-entries=100",
                 "--advanced.segment-size=64KB");
     try (LocalCluster cluster = LocalCluster.started(plan)) {
-      write(cluster, () -> ALL.stream().allMatch(i -> first(cluster, i) > 0));
-      sayLogs(cluster);
-      ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
+      write(cluster, () -> ALL.stream().allMatch(i -> firstEntry(cluster, i) > 0));
+      printLogStarts(cluster);
+      ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
 
-      int leader = cluster.awaitLeader(PATIENCE);
+      int leader = cluster.awaitLeader(TIMEOUT);
       for (int node : List.of((leader + 1) % 3, leader)) {
         restart(cluster, node);
       }
       for (int i : ALL) {
         cluster.kill9(i);
       }
-      transcript.say("all three coordinators were killed after a snapshot and a log purge");
+      log.print("all three coordinators were killed after a snapshot and a log purge");
       cluster.startAll();
       cluster.awaitServing();
-      ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
+      ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
 
-      awayForTooLong(cluster, (cluster.awaitLeader(PATIENCE) + 1) % 3);
-      if (transcript.count() > 0) {
+      restartAfterPurge(cluster, (cluster.awaitLeader(TIMEOUT) + 1) % 3);
+      if (log.violationCount() > 0) {
         cluster.keepFiles();
       }
     }
@@ -70,31 +70,31 @@ public final class RestartTrial {
   private void restart(LocalCluster cluster, int node) throws InterruptedException {
     cluster.kill9(node);
     cluster.start(node);
-    cluster.awaitServing(node, PATIENCE);
-    transcript.say("%s was killed and restarted", cluster.id(node));
-    ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
+    cluster.awaitServing(node, TIMEOUT);
+    log.print("%s was killed and restarted", cluster.id(node));
+    ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
   }
 
-  private void awayForTooLong(LocalCluster cluster, int node) throws InterruptedException {
+  private void restartAfterPurge(LocalCluster cluster, int node) throws InterruptedException {
     long applied = cluster.localStatus(node).map(GetStatusResponse::getAppliedIndex).orElseThrow();
     cluster.kill9(node);
     List<Integer> others = ALL.stream().filter(i -> i != node).toList();
-    write(cluster, () -> others.stream().allMatch(i -> first(cluster, i) > applied + 1));
-    transcript.say(
+    write(cluster, () -> others.stream().allMatch(i -> firstEntry(cluster, i) > applied + 1));
+    log.print(
         "%s was down; it had applied entry %d, and the other logs begin at %d and %d",
-        cluster.id(node), applied, first(cluster, others.get(0)), first(cluster, others.get(1)));
+        cluster.id(node), applied, firstEntry(cluster, others.get(0)), firstEntry(cluster, others.get(1)));
     cluster.start(node);
-    cluster.awaitServing(node, PATIENCE);
-    ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
+    cluster.awaitServing(node, TIMEOUT);
+    ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
     restart(cluster, node);
-    sayLogs(cluster);
-    if (first(cluster, node) <= applied) {
-      transcript.broken("%s never had a snapshot installed: its log has no gap", cluster.id(node));
+    printLogStarts(cluster);
+    if (firstEntry(cluster, node) <= applied) {
+      log.recordViolation("%s never had a snapshot installed: its log has no gap", cluster.id(node));
     }
   }
 
   /** Sends commands until the condition holds. */
-  private void write(LocalCluster cluster, BooleanSupplier enough) throws InterruptedException {
+  private void write(LocalCluster cluster, BooleanSupplier condition) throws InterruptedException {
     List<GroupWriter> writers = new ArrayList<>();
     try {
       for (int i = 0; i < WRITERS; i++) {
@@ -102,24 +102,24 @@ public final class RestartTrial {
             new GroupWriter(
                 "w" + i + "-" + Long.toString(System.nanoTime(), 36),
                 cluster.endpoints(),
-                transcript));
+                log));
       }
-      Await.until("snapshots and log purges", PATIENCE, enough);
+      Await.until("snapshots and log purges", TIMEOUT, condition);
     } finally {
       writers.forEach(GroupWriter::close);
     }
-    transcript.say(
+    log.print(
         "%d commands were acknowledged",
         writers.stream().mapToInt(w -> w.acknowledged().size()).sum());
   }
 
-  private static long first(LocalCluster cluster, int node) {
+  private static long firstEntry(LocalCluster cluster, int node) {
     return LogFiles.firstEntry(cluster.dataDirectory(node)).orElse(0);
   }
 
-  private void sayLogs(LocalCluster cluster) {
+  private void printLogStarts(LocalCluster cluster) {
     for (int i : ALL) {
-      transcript.say("  the log of %s begins at entry %d", cluster.id(i), first(cluster, i));
+      log.print("  the log of %s begins at entry %d", cluster.id(i), firstEntry(cluster, i));
     }
   }
 }

@@ -26,145 +26,145 @@ public final class RestoreTrial {
   private static final long MAX_TTL_MILLIS = 8_000;
   private static final long ALLOWED_MILLIS = MAX_TTL_MILLIS + 5_000;
 
-  private final TrialCluster stage;
+  private final TrialCluster trialCluster;
   private final LocalCluster cluster;
-  private final OperatorShell console;
-  private final TrialLog transcript;
+  private final OperatorShell shell;
+  private final TrialLog log;
 
-  private RestoreTrial(TrialCluster stage, TrialLog transcript) {
-    this.stage = stage;
-    this.cluster = stage.cluster();
-    this.console = OperatorShell.of(cluster);
-    this.transcript = transcript;
+  private RestoreTrial(TrialCluster trialCluster, TrialLog log) {
+    this.trialCluster = trialCluster;
+    this.cluster = trialCluster.cluster();
+    this.shell = OperatorShell.of(cluster);
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
+      TrialLog log = new TrialLog(out);
       ClusterPlan plan = ClusterPlan.of(3).withFlags("--lease.max-ttl=" + MAX_TTL_MILLIS + "ms");
-      try (TrialCluster stage =
+      try (TrialCluster trialCluster =
           TrialCluster.open(
               ClusterSetup.activePassive(options.ttl()),
               plan,
               System.getProperty("java.class.path"))) {
-        new RestoreTrial(stage, transcript).run();
+        new RestoreTrial(trialCluster, log).run();
       }
-      return transcript.conclude("restored");
+      return log.finish("restored");
     };
   }
 
   private void run() throws InterruptedException {
     try {
-      allAreLost();
-      twoAreLost();
-      allAreCopiedBack();
+      loseAllDisks();
+      loseTwoDisks();
+      rollBackAllDirectories();
       ReplacementTrial.replace(cluster, 0, cluster.plan());
       Set<String> groups = groups();
       Await.until(
           "the new coordinator to have all groups",
-          TrialCluster.PATIENCE,
+          TrialCluster.TIMEOUT,
           () ->
               cluster
                   .localStatus(3)
                   .filter(status -> status.getGroupsCount() == groups.size())
                   .isPresent());
-      transcript.broken(stage.broken());
-      twoAreCopiedBack();
+      log.recordViolation(trialCluster.violations());
+      rollBackTwoDirectories();
     } catch (RuntimeException e) {
-      stage.keepFiles();
+      trialCluster.keepFiles();
       throw e;
     }
   }
 
-  private void allAreLost() throws InterruptedException {
-    console.follow(PAGE, "Backups");
-    stage.createGroup("unsaved");
-    long highest = moveOn();
+  private void loseAllDisks() throws InterruptedException {
+    shell.runFromManual(PAGE, "Backups");
+    trialCluster.createGroup("unsaved");
+    long highest = advanceEpochs();
     killAll();
-    console.type("rm -r n1 n2 n3");
+    shell.run("rm -r n1 n2 n3");
     restore("prod.backup", 0, 1, 2);
-    comeBack("all disks lost", highest);
-    expect(Set.of(TrialCluster.GROUP));
+    startAndCheck("all disks lost", highest);
+    expectGroups(Set.of(TrialCluster.GROUP));
   }
 
-  private void twoAreLost() throws InterruptedException {
-    GroupWriter writer = new GroupWriter("w", cluster.endpoints(), transcript);
+  private void loseTwoDisks() throws InterruptedException {
+    GroupWriter writer = new GroupWriter("w", cluster.endpoints(), log);
     try (writer) {
       Await.until(
           "50 groups to be created",
-          TrialCluster.PATIENCE,
+          TrialCluster.TIMEOUT,
           () -> writer.acknowledged().size() > 50);
       cluster.kill9(0);
       int before = writer.acknowledged().size();
       Await.until(
           "20 more groups to be created",
-          TrialCluster.PATIENCE,
+          TrialCluster.TIMEOUT,
           () -> writer.acknowledged().size() > before + 20);
     }
-    long highest = stage.status().getRevision();
+    long highest = trialCluster.status().getRevision();
     killAll();
-    console.type("rm -r n2 n3");
-    long kept = recover();
-    comeBack("two disks lost", highest);
-    Set<String> promised = new TreeSet<>(Set.of(TrialCluster.GROUP));
+    shell.run("rm -r n2 n3");
+    long recoveredRevision = recover();
+    startAndCheck("two disks lost", highest);
+    Set<String> expected = new TreeSet<>(Set.of(TrialCluster.GROUP));
     writer
         .acknowledged()
         .forEach(
             (group, revision) -> {
-              if (revision <= kept) {
-                promised.add(group);
+              if (revision <= recoveredRevision) {
+                expected.add(group);
               }
             });
-    expect(promised);
-    transcript.say(
+    expectGroups(expected);
+    log.print(
         "of %d new groups, the dry run predicted that %d survive",
-        writer.acknowledged().size(), promised.size() - 1);
+        writer.acknowledged().size(), expected.size() - 1);
   }
 
-  private void allAreCopiedBack() throws InterruptedException {
+  private void rollBackAllDirectories() throws InterruptedException {
     killAll();
-    console.type("mkdir copy; cp -a n1 n2 n3 copy");
-    stage.settle();
-    long highest = moveOn();
+    shell.run("mkdir copy; cp -a n1 n2 n3 copy");
+    trialCluster.settle();
+    long highest = advanceEpochs();
     killAll();
-    console.type("rm -r n1 n2 n3 recovered.backup; mv copy/* .");
+    shell.run("rm -r n1 n2 n3 recovered.backup; mv copy/* .");
     cluster.startAll();
     Await.until(
         "the agents to reveal the rollback",
-        TrialCluster.PATIENCE,
-        () -> stage.status().getGroupsOfOldCopy() > 0);
-    transcript.say("%s", console.type("baton status | grep 'older copy'"));
+        TrialCluster.TIMEOUT,
+        () -> trialCluster.status().getGroupsOfOldCopy() > 0);
+    log.print("%s", shell.run("baton status | grep 'older copy'"));
     killAll();
     var unused = recover();
-    comeBack("all directories rolled back", highest);
+    startAndCheck("all directories rolled back", highest);
   }
 
   /** Rolls back two data directories when no agent is left that could reveal the rollback. */
-  private void twoAreCopiedBack() throws InterruptedException {
-    stage.members().forEach(TrialMember::kill9);
+  private void rollBackTwoDirectories() throws InterruptedException {
+    trialCluster.members().forEach(TrialMember::kill9);
     killAll();
-    console.type("cp -a n2 n3 copy");
+    shell.run("cp -a n2 n3 copy");
     IntStream.of(1, 2, 3).forEach(cluster::start);
-    IntStream.range(0, 50).forEach(i -> stage.createGroup("later-" + i));
-    long revision = stage.status().getRevision();
+    IntStream.range(0, 50).forEach(i -> trialCluster.createGroup("later-" + i));
+    long revision = trialCluster.status().getRevision();
     Await.until(
         "n4 to apply the new groups",
-        TrialCluster.PATIENCE,
+        TrialCluster.TIMEOUT,
         () ->
             cluster.localStatus(3).filter(status -> status.getRevision() >= revision).isPresent());
     IntStream.of(1, 2).forEach(cluster::kill9);
-    ProcessSuspension away = cluster.hold(3);
-    console.type("rm -r n2 n3; mv copy/* .");
+    ProcessSuspension suspension = cluster.freeze(3);
+    shell.run("rm -r n2 n3; mv copy/* .");
     IntStream.of(1, 2).forEach(cluster::start);
-    cluster.awaitLeader(TrialCluster.PATIENCE);
-    away.release();
+    cluster.awaitLeader(TrialCluster.TIMEOUT);
+    suspension.release();
     Await.until(
         "n4 to reveal the rollback, or to restore the lost changes",
-        TrialCluster.PATIENCE,
-        () -> stage.status().getGroupsOfOldCopy() > 0 || groups().contains("later-49"));
-    transcript.say(
+        TrialCluster.TIMEOUT,
+        () -> trialCluster.status().getGroupsOfOldCopy() > 0 || groups().contains("later-49"));
+    log.print(
         "two directories rolled back: %s",
-        stage.status().getGroupsOfOldCopy() > 0
+        trialCluster.status().getGroupsOfOldCopy() > 0
             ? "the third coordinator revealed the rollback"
             : "the third coordinator became the leader and restored all changes");
   }
@@ -173,12 +173,12 @@ public final class RestoreTrial {
    * Runs switchovers to grant epochs that are in no backup or copy, and returns the resulting
    * revision.
    */
-  private long moveOn() throws InterruptedException {
+  private long advanceEpochs() throws InterruptedException {
     for (int i = 0; i < 3; i++) {
-      stage.operator().switchover(0, stage.standbys().get(0)).run();
-      stage.settle();
+      trialCluster.operator().switchover(0, trialCluster.standbys().get(0)).run();
+      trialCluster.settle();
     }
-    return stage.status().getRevision();
+    return trialCluster.status().getRevision();
   }
 
   /**
@@ -186,45 +186,45 @@ public final class RestoreTrial {
    * dry run reports that nothing is lost.
    */
   private long recover() throws InterruptedException {
-    String said = OperatorShell.at(cluster, 0).follow(PAGE, "Recovering from the last disk");
-    transcript.say("%s", said.substring(0, said.indexOf("Nothing was changed")));
+    String output = OperatorShell.at(cluster, 0).runFromManual(PAGE, "Recovering from the last disk");
+    log.print("%s", output.substring(0, output.indexOf("Nothing was changed")));
     restore("recovered.backup", 1, 2);
-    return Long.parseLong(said.replaceFirst("(?s).*?all changes after revision (\\d+).*", "$1"));
+    return Long.parseLong(output.replaceFirst("(?s).*?all changes after revision (\\d+).*", "$1"));
   }
 
   private void restore(String file, int... indices) throws InterruptedException {
     for (int index : indices) {
       OperatorShell.at(cluster, index)
-          .type(console.lines(PAGE, "Restoring from a backup").replace("prod.backup", file));
+          .run(shell.lines(PAGE, "Restoring from a backup").replace("prod.backup", file));
     }
   }
 
-  private void comeBack(String after, long highest) throws InterruptedException {
+  private void startAndCheck(String scenario, long highest) throws InterruptedException {
     long started = System.nanoTime();
     cluster.startAll();
     long millis =
-        TimeUnit.NANOSECONDS.toMillis(stage.awaitActivation(stage.members(), started) - started);
-    stage.settle();
-    long epoch = stage.group().getLeases(0).getEpoch();
-    transcript.say(
+        TimeUnit.NANOSECONDS.toMillis(trialCluster.awaitActivation(trialCluster.members(), started) - started);
+    trialCluster.settle();
+    long epoch = trialCluster.group().getLeases(0).getEpoch();
+    log.print(
         "%s: a member was active %d ms after the coordinators were started (maximum TTL %d ms),"
             + " with epoch %d after revision %d",
-        after, millis, MAX_TTL_MILLIS, epoch, highest);
+        scenario, millis, MAX_TTL_MILLIS, epoch, highest);
     if (epoch <= highest || millis < MAX_TTL_MILLIS || millis > ALLOWED_MILLIS) {
-      transcript.broken(
-          "%s: the epoch is too low, or the lease was granted too early or too late", after);
+      log.recordViolation(
+          "%s: the epoch is too low, or the lease was granted too early or too late", scenario);
     }
   }
 
-  private void expect(Set<String> promised) {
-    if (!groups().equals(promised)) {
-      transcript.broken("the groups are %s instead of %s", groups(), promised);
+  private void expectGroups(Set<String> expected) {
+    if (!groups().equals(expected)) {
+      log.recordViolation("the groups are %s instead of %s", groups(), expected);
     }
   }
 
   private Set<String> groups() {
-    try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
-      return commands.groups().keySet();
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+      return adminClient.groups().keySet();
     }
   }
 

@@ -29,54 +29,54 @@ public final class SecurityRolloutTrial implements Experiment {
   private static final String PAGE = "operations/security.md";
   private static final int AGENTS = 200;
 
-  private static final String FOR_ALL =
+  private static final String FOR_EACH_NAME =
       "for name in coordinator-n1 coordinator-n2 coordinator-n3 admin crowd; do ";
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    TrialLog transcript = new TrialLog(out);
+    TrialLog log = new TrialLog(out);
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
-      OperatorShell console = OperatorShell.of(cluster);
-      console.type("mkdir crowd; touch crowd/insecure");
+      OperatorShell shell = OperatorShell.of(cluster);
+      shell.run("mkdir crowd; touch crowd/insecure");
       System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("crowd").toString());
-      try (SteadyFleet crowd = new SteadyFleet(AGENTS, cluster.endpoints(), transcript)) {
-        try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "plain", transcript)) {
-          console.type(
-              console.lines(PAGE, "Setting up mTLS").replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"));
+      try (SteadyFleet fleet = new SteadyFleet(AGENTS, cluster.endpoints(), log)) {
+        try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "plain", log)) {
+          shell.run(
+              shell.lines(PAGE, "Setting up mTLS").replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"));
           restartAll(cluster, "accept");
-          crowd.judge("TLS is accepted", writes);
+          fleet.checkRolesUnchanged("TLS is accepted", writes);
         }
         System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
-        secure(cluster, crowd, console.with(Credentials.VARIABLE, "admin"), transcript);
-        renew(cluster, crowd, console, transcript);
+        secure(cluster, fleet, shell.with(Credentials.VARIABLE, "admin"), log);
+        reconnectAll(cluster, fleet, shell, log);
       }
     }
-    return transcript.conclude("secured");
+    return log.finish("secured");
   }
 
   private static void secure(
-      LocalCluster cluster, SteadyFleet crowd, OperatorShell admin, TrialLog transcript)
+      LocalCluster cluster, SteadyFleet fleet, OperatorShell admin, TrialLog log)
       throws InterruptedException {
     cluster.reconnect();
-    try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "proven", transcript)) {
-      admin.type("baton certs issue crowd");
+    try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "proven", log)) {
+      admin.run("baton certs issue crowd");
       restartAll(cluster, "prefer");
       restartAll(cluster, "require");
-      admin.type("baton access grant crowd agent --groups 'web-*' --members 'm*'");
-      transcript.say("%s", admin.follow(PAGE, "Authorization (RBAC)"));
-      admin.follow(PAGE, "Token authentication");
-      admin.type("! BATON_CREDENTIALS= baton groups && ! BATON_CREDENTIALS=dashboard baton groups");
-      crowd.judge("TLS is required, and authorization is enabled", writes);
-      admin.follow(PAGE, "Certificate rotation");
-      changeAuthority(cluster, admin);
-      crowd.judge("all certificates are from the new CA", writes);
+      admin.run("baton access grant crowd agent --groups 'web-*' --members 'm*'");
+      log.print("%s", admin.runFromManual(PAGE, "Authorization (RBAC)"));
+      admin.runFromManual(PAGE, "Token authentication");
+      admin.run("! BATON_CREDENTIALS= baton groups && ! BATON_CREDENTIALS=dashboard baton groups");
+      fleet.checkRolesUnchanged("TLS is required, and authorization is enabled", writes);
+      admin.runFromManual(PAGE, "Certificate rotation");
+      rotateCa(cluster, admin);
+      fleet.checkRolesUnchanged("all certificates are from the new CA", writes);
     }
   }
 
   /** Rotates the CA. Waits after each step until all coordinators have reloaded their files. */
-  private static void changeAuthority(LocalCluster cluster, OperatorShell admin)
+  private static void rotateCa(LocalCluster cluster, OperatorShell admin)
       throws InterruptedException {
-    admin.type(
+    admin.run(
         "baton certs init --ca next; cp next/ca.crt next.crt; cat baton-ca/ca.crt >>next/ca.crt");
     for (String step :
         List.of(
@@ -84,16 +84,16 @@ public final class SecurityRolloutTrial implements Experiment {
             "baton certs issue $name --ca next",
             "cp next.crt $name/ca.crt")) {
       long[] before =
-          IntStream.range(0, cluster.size()).mapToLong(i -> renewals(cluster, i)).toArray();
-      admin.type(FOR_ALL + step + "; done");
+          IntStream.range(0, cluster.size()).mapToLong(i -> countReloads(cluster, i)).toArray();
+      admin.run(FOR_EACH_NAME + step + "; done");
       Await.until(
           "all coordinators to reload their credentials",
-          TrialCluster.PATIENCE,
-          () -> IntStream.range(0, cluster.size()).allMatch(i -> renewals(cluster, i) > before[i]));
+          TrialCluster.TIMEOUT,
+          () -> IntStream.range(0, cluster.size()).allMatch(i -> countReloads(cluster, i) > before[i]));
     }
   }
 
-  private static long renewals(LocalCluster cluster, int index) {
+  private static long countReloads(LocalCluster cluster, int index) {
     try (Stream<String> lines = Files.lines(cluster.log(index), StandardCharsets.ISO_8859_1)) {
       return lines.filter(line -> line.contains("credentials were renewed")).count();
     } catch (IOException e) {
@@ -105,16 +105,16 @@ public final class SecurityRolloutTrial implements Experiment {
    * Forces new connections, which succeed only if the processes that were not restarted have
    * reloaded their credentials.
    */
-  private static void renew(
-      LocalCluster cluster, SteadyFleet crowd, OperatorShell console, TrialLog transcript)
+  private static void reconnectAll(
+      LocalCluster cluster, SteadyFleet fleet, OperatorShell shell, TrialLog log)
       throws InterruptedException {
     cluster.reconnect();
-    try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "renewed", transcript)) {
-      console.type(
+    try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "renewed", log)) {
+      shell.run(
           "cp next.crt web-1/ca.crt; BATON_CREDENTIALS=web-1 baton groups 2>&1 | grep 'not a client"
               + " certificate from a trusted CA'");
       restartAll(cluster, "require");
-      crowd.judge("all connections are new", writes);
+      fleet.checkRolesUnchanged("all connections are new", writes);
     }
   }
 
@@ -130,12 +130,12 @@ public final class SecurityRolloutTrial implements Experiment {
       cluster.awaitServing();
       long applied =
           cluster
-              .admin(cluster.awaitLeader(TrialCluster.PATIENCE), TrialCluster.PATIENCE)
+              .admin(cluster.awaitLeader(TrialCluster.TIMEOUT), TrialCluster.TIMEOUT)
               .hello(HelloRequest.getDefaultInstance())
               .getRevision();
       Await.until(
           cluster.id(i) + " to catch up",
-          TrialCluster.PATIENCE,
+          TrialCluster.TIMEOUT,
           () ->
               cluster
                   .localStatus(index)

@@ -23,19 +23,19 @@ final class CertificateFaults {
   static void run(DoctorRunner doctor) throws InterruptedException {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(3))) {
       CertificateFaults faults = new CertificateFaults(cluster, doctor);
-      doctor.during(
+      doctor.runSeries(
           cluster,
           () -> {
-            faults.found();
-            faults.ofCoordinator();
-            faults.ofCommand();
-            faults.roles();
+            faults.bootstrap();
+            faults.coordinatorFaults();
+            faults.cliFaults();
+            faults.roleFaults();
           });
     }
   }
 
-  private void found() throws InterruptedException {
-    admin.type("baton certs init; baton certs issue admin");
+  private void bootstrap() throws InterruptedException {
+    admin.run("baton certs init; baton certs issue admin");
     for (int i = 0; i < cluster.size(); i++) {
       String name = "coordinator-" + cluster.id(i);
       issue(name + " --host 127.0.0.1");
@@ -45,7 +45,7 @@ final class CertificateFaults {
     cluster.reconnect();
     cluster.start(0);
     cluster.start(1);
-    doctor.fault(
+    doctor.expectFindings(
         "the bootstrap waits for n3",
         admin,
         4,
@@ -56,31 +56,31 @@ final class CertificateFaults {
         new Expected("peer-unreachable", "n3", "check that it is running"));
     cluster.start(2);
     cluster.awaitServing();
-    doctor.healthy("a healthy cluster with TLS", admin);
+    doctor.expectHealthy("a healthy cluster with TLS", admin);
   }
 
   /**
    * Injects faults into a follower's certificate. Connections that coordinators established earlier
    * keep working.
    */
-  private void ofCoordinator() throws InterruptedException {
-    String id = cluster.id((cluster.awaitLeader(TrialCluster.PATIENCE) + 1) % cluster.size());
+  private void coordinatorFaults() throws InterruptedException {
+    String id = cluster.id((cluster.awaitLeader(TrialCluster.TIMEOUT) + 1) % cluster.size());
     String name = "coordinator-" + id;
     String renewal = "baton certs issue " + name;
     issue(name + " --valid 1d");
-    doctor.fault(
+    doctor.expectFindings(
         "a certificate expires tomorrow",
         admin,
         10,
         new Expected("certificate-ending", name, renewal));
     issue(name + " --valid 10s");
-    doctor.fault(
+    doctor.expectFindings(
         "a coordinator's certificate has expired",
         admin,
         10,
         new Expected("certificate-expired", name, renewal));
     issue(name + " --host elsewhere.example");
-    doctor.fault(
+    doctor.expectFindings(
         "a certificate is for another host",
         admin,
         10,
@@ -88,25 +88,25 @@ final class CertificateFaults {
     issue(name + " --host 127.0.0.1");
   }
 
-  private void ofCommand() throws InterruptedException {
+  private void cliFaults() throws InterruptedException {
     Expected refused = new Expected("credentials-refused", "", Credentials.VARIABLE);
-    doctor.fault("the CLI has no credentials", as(""), 8, refused);
+    doctor.expectFindings("the CLI has no credentials", shellAs(""), 8, refused);
     issue("late --valid 1s");
-    doctor.fault(
+    doctor.expectFindings(
         "the CLI's certificate has expired",
-        as("late"),
+        shellAs("late"),
         8,
         new Expected("certificate-expired", "late", "baton certs issue late"),
         refused);
-    admin.type("baton certs init --ca other; baton certs issue stranger --ca other");
-    doctor.fault(
+    admin.run("baton certs init --ca other; baton certs issue stranger --ca other");
+    doctor.expectFindings(
         "the CLI trusts another CA",
-        as("stranger").with("BATON_ENDPOINTS", cluster.apiAddress(0)),
+        shellAs("stranger").with("BATON_ENDPOINTS", cluster.apiAddress(0)),
         3,
         new Expected("certificate-untrusted", cluster.apiAddress(0), "ca.crt"));
   }
 
-  private void roles() throws InterruptedException {
+  private void roleFaults() throws InterruptedException {
     issue("web-1");
     issue("monitor");
     for (String change :
@@ -115,21 +115,21 @@ final class CertificateFaults {
             "grant web-1 agent --groups web",
             "grant monitor viewer",
             "enable")) {
-      admin.type("baton access " + change + " --timeout 1m");
+      admin.run("baton access " + change + " --timeout 1m");
     }
-    doctor.fault(
+    doctor.expectFindings(
         "the CLI has only the agent role",
-        as("web-1"),
+        shellAs("web-1"),
         8,
         new Expected("role-missing", "", "viewer"));
-    doctor.healthy("the viewer role is sufficient", as("monitor"));
+    doctor.expectHealthy("the viewer role is sufficient", shellAs("monitor"));
   }
 
   private void issue(String arguments) throws InterruptedException {
-    admin.type("baton certs issue " + arguments);
+    admin.run("baton certs issue " + arguments);
   }
 
-  private OperatorShell as(String name) {
+  private OperatorShell shellAs(String name) {
     return admin.with(Credentials.VARIABLE, name);
   }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * clusters, and checks that {@code baton doctor} diagnoses each.
  */
 public final class DoctorMain {
-  private static final int SKIPPED = 77;
+  private static final int EXIT_SKIPPED = 77;
 
   private DoctorMain() {}
 
@@ -18,20 +18,20 @@ public final class DoctorMain {
    * every fault was diagnosed, and with 1 if not.
    */
   public static void main(String[] args) throws InterruptedException {
-    TrialLog transcript = new TrialLog(System.out);
-    DoctorRunner doctor = new DoctorRunner(transcript);
+    TrialLog log = new TrialLog(System.out);
+    DoctorRunner doctor = new DoctorRunner(log);
     try (FaultyCluster cluster = new FaultyCluster()) {
-      doctor.during(
+      doctor.runSeries(
           cluster.cluster(),
-          () -> new MachineFaults(cluster, doctor, transcript).run(Path.of(args[0])));
-    } catch (ShimUnavailableException none) {
-      transcript.say("skipped: %s", String.valueOf(none.getMessage()));
-      System.exit(SKIPPED);
+          () -> new MachineFaults(cluster, doctor, log).run(Path.of(args[0])));
+    } catch (ShimUnavailableException unavailable) {
+      log.print("skipped: %s", String.valueOf(unavailable.getMessage()));
+      System.exit(EXIT_SKIPPED);
     }
     CertificateFaults.run(doctor);
-    transcript.say(
+    log.print(
         "%d of %d faults were diagnosed with exactly the expected findings",
-        doctor.found(), doctor.faults());
-    System.exit(transcript.conclude("doctor"));
+        doctor.diagnosed(), doctor.faults());
+    System.exit(log.finish("doctor"));
   }
 }

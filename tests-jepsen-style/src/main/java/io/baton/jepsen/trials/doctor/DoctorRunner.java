@@ -15,17 +15,17 @@ final class DoctorRunner {
    * It takes time for a fault to become visible, and for the previous fault's repair to take
    * effect.
    */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
    * The number of consecutive correct diagnoses that are required, because a single one may be
    * luck.
    */
-  private static final int IN_A_ROW = 2;
+  private static final int REQUIRED_MATCHES = 2;
 
-  private final TrialLog transcript;
+  private final TrialLog log;
   private int faults;
-  private int found;
+  private int diagnosed;
 
   /**
    * An expected finding.
@@ -34,31 +34,31 @@ final class DoctorRunner {
    * @param advice text that the finding's advice must contain
    */
   record Expected(String id, String about, String advice) {
-    boolean is(JsonObject finding) {
+    boolean matches(JsonObject finding) {
       return text(finding, "id").equals(id)
           && text(finding, "about").equals(about)
           && text(finding, "advice").contains(advice);
     }
   }
 
-  private record Said(int code, List<JsonObject> findings) {
-    boolean is(int expectedCode, List<Expected> expected) {
+  private record Diagnosis(int code, List<JsonObject> findings) {
+    boolean matches(int expectedCode, List<Expected> expected) {
       return code == expectedCode
           && findings.size() == expected.size()
-          && expected.stream().allMatch(each -> findings.stream().anyMatch(each::is));
+          && expected.stream().allMatch(each -> findings.stream().anyMatch(each::matches));
     }
   }
 
-  DoctorRunner(TrialLog transcript) {
-    this.transcript = transcript;
+  DoctorRunner(TrialLog log) {
+    this.log = log;
   }
 
   int faults() {
     return faults;
   }
 
-  int found() {
-    return found;
+  int diagnosed() {
+    return diagnosed;
   }
 
   /** A sequence of faults and repairs. */
@@ -67,25 +67,25 @@ final class DoctorRunner {
   }
 
   /** Runs the series, and keeps the cluster's logs if it fails. */
-  void during(LocalCluster cluster, Series series) throws InterruptedException {
-    int before = transcript.count();
-    boolean well = false;
+  void runSeries(LocalCluster cluster, Series series) throws InterruptedException {
+    int before = log.violationCount();
+    boolean passed = false;
     try {
       series.run();
-      well = transcript.count() == before;
+      passed = log.violationCount() == before;
     } finally {
-      if (!well) {
+      if (!passed) {
         cluster.keepFiles();
-        transcript.say("logs are in %s", cluster.directory());
+        log.print("logs are in %s", cluster.directory());
       }
     }
   }
 
   /** Checks that {@code baton doctor} eventually reports no findings. */
-  void healthy(String what, OperatorShell console) throws InterruptedException {
-    if (comesTo(what, console, 0, List.of())) {
-      transcript.say(
-          "%s", console.type("baton doctor --timeout 20s || true").stripTrailing().indent(4));
+  void expectHealthy(String title, OperatorShell shell) throws InterruptedException {
+    if (awaitDiagnosis(title, shell, 0, List.of())) {
+      log.print(
+          "%s", shell.run("baton doctor --timeout 20s || true").stripTrailing().indent(4));
     }
   }
 
@@ -93,39 +93,39 @@ final class DoctorRunner {
    * Checks that {@code baton doctor} eventually reports exactly the expected findings, with the
    * given exit code.
    */
-  void fault(String what, OperatorShell console, int code, Expected... expected)
+  void expectFindings(String title, OperatorShell shell, int code, Expected... expected)
       throws InterruptedException {
     faults++;
-    found += comesTo(faults + ". " + what, console, code, List.of(expected)) ? 1 : 0;
+    diagnosed += awaitDiagnosis(faults + ". " + title, shell, code, List.of(expected)) ? 1 : 0;
   }
 
-  private boolean comesTo(String what, OperatorShell console, int code, List<Expected> expected)
+  private boolean awaitDiagnosis(String title, OperatorShell shell, int code, List<Expected> expected)
       throws InterruptedException {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     int calls = 0;
-    int rightInARow = 0;
-    Said said;
+    int consecutiveMatches = 0;
+    Diagnosis diagnosis;
     do {
-      said = ask(console);
+      diagnosis = runDoctor(shell);
       calls++;
-      rightInARow = said.is(code, expected) ? rightInARow + 1 : 0;
-    } while (rightInARow < IN_A_ROW && System.nanoTime() - begun < PATIENCE.toNanos());
-    transcript.say("%s: exit code %d after %d runs", what, said.code(), calls);
-    for (JsonObject each : said.findings()) {
-      transcript.say(
+      consecutiveMatches = diagnosis.matches(code, expected) ? consecutiveMatches + 1 : 0;
+    } while (consecutiveMatches < REQUIRED_MATCHES && System.nanoTime() - startNanos < TIMEOUT.toNanos());
+    log.print("%s: exit code %d after %d runs", title, diagnosis.code(), calls);
+    for (JsonObject each : diagnosis.findings()) {
+      log.print(
           "    %s %s: %s%n      Try: %s",
           text(each, "severity"), text(each, "id"), text(each, "text"), text(each, "advice"));
     }
-    if (rightInARow < IN_A_ROW) {
-      transcript.broken("%s: expected exit code %d and findings %s", what, code, expected);
+    if (consecutiveMatches < REQUIRED_MATCHES) {
+      log.recordViolation("%s: expected exit code %d and findings %s", title, code, expected);
     }
-    return rightInARow == IN_A_ROW;
+    return consecutiveMatches == REQUIRED_MATCHES;
   }
 
-  private static Said ask(OperatorShell console) throws InterruptedException {
+  private static Diagnosis runDoctor(OperatorShell shell) throws InterruptedException {
     String[] printed =
-        console
-            .type(
+        shell
+            .run(
                 "code=0; baton doctor -o json=v2 --timeout 20s >doctor.json 2>>doctor.log ||"
                     + " code=$?; echo $code; cat doctor.json")
             .split("\n", 2);
@@ -139,7 +139,7 @@ final class DoctorRunner {
                 .stream()
                 .map(JsonElement::getAsJsonObject)
                 .toList();
-    return new Said(Integer.parseInt(printed[0]), findings);
+    return new Diagnosis(Integer.parseInt(printed[0]), findings);
   }
 
   private static String text(JsonObject finding, String field) {

@@ -29,10 +29,10 @@ final class FaultyCluster implements AutoCloseable {
   private static final String BOUND = "127.0.0.1";
   private static final String ADVERTISED = "127.0.0.2";
 
-  private final Path directory = TemporaryDirectories.temporary("baton-doctor.");
+  private final Path directory = TemporaryDirectories.create("baton-doctor.");
   private final List<Integer> free = FreePorts.free(9);
   private final List<ShimControl> shims = new ArrayList<>();
-  private final List<ProcessLocation> sites = new ArrayList<>();
+  private final List<ProcessLocation> locations = new ArrayList<>();
   private final Map<Integer, ProxyLink> links = new HashMap<>();
   private final LocalCluster cluster;
 
@@ -40,24 +40,24 @@ final class FaultyCluster implements AutoCloseable {
     Shim shim = shim(directory);
     cluster =
         LocalCluster.prepared(
-            ClusterPlan.of(3).withPlacement(ids -> ids.stream().map(id -> site(shim, id)).toList()),
+            ClusterPlan.of(3).withPlacement(ids -> ids.stream().map(id -> location(shim, id)).toList()),
             directory);
   }
 
   private static Shim shim(Path directory) throws ShimUnavailableException {
     try {
       return Shim.build(directory);
-    } catch (ShimUnavailableException none) {
+    } catch (ShimUnavailableException unavailable) {
       TemporaryDirectories.delete(directory);
-      throw none;
+      throw unavailable;
     }
   }
 
-  private ProcessLocation site(Shim shim, String id) {
-    List<Integer> ports = free.subList(3 * sites.size(), 3 * sites.size() + 3);
+  private ProcessLocation location(Shim shim, String id) {
+    List<Integer> ports = free.subList(3 * locations.size(), 3 * locations.size() + 3);
     ports.forEach(this::open);
     ShimControl control = shim.control(directory.resolve("shim-" + id), directory);
-    ProcessLocation site =
+    ProcessLocation location =
         new ProcessLocation(
             BOUND,
             ADVERTISED,
@@ -69,8 +69,8 @@ final class FaultyCluster implements AutoCloseable {
             control.environment(),
             List.of());
     shims.add(control);
-    sites.add(site);
-    return site;
+    locations.add(location);
+    return location;
   }
 
   LocalCluster cluster() {
@@ -81,12 +81,12 @@ final class FaultyCluster implements AutoCloseable {
     return shims.get(index);
   }
 
-  ProcessLocation site(int index) {
-    return sites.get(index);
+  ProcessLocation location(int index) {
+    return locations.get(index);
   }
 
   /** Blocks a port, like a firewall that rejects connections. */
-  void shut(int port) {
+  void block(int port) {
     Objects.requireNonNull(links.remove(port)).close();
   }
 
@@ -104,9 +104,9 @@ final class FaultyCluster implements AutoCloseable {
 
   /** Delays the traffic of every API port in each direction. */
   void delay(long millis) {
-    for (ProcessLocation site : sites) {
-      Objects.requireNonNull(links.get(site.apiPort()))
-          .suffer(new LinkFaults(false, false, millis, 0));
+    for (ProcessLocation location : locations) {
+      Objects.requireNonNull(links.get(location.apiPort()))
+          .setFaults(new LinkFaults(false, false, millis, 0));
     }
   }
 

@@ -21,15 +21,15 @@ final class MachineFaults {
   private final FaultyCluster faulty;
   private final LocalCluster cluster;
   private final DoctorRunner doctor;
-  private final TrialLog transcript;
-  private final OperatorShell console;
+  private final TrialLog log;
+  private final OperatorShell shell;
 
-  MachineFaults(FaultyCluster faulty, DoctorRunner doctor, TrialLog transcript) {
+  MachineFaults(FaultyCluster faulty, DoctorRunner doctor, TrialLog log) {
     this.faulty = faulty;
     this.cluster = faulty.cluster();
     this.doctor = doctor;
-    this.transcript = transcript;
-    this.console = OperatorShell.of(cluster);
+    this.log = log;
+    this.shell = OperatorShell.of(cluster);
   }
 
   /**
@@ -37,17 +37,17 @@ final class MachineFaults {
    */
   void run(Path oldHome) throws InterruptedException {
     upgrade(oldHome);
-    SteadyFleet crowd = new SteadyFleet(10, cluster.endpoints(), transcript);
-    try (crowd) {
-      doctor.healthy("a healthy cluster", console);
-      clocks();
-      disks();
-      ports();
-      roundTrips();
-      endpoints();
-      settings();
-      losses();
-      doctor.healthy("all faults are repaired", console);
+    SteadyFleet fleet = new SteadyFleet(10, cluster.endpoints(), log);
+    try (fleet) {
+      doctor.expectHealthy("a healthy cluster", shell);
+      clockFaults();
+      diskFaults();
+      portFaults();
+      latencyFaults();
+      endpointFaults();
+      settingFaults();
+      coordinatorLosses();
+      doctor.expectHealthy("all faults are repaired", shell);
     }
     shrink();
   }
@@ -56,146 +56,146 @@ final class MachineFaults {
     cluster.install(2, oldHome);
     cluster.startAll();
     cluster.awaitServing();
-    doctor.fault(
+    doctor.expectFindings(
         "n3 runs the first release",
-        console,
+        shell,
         10,
         new Expected("versions-differ", "", "finish the upgrade"),
         new Expected("too-old", "n3", "upgrade n3"));
-    String list = type("baton coordinator list");
-    transcript.say("%s", list.stripTrailing().indent(4));
+    String list = runCommand("baton coordinator list");
+    log.print("%s", list.stripTrailing().indent(4));
     if (list.lines()
         .noneMatch(line -> line.startsWith("n3 ") && line.endsWith(" 0.1.0-SNAPSHOT"))) {
-      transcript.broken("coordinator list does not show the version of n3");
+      log.recordViolation("coordinator list does not show the version of n3");
     }
     cluster.install(2, ClusterPlan.of(1).home());
     restart(2);
-    doctor.fault(
+    doctor.expectFindings(
         "the feature level was not raised",
-        console,
+        shell,
         0,
         new Expected("level-raisable", "", "baton cluster raise-level"));
-    type("baton cluster raise-level");
+    runCommand("baton cluster raise-level");
   }
 
-  private void clocks() throws InterruptedException {
+  private void clockFaults() throws InterruptedException {
     faulty.shim(1).wallOffset(Duration.ofSeconds(3));
-    doctor.fault(
-        "a wall clock is 3 s ahead", console, 10, new Expected("clock-offset", "n2", "NTP on n2"));
+    doctor.expectFindings(
+        "a wall clock is 3 s ahead", shell, 10, new Expected("clock-offset", "n2", "NTP on n2"));
     faulty.shim(1).reset();
     faulty.shim(0).rate(0.97);
-    doctor.fault(
+    doctor.expectFindings(
         "a monotonic clock is 3 % slow",
-        console, 10, new Expected("clock-rate", "n1", "limit the slew rate"));
+        shell, 10, new Expected("clock-rate", "n1", "limit the slew rate"));
     faulty.shim(0).reset();
   }
 
-  private void disks() throws InterruptedException {
+  private void diskFaults() throws InterruptedException {
     int index = follower();
     String id = cluster.id(index);
     ShimControl disk = faulty.shim(index);
     disk.fsyncDelay(Duration.ofMillis(120));
-    doctor.fault("an fsync takes 120 ms", console, 10, new Expected("disk-slow", id, "local SSD"));
+    doctor.expectFindings("an fsync takes 120 ms", shell, 10, new Expected("disk-slow", id, "local SSD"));
     disk.reset();
     disk.freeSpace(400 * MB);
-    doctor.fault(
-        "400 MB are free", console, 10, new Expected("disk-low", id, "free up disk space"));
+    doctor.expectFindings(
+        "400 MB are free", shell, 10, new Expected("disk-low", id, "free up disk space"));
     disk.freeSpace(200 * MB);
-    doctor.fault(
-        "200 MB are free", console, 10, new Expected("disk-full", id, "free up disk space"));
+    doctor.expectFindings(
+        "200 MB are free", shell, 10, new Expected("disk-full", id, "free up disk space"));
     disk.reset();
   }
 
-  private void ports() throws InterruptedException {
+  private void portFaults() throws InterruptedException {
     int index = follower();
     String id = cluster.id(index);
-    ProcessLocation site = faulty.site(index);
-    faulty.shut(site.raftPort());
-    doctor.fault(
+    ProcessLocation location = faulty.location(index);
+    faulty.block(location.raftPort());
+    doctor.expectFindings(
         "a Raft port is blocked",
-        console,
+        shell,
         10,
         new Expected("raft-unreachable", id, "open the port"),
         new Expected("coordinator-unheard", id, cluster.raftAddress(index)));
-    faulty.open(site.raftPort());
-    doctor.healthy("the port is open again", console);
+    faulty.open(location.raftPort());
+    doctor.expectHealthy("the port is open again", shell);
     index = follower();
     id = cluster.id(index);
-    site = faulty.site(index);
-    faulty.shut(site.apiPort());
-    doctor.fault(
+    location = faulty.location(index);
+    faulty.block(location.apiPort());
+    doctor.expectFindings(
         "an API port is blocked",
-        console,
+        shell,
         10,
         new Expected("api-unreachable", id, "open the port"),
         new Expected("peer-unreachable", id, "open the port"));
-    faulty.open(site.apiPort());
-    faulty.shut(site.httpPort());
-    doctor.fault(
+    faulty.open(location.apiPort());
+    faulty.block(location.httpPort());
+    doctor.expectFindings(
         "an HTTP port is blocked",
-        console,
+        shell,
         0,
         new Expected("http-unreachable", id, "open the port if probes"));
-    faulty.open(site.httpPort());
+    faulty.open(location.httpPort());
   }
 
-  private void roundTrips() throws InterruptedException {
-    Expected far = new Expected("election-tight", "", "set timing.election-timeout to");
+  private void latencyFaults() throws InterruptedException {
+    Expected electionTight = new Expected("election-tight", "", "set timing.election-timeout to");
     Expected unsafe = new Expected("ttl-unsafe", "web-0", "baton group set web-0 --ttl 3.5s");
     faulty.delay(120);
-    doctor.fault("round trips take 240 ms", console, 10, far);
-    type("baton group set web-0 --ttl 1s");
-    doctor.fault(
+    doctor.expectFindings("round trips take 240 ms", shell, 10, electionTight);
+    runCommand("baton group set web-0 --ttl 1s");
+    doctor.expectFindings(
         "a TTL of 1 s with such round trips",
-        console,
+        shell,
         10,
         new Expected("ttl-tight", "web-0", "baton group set web-0 --ttl"),
-        far,
+        electionTight,
         unsafe);
     faulty.delay(0);
-    doctor.fault("a TTL is below the safe TTL", console, 10, unsafe);
-    type("baton group set web-0 --ttl 5s");
-    type("baton group create lonely");
-    doctor.fault(
+    doctor.expectFindings("a TTL is below the safe TTL", shell, 10, unsafe);
+    runCommand("baton group set web-0 --ttl 5s");
+    runCommand("baton group create lonely");
+    doctor.expectFindings(
         "a group has no member",
-        console,
+        shell,
         11,
         new Expected("no-active", "lonely", "baton status lonely"));
-    type("baton group delete lonely --yes");
+    runCommand("baton group delete lonely --yes");
   }
 
-  private void endpoints() throws InterruptedException {
+  private void endpointFaults() throws InterruptedException {
     String all = String.join(",", cluster.endpoints());
-    String mend = ENDPOINTS + "=" + all;
+    String advice = ENDPOINTS + "=" + all;
     String other;
     try (LocalCluster foreign = LocalCluster.started(ClusterPlan.of(1))) {
       other = foreign.apiAddress(0);
-      doctor.fault(
+      doctor.expectFindings(
           "an endpoint belongs to another cluster",
-          console.with(ENDPOINTS, other + "," + all),
+          shell.with(ENDPOINTS, other + "," + all),
           10,
-          new Expected("endpoint-foreign", other, mend));
+          new Expected("endpoint-foreign", other, advice));
     }
-    doctor.fault(
+    doctor.expectFindings(
         "an endpoint no longer exists",
-        console.with(ENDPOINTS, other + "," + all),
+        shell.with(ENDPOINTS, other + "," + all),
         10,
-        new Expected("endpoint-stale", other, mend));
+        new Expected("endpoint-stale", other, advice));
     String http = cluster.httpAddress(0);
-    doctor.fault(
+    doctor.expectFindings(
         "the only endpoint is an HTTP port",
-        console.with(ENDPOINTS, http),
+        shell.with(ENDPOINTS, http),
         3,
         new Expected("nobody-answers", "", ENDPOINTS),
         new Expected("api-unreachable", http, "use the API port"));
   }
 
-  private void settings() throws InterruptedException {
+  private void settingFaults() throws InterruptedException {
     cluster.configure(2, List.of("--timing.election-timeout=400ms..800ms"));
     restart(2);
-    doctor.fault(
+    doctor.expectFindings(
         "one coordinator has different election timeouts",
-        console,
+        shell,
         10,
         new Expected(
             "settings-differ",
@@ -204,14 +204,14 @@ final class MachineFaults {
     cluster.configure(2, List.of());
   }
 
-  private void losses() throws InterruptedException {
+  private void coordinatorLosses() throws InterruptedException {
     Expected third = new Expected("coordinator-down", "n3", "restart it");
     cluster.kill9(2);
-    doctor.fault("a coordinator is killed", console, 10, third);
+    doctor.expectFindings("a coordinator is killed", shell, 10, third);
     cluster.kill9(1);
-    doctor.fault(
+    doctor.expectFindings(
         "a second coordinator is killed",
-        console,
+        shell,
         4,
         new Expected("no-quorum", "", "restart the other coordinators"),
         new Expected("coordinator-down", "n2", "restart it"),
@@ -222,22 +222,22 @@ final class MachineFaults {
 
   private void shrink() throws InterruptedException {
     int index = follower();
-    type("baton group delete web-0 --yes");
-    type("baton coordinator remove " + cluster.id(index) + " --allow-shrink");
-    doctor.fault(
+    runCommand("baton group delete web-0 --yes");
+    runCommand("baton coordinator remove " + cluster.id(index) + " --allow-shrink");
+    doctor.expectFindings(
         "one of three coordinators was removed, but is still among the endpoints",
-        console,
+        shell,
         10,
         new Expected("even-number", "", "baton coordinator add"),
         new Expected("endpoint-stale", cluster.apiAddress(index), ENDPOINTS));
   }
 
-  private String type(String line) throws InterruptedException {
-    return console.type(line + " --timeout 1m");
+  private String runCommand(String line) throws InterruptedException {
+    return shell.run(line + " --timeout 1m");
   }
 
   private int follower() throws InterruptedException {
-    return (cluster.awaitLeader(TrialCluster.PATIENCE) + 1) % cluster.size();
+    return (cluster.awaitLeader(TrialCluster.TIMEOUT) + 1) % cluster.size();
   }
 
   private void restart(int index) throws InterruptedException {

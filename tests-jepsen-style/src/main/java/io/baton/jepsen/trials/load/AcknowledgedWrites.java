@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class AcknowledgedWrites implements AutoCloseable {
   public static final String GROUP = "ledger";
-  private static final Duration ATTEMPT = Duration.ofMillis(250);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(250);
   private static final long PAUSE_MILLIS = 5;
   private static final Metadata.Key<ErrorDetail> DETAIL =
       Metadata.Key.of(
@@ -73,11 +73,11 @@ public final class AcknowledgedWrites implements AutoCloseable {
   }
 
   /** Returns whether a write was acknowledged after the given time. */
-  public synchronized boolean anySince(long nanos) {
+  public synchronized boolean hasAcknowledgedSince(long nanos) {
     return !acknowledged.isEmpty() && acknowledged.get(acknowledged.size() - 1) > nanos;
   }
 
-  private synchronized void note(long nanos) {
+  private synchronized void recordAcknowledgement(long nanos) {
     acknowledged.add(nanos);
   }
 
@@ -85,7 +85,7 @@ public final class AcknowledgedWrites implements AutoCloseable {
     try {
       for (long sequence = 1; ; sequence++) {
         UpdateGroupRequest request = request(sequence);
-        while (!isAcknowledged(request)) {
+        while (!tryWrite(request)) {
           TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -107,22 +107,22 @@ public final class AcknowledgedWrites implements AutoCloseable {
         .build();
   }
 
-  private boolean isAcknowledged(UpdateGroupRequest request) throws InterruptedException {
+  private boolean tryWrite(UpdateGroupRequest request) throws InterruptedException {
     try {
-      revision = cluster.admin(target, ATTEMPT).updateGroup(request).getRevision();
-      note(System.nanoTime());
+      revision = cluster.admin(target, ATTEMPT_TIMEOUT).updateGroup(request).getRevision();
+      recordAcknowledgement(System.nanoTime());
       return true;
     } catch (StatusRuntimeException failure) {
       if (Status.fromThrowable(failure).getCode() == Status.Code.CANCELLED) {
         throw new InterruptedException("cancelled");
       }
-      target = next(failure);
+      target = nextTarget(failure);
       return false;
     }
   }
 
   /** Returns the leader that the error names, or otherwise the next coordinator in turn. */
-  private int next(StatusRuntimeException failure) {
+  private int nextTarget(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     ErrorDetail detail = trailers == null ? null : trailers.get(DETAIL);
     int named = detail == null ? -1 : cluster.endpoints().indexOf(detail.getLeader().getAddress());

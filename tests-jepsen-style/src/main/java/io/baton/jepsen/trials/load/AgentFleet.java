@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs many agents in this process, with shared threads and connections. Not thread-safe. */
 public final class AgentFleet implements AutoCloseable {
-  private static final int STARTED_AT_ONCE = 20;
-  private static final long BREATH_MILLIS = 50;
+  private static final int BATCH_SIZE = 20;
+  private static final long BATCH_PAUSE_MILLIS = 50;
 
   private final AgentRuntime runtime = new AgentRuntime();
   private final List<Agent> agents = new ArrayList<>();
@@ -30,8 +30,8 @@ public final class AgentFleet implements AutoCloseable {
               .closeTimeout(Duration.ofSeconds(5))
               .runtime(runtime)
               .start());
-      if (i % STARTED_AT_ONCE == 0) {
-        TimeUnit.MILLISECONDS.sleep(BREATH_MILLIS);
+      if (i % BATCH_SIZE == 0) {
+        TimeUnit.MILLISECONDS.sleep(BATCH_PAUSE_MILLIS);
       }
     }
   }

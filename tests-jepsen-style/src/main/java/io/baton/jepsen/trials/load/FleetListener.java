@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FleetListener implements RoleListener {
   private final Map<String, Long> newestEpochs = new ConcurrentHashMap<>();
   private final Map<Cause, AtomicInteger> losses = new ConcurrentHashMap<>();
-  private final TrialLog transcript;
+  private final TrialLog log;
 
-  public FleetListener(TrialLog transcript) {
-    this.transcript = transcript;
+  public FleetListener(TrialLog log) {
+    this.log = log;
   }
 
   @Override
@@ -25,7 +25,7 @@ public final class FleetListener implements RoleListener {
         lease.epoch(),
         (before, now) -> {
           if (now <= before) {
-            transcript.broken(
+            log.recordViolation(
                 "group %s: epoch %d was granted after epoch %d", lease.group(), now, before);
           }
           return Math.max(before, now);
@@ -43,7 +43,7 @@ public final class FleetListener implements RoleListener {
   }
 
   /** Resets the counts of {@code onPassive} calls. */
-  public void forgetLosses() {
+  public void resetLosses() {
     losses.clear();
   }
 

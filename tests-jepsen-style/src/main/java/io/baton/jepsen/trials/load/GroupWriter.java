@@ -13,40 +13,40 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class GroupWriter implements AutoCloseable {
   private final String name;
-  private final RetryingAdminClient commands;
-  private final TrialLog transcript;
+  private final RetryingAdminClient adminClient;
+  private final TrialLog log;
   private final boolean tolerant;
   private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
   private final Thread thread;
-  private volatile boolean ended;
+  private volatile boolean stopped;
 
   /** Starts a writer that reports every failed command as a violation. */
-  public GroupWriter(String name, List<String> endpoints, TrialLog transcript) {
-    this(name, endpoints, transcript, false);
+  public GroupWriter(String name, List<String> endpoints, TrialLog log) {
+    this(name, endpoints, log, false);
   }
 
   /** Starts a writer whose commands are allowed to fail. */
-  public static GroupWriter tolerant(String name, List<String> endpoints, TrialLog transcript) {
-    return new GroupWriter(name, endpoints, transcript, true);
+  public static GroupWriter tolerant(String name, List<String> endpoints, TrialLog log) {
+    return new GroupWriter(name, endpoints, log, true);
   }
 
-  private GroupWriter(String name, List<String> endpoints, TrialLog transcript, boolean tolerant) {
+  private GroupWriter(String name, List<String> endpoints, TrialLog log, boolean tolerant) {
     this.name = name;
     this.tolerant = tolerant;
-    this.commands = new RetryingAdminClient(endpoints);
-    this.transcript = transcript;
+    this.adminClient = new RetryingAdminClient(endpoints);
+    this.log = log;
     this.thread = new Thread(this::write, "writer-" + name);
     thread.start();
   }
 
   private void write() {
-    for (int n = 1; !ended; n++) {
+    for (int n = 1; !stopped; n++) {
       String group = name + "-" + n;
       try {
-        acknowledged.put(group, commands.create(group, 5_000));
+        acknowledged.put(group, adminClient.create(group, 5_000));
       } catch (CommandFailure failure) {
-        if (!ended && !tolerant) {
-          transcript.broken("could not create group %s: %s", group, failure.lines());
+        if (!stopped && !tolerant) {
+          log.recordViolation("could not create group %s: %s", group, failure.lines());
         }
       }
     }
@@ -60,12 +60,12 @@ public final class GroupWriter implements AutoCloseable {
   /** Stops the writer after the command that is in flight. */
   @Override
   public void close() {
-    ended = true;
+    stopped = true;
     try {
       thread.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    commands.close();
+    adminClient.close();
   }
 }

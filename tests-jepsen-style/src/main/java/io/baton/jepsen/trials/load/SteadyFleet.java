@@ -14,28 +14,28 @@ import java.util.stream.IntStream;
  * and so on.
  */
 public final class SteadyFleet implements AutoCloseable {
-  private static final int A_GROUP = 10;
+  private static final int AGENTS_PER_GROUP = 10;
   private static final int TTL_MILLIS = 5_000;
 
-  private final AgentFleet crowd = new AgentFleet();
-  private final TrialLog transcript;
+  private final AgentFleet fleet = new AgentFleet();
+  private final TrialLog log;
   private final FleetListener listener;
   private final Map<String, Long> epochs;
 
   /** Starts the agents, and blocks until each group has an active member. */
-  public SteadyFleet(int agents, List<String> endpoints, TrialLog transcript)
+  public SteadyFleet(int agents, List<String> endpoints, TrialLog log)
       throws InterruptedException {
-    this.transcript = transcript;
-    this.listener = new FleetListener(transcript);
-    List<String> groups = IntStream.range(0, agents / A_GROUP).mapToObj(i -> "web-" + i).toList();
-    try (RetryingAdminClient commands = new RetryingAdminClient(endpoints)) {
-      groups.forEach(group -> commands.create(group, TTL_MILLIS));
+    this.log = log;
+    this.listener = new FleetListener(log);
+    List<String> groups = IntStream.range(0, agents / AGENTS_PER_GROUP).mapToObj(i -> "web-" + i).toList();
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(endpoints)) {
+      groups.forEach(group -> adminClient.create(group, TTL_MILLIS));
     }
-    crowd.start(agents, groups, endpoints, listener);
+    fleet.start(agents, groups, endpoints, listener);
     Await.until(
         "an active member in each group",
-        TrialCluster.PATIENCE,
-        () -> crowd.connected() == agents && listener.newestEpochs().size() == groups.size());
+        TrialCluster.TIMEOUT,
+        () -> fleet.connected() == agents && listener.newestEpochs().size() == groups.size());
     this.epochs = listener.newestEpochs();
   }
 
@@ -43,25 +43,25 @@ public final class SteadyFleet implements AutoCloseable {
    * Waits for one TTL, after which a lease that was not renewed would have expired, and then checks
    * that no role has changed.
    */
-  public void judge(String after, WriteGapProbe writes) throws InterruptedException {
+  public void checkRolesUnchanged(String step, WriteGapProbe writes) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(TTL_MILLIS);
     Await.until(
         "all agents to be connected",
-        TrialCluster.PATIENCE,
-        () -> crowd.connected() == crowd.size());
+        TrialCluster.TIMEOUT,
+        () -> fleet.connected() == fleet.size());
     if (!listener.losses().isEmpty()
         || !listener.newestEpochs().equals(epochs)
-        || crowd.active() != epochs.size()) {
-      transcript.broken(
-          "%s: roles have changed: %s %s", after, listener.losses(), crowd.problems());
+        || fleet.active() != epochs.size()) {
+      log.recordViolation(
+          "%s: roles have changed: %s %s", step, listener.losses(), fleet.problems());
     }
-    transcript.say(
+    log.print(
         "%s: %d agents, %d active; the longest write took %d ms",
-        after, crowd.size(), crowd.active(), writes.longestMillis());
+        step, fleet.size(), fleet.active(), writes.getAndResetLongestMillis());
   }
 
   @Override
   public void close() {
-    crowd.close();
+    fleet.close();
   }
 }

@@ -13,40 +13,40 @@ import java.util.concurrent.locks.LockSupport;
 public final class WriteGapProbe implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final RetryingAdminClient commands;
+  private final RetryingAdminClient adminClient;
   private final Thread thread;
   private final AtomicLong longestNanos = new AtomicLong();
-  private volatile boolean ended;
+  private volatile boolean stopped;
 
-  public WriteGapProbe(List<String> endpoints, String group, TrialLog transcript) {
-    commands = new RetryingAdminClient(endpoints);
-    commands.create(group, 5_000);
-    thread = new Thread(() -> write(group, transcript), "write-gap");
+  public WriteGapProbe(List<String> endpoints, String group, TrialLog log) {
+    adminClient = new RetryingAdminClient(endpoints);
+    adminClient.create(group, 5_000);
+    thread = new Thread(() -> write(group, log), "write-gap");
     thread.start();
   }
 
-  private void write(String group, TrialLog transcript) {
-    for (int n = 0; !ended; n++) {
-      long begun = System.nanoTime();
+  private void write(String group, TrialLog log) {
+    for (int n = 0; !stopped; n++) {
+      long startNanos = System.nanoTime();
       try {
-        commands.change(group, 20_000 + n % 2);
+        adminClient.updatePromoteDeadline(group, 20_000 + n % 2);
       } catch (CommandFailure failure) {
-        transcript.broken("a write failed: %s", failure.lines());
+        log.recordViolation("a write failed: %s", failure.lines());
       }
-      longestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
+      longestNanos.accumulateAndGet(System.nanoTime() - startNanos, Math::max);
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
   /** Returns the highest write latency since the previous call. */
-  long longestMillis() {
+  long getAndResetLongestMillis() {
     return TimeUnit.NANOSECONDS.toMillis(longestNanos.getAndSet(0));
   }
 
   @Override
   public void close() {
-    ended = true;
+    stopped = true;
     Uninterruptibles.joinUninterruptibly(thread);
-    commands.close();
+    adminClient.close();
   }
 }

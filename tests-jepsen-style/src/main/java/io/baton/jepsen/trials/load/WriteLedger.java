@@ -24,8 +24,8 @@ public final class WriteLedger implements AutoCloseable {
 
   private final List<Thread> clients = new ArrayList<>();
   private final Map<String, List<Long>> acknowledged = new TreeMap<>();
-  private final List<String> refused = new ArrayList<>();
-  private volatile boolean ended;
+  private final List<String> failures = new ArrayList<>();
+  private volatile boolean stopped;
 
   private WriteLedger() {}
 
@@ -43,25 +43,25 @@ public final class WriteLedger implements AutoCloseable {
   }
 
   private void write(String group, Collection<String> endpoints) {
-    try (RetryingAdminClient commands = new RetryingAdminClient(endpoints)) {
-      note(group, commands.create(group, 5_000));
-      for (long value = FIRST_VALUE + 1; !ended; value++) {
-        note(group, commands.change(group, value));
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(endpoints)) {
+      recordAcknowledgement(group, adminClient.create(group, 5_000));
+      for (long value = FIRST_VALUE + 1; !stopped; value++) {
+        recordAcknowledgement(group, adminClient.updatePromoteDeadline(group, value));
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     } catch (CommandFailure failure) {
-      refuse(group + ": " + failure.lines());
+      recordFailure(group + ": " + failure.lines());
     }
   }
 
-  private synchronized void note(String group, long revision) {
+  private synchronized void recordAcknowledgement(String group, long revision) {
     acknowledged.computeIfAbsent(group, g -> new ArrayList<>()).add(revision);
   }
 
-  private synchronized void refuse(String what) {
-    refused.add(what);
+  private synchronized void recordFailure(String description) {
+    failures.add(description);
   }
 
   /** Whether every client has had enough changes acknowledged to be past its cold start. */
@@ -77,8 +77,8 @@ public final class WriteLedger implements AutoCloseable {
   }
 
   /** Returns a description of each failed command. */
-  public synchronized List<String> refused() {
-    return List.copyOf(refused);
+  public synchronized List<String> failures() {
+    return List.copyOf(failures);
   }
 
   /**
@@ -87,16 +87,16 @@ public final class WriteLedger implements AutoCloseable {
    * @param history all events
    * @param present all groups by name, read when no change was in flight anymore
    */
-  public static List<String> lost(
+  public static List<String> lostChanges(
       Map<String, List<Long>> acknowledged, Collection<Event> history, Map<String, Group> present) {
-    Map<Long, String> told =
+    Map<Long, String> groupByRevision =
         history.stream().collect(Collectors.toMap(Event::getRevision, Event::getGroup));
-    List<String> lost = new ArrayList<>();
+    List<String> lostChanges = new ArrayList<>();
     acknowledged.forEach(
         (group, revisions) -> {
           for (long revision : revisions) {
-            if (!group.equals(told.get(revision))) {
-              lost.add(
+            if (!group.equals(groupByRevision.get(revision))) {
+              lostChanges.add(
                   "the change of "
                       + group
                       + " at revision "
@@ -107,18 +107,18 @@ public final class WriteLedger implements AutoCloseable {
           long last = revisions.get(revisions.size() - 1);
           Group now = present.getOrDefault(group, Group.getDefaultInstance());
           if (now.getSpecRevision() != last) {
-            lost.add(
+            lostChanges.add(
                 "%s was last changed at revision %d, but its spec is at revision %d"
                     .formatted(group, last, now.getSpecRevision()));
           }
         });
-    return lost;
+    return lostChanges;
   }
 
   /** Stops each client after its command in flight. */
   @Override
   public void close() {
-    ended = true;
+    stopped = true;
     try {
       for (Thread client : clients) {
         client.join();

@@ -63,8 +63,8 @@ public final class AllActiveTrial {
     }
 
     @Override
-    public void changed(GroupSnapshot picture) {
-      boolean active = picture.actives().values().stream().anyMatch(a -> a.member().equals(member));
+    public void changed(GroupSnapshot snapshot) {
+      boolean active = snapshot.actives().values().stream().anyMatch(a -> a.member().equals(member));
       if (seen && !active && nanos == 0) {
         nanos = System.nanoTime();
       }
@@ -80,26 +80,26 @@ public final class AllActiveTrial {
     }
   }
 
-  private static TrialResult crash(TrialCluster stage) throws InterruptedException {
-    TrialMember victim = stage.active();
+  private static TrialResult crash(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember victim = trialCluster.active();
     Departure departure = new Departure(victim);
     GroupWatch watch =
         GroupWatch.builder()
-            .endpoints(stage.cluster().endpoints().toArray(String[]::new))
+            .endpoints(trialCluster.cluster().endpoints().toArray(String[]::new))
             .group(TrialCluster.GROUP)
             .listener(departure)
             .open();
     try {
       Await.until(
-          "the watch to report the active member", TrialCluster.PATIENCE, departure::isSeen);
-      UnaffectedMembers others = allBut(stage, victim);
+          "the watch to report the active member", TrialCluster.TIMEOUT, departure::isSeen);
+      UnaffectedMembers others = allBut(trialCluster, victim);
       long killed = victim.kill9();
       long gone =
           Await.value(
               "the watch to report that the member is no longer active",
-              TrialCluster.PATIENCE,
+              TrialCluster.TIMEOUT,
               departure::at);
-      return finding(stage, gone - killed, others);
+      return result(trialCluster, gone - killed, others);
     } finally {
       watch.close();
     }
@@ -107,49 +107,49 @@ public final class AllActiveTrial {
 
   // ------------------------------------------------------------------ drain
 
-  private static TrialResult drain(TrialCluster stage) throws InterruptedException {
-    TrialMember drained = stage.active();
-    UnaffectedMembers others = allBut(stage, drained);
-    DrainRequest what = TrialOperator.member(drained);
-    Runnable undrain = stage.operator().undrain(what);
+  private static TrialResult drain(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember drained = trialCluster.active();
+    UnaffectedMembers others = allBut(trialCluster, drained);
+    DrainRequest request = TrialOperator.member(drained);
+    Runnable undrain = trialCluster.operator().undrain(request);
     int position = drained.process().position();
-    Runnable drain = stage.operator().drain(what);
-    long asked = System.nanoTime();
+    Runnable drain = trialCluster.operator().drain(request);
+    long requestedNanos = System.nanoTime();
     drain.run();
     try {
-      AgentEvent told = drained.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
-      return finding(stage, told.nanos() - asked, others);
+      AgentEvent event = drained.process().await(Kind.PASSIVATING, TrialCluster.TIMEOUT, position);
+      return result(trialCluster, event.nanos() - requestedNanos, others);
     } finally {
       undrain.run();
     }
   }
 
-  private static TrialResult undrain(TrialCluster stage) throws InterruptedException {
-    TrialMember drained = stage.active();
-    UnaffectedMembers others = allBut(stage, drained);
-    DrainRequest what = TrialOperator.member(drained);
-    stage.operator().drain(what).run();
+  private static TrialResult undrain(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember drained = trialCluster.active();
+    UnaffectedMembers others = allBut(trialCluster, drained);
+    DrainRequest request = TrialOperator.member(drained);
+    trialCluster.operator().drain(request).run();
     Await.until(
         "the drained member's lease to end",
-        TrialCluster.PATIENCE,
+        TrialCluster.TIMEOUT,
         () ->
-            stage.group().getLeasesList().stream()
+            trialCluster.group().getLeasesList().stream()
                 .noneMatch(lease -> lease.getMember().equals(drained.id())));
-    Runnable undrain = stage.operator().undrain(what);
+    Runnable undrain = trialCluster.operator().undrain(request);
     int position = drained.process().position();
-    long asked = System.nanoTime();
+    long requestedNanos = System.nanoTime();
     undrain.run();
-    AgentEvent told = drained.process().await(Kind.ACTIVATING, TrialCluster.PATIENCE, position);
-    return finding(stage, told.nanos() - asked, others);
+    AgentEvent event = drained.process().await(Kind.ACTIVATING, TrialCluster.TIMEOUT, position);
+    return result(trialCluster, event.nanos() - requestedNanos, others);
   }
 
-  private static UnaffectedMembers allBut(TrialCluster stage, TrialMember one) {
-    return new UnaffectedMembers(stage.members().stream().filter(m -> m != one).toList());
+  private static UnaffectedMembers allBut(TrialCluster trialCluster, TrialMember excluded) {
+    return new UnaffectedMembers(trialCluster.members().stream().filter(m -> m != excluded).toList());
   }
 
-  private static TrialResult finding(TrialCluster stage, long nanos, UnaffectedMembers others) {
-    List<String> broken = new ArrayList<>(stage.broken());
-    broken.addAll(others.disturbed());
-    return TrialResult.of(nanos, "", broken);
+  private static TrialResult result(TrialCluster trialCluster, long nanos, UnaffectedMembers others) {
+    List<String> violations = new ArrayList<>(trialCluster.violations());
+    violations.addAll(others.roleChanges());
+    return TrialResult.of(nanos, "", violations);
   }
 }

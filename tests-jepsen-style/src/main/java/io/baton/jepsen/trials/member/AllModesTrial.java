@@ -21,7 +21,7 @@ public final class AllModesTrial {
             ManualFailoverTrial.experiment(),
             PeerAgreementTrial.experiment());
     return (options, out) -> {
-      int worst = Experiment.KEPT;
+      int worst = Experiment.PASSED;
       for (Experiment each : all) {
         worst = Experiment.worse(worst, each.run(options, out));
       }

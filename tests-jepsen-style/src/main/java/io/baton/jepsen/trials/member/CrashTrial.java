@@ -32,10 +32,10 @@ public final class CrashTrial {
     return new TimeBounds(ttlMillis + 100, ttlMillis + 500);
   }
 
-  static TrialResult trial(TrialCluster stage) throws InterruptedException {
-    List<TrialMember> standbys = stage.standbys();
-    long killed = stage.active().kill9();
-    long active = stage.awaitActivation(standbys, killed);
-    return TrialResult.of(active - killed, "", stage.broken());
+  static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {
+    List<TrialMember> standbys = trialCluster.standbys();
+    long killed = trialCluster.active().kill9();
+    long active = trialCluster.awaitActivation(standbys, killed);
+    return TrialResult.of(active - killed, "", trialCluster.violations());
   }
 }

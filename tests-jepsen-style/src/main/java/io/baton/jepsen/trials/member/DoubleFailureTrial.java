@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Kills the active member and the coordinator leader, either together or 2 s apart. */
 public final class DoubleFailureTrial {
   private static final Duration TTL = Duration.ofSeconds(3);
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  private static final Duration KILL_DELAY = Duration.ofSeconds(2);
 
   private DoubleFailureTrial() {}
 
@@ -35,24 +35,24 @@ public final class DoubleFailureTrial {
                 DoubleFailureTrial::oneAfterTheOther)));
   }
 
-  private static TrialResult together(TrialCluster stage) throws InterruptedException {
-    List<TrialMember> standbys = stage.standbys();
-    int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
-    long killed = stage.active().kill9();
-    stage.cluster().kill9(leader);
-    return TrialResult.of(stage.awaitActivation(standbys, killed) - killed, "", stage.broken());
+  private static TrialResult together(TrialCluster trialCluster) throws InterruptedException {
+    List<TrialMember> standbys = trialCluster.standbys();
+    int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
+    long killed = trialCluster.active().kill9();
+    trialCluster.cluster().kill9(leader);
+    return TrialResult.of(trialCluster.awaitActivation(standbys, killed) - killed, "", trialCluster.violations());
   }
 
-  private static TrialResult oneAfterTheOther(TrialCluster stage) throws InterruptedException {
-    List<TrialMember> standbys = stage.standbys();
-    int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
-    long silent = stage.active().kill9();
+  private static TrialResult oneAfterTheOther(TrialCluster trialCluster) throws InterruptedException {
+    List<TrialMember> standbys = trialCluster.standbys();
+    int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
+    long memberKilled = trialCluster.active().kill9();
     Await.until(
         "the delay between the two kills",
-        TrialCluster.PATIENCE,
-        () -> System.nanoTime() - silent >= SILENCE.toNanos());
+        TrialCluster.TIMEOUT,
+        () -> System.nanoTime() - memberKilled >= KILL_DELAY.toNanos());
     long killed = System.nanoTime();
-    stage.cluster().kill9(leader);
-    return TrialResult.of(stage.awaitActivation(standbys, silent) - killed, "", stage.broken());
+    trialCluster.cluster().kill9(leader);
+    return TrialResult.of(trialCluster.awaitActivation(standbys, memberKilled) - killed, "", trialCluster.violations());
   }
 }

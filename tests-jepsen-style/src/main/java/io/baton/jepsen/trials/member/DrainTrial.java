@@ -29,19 +29,19 @@ public final class DrainTrial {
   }
 
   private static TimedExperiment.Variant variant(
-      String title, Function<TrialMember, DrainRequest> what) {
+      String title, Function<TrialMember, DrainRequest> target) {
     return SwitchoverTrial.variant(
         title + ": from the command to the successor's onActive",
-        stage -> trial(stage, what.apply(stage.active())));
+        trialCluster -> trial(trialCluster, target.apply(trialCluster.active())));
   }
 
-  private static TrialResult trial(TrialCluster stage, DrainRequest what)
+  private static TrialResult trial(TrialCluster trialCluster, DrainRequest target)
       throws InterruptedException {
-    TimedHandover handover = new TimedHandover(stage, stage.active(), stage.standbys());
-    Runnable undrain = stage.operator().undrain(what);
-    Runnable drain = stage.operator().drain(what);
+    TimedHandover handover = new TimedHandover(trialCluster, trialCluster.active(), trialCluster.standbys());
+    Runnable undrain = trialCluster.operator().undrain(target);
+    Runnable drain = trialCluster.operator().drain(target);
     try {
-      return handover.by(drain);
+      return handover.measure(drain);
     } finally {
       undrain.run();
     }

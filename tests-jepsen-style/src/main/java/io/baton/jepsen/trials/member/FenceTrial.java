@@ -19,17 +19,17 @@ import java.util.List;
  */
 public final class FenceTrial implements Experiment {
   private static final long CLAIM_MILLIS = 1_000;
-  private static final int BARE_TRIALS = 5;
+  private static final int UNFENCED_TRIALS = 5;
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    int worst = KEPT;
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
+    int worst = PASSED;
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (DatabaseServer.Kind kind : DatabaseServer.Kind.values()) {
-        if (kind.obstacle().isPresent()) {
-          out.println("skipped: " + kind.obstacle().get());
+        if (kind.skipReason().isPresent()) {
+          out.println("skipped: " + kind.skipReason().get());
         } else {
-          worst = Experiment.worse(worst, run(kind, options.trials(), canary, out));
+          worst = Experiment.worse(worst, run(kind, options.trials(), delayProbe, out));
         }
       }
     }
@@ -37,41 +37,41 @@ public final class FenceTrial implements Experiment {
   }
 
   private static int run(
-      DatabaseServer.Kind kind, int trials, SchedulingDelayProbe canary, PrintStream out)
+      DatabaseServer.Kind kind, int trials, SchedulingDelayProbe delayProbe, PrintStream out)
       throws InterruptedException {
     try (DatabaseServer database = DatabaseServer.start(kind)) {
       out.println(kind + ": a writer is frozen until its successor has claimed the fence");
-      TrialEvaluation judgement = new TrialEvaluation(TimeBounds.maximum(CLAIM_MILLIS));
+      TrialEvaluation evaluation = new TrialEvaluation(TimeBounds.maximum(CLAIM_MILLIS));
       try (FrozenWriter writer = FrozenWriter.open(database, true)) {
         for (int i = 0; i < trials; i++) {
-          canary.begin();
+          delayProbe.reset();
           FrozenWriter.Result outcome = writer.freeze();
-          List<String> broken =
-              outcome.late() == 0
+          List<String> violations =
+              outcome.lateWrites() == 0
                   ? List.of()
-                  : List.of(outcome.late() + " writes with a stale epoch were committed");
+                  : List.of(outcome.lateWrites() + " writes with a stale epoch were committed");
           String line =
-              judgement.add(
-                  new TrialResult(outcome.claimMillis(), "", broken), canary.worstMillis());
-          if (trials <= 20 || !broken.isEmpty()) {
+              evaluation.add(
+                  new TrialResult(outcome.claimMillis(), "", violations), delayProbe.maxDelayMillis());
+          if (trials <= 20 || !violations.isEmpty()) {
             out.println(line);
           }
         }
       }
-      judgement.summary().forEach(out::println);
-      out.println("without the fence: " + damage(database) + " stale writes were committed");
+      evaluation.summary().forEach(out::println);
+      out.println("without the fence: " + countUnfencedLateWrites(database) + " stale writes were committed");
       out.println();
-      return judgement.verdict();
+      return evaluation.exitStatus();
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private static int damage(DatabaseServer database) throws InterruptedException, SQLException {
+  private static int countUnfencedLateWrites(DatabaseServer database) throws InterruptedException, SQLException {
     int late = 0;
     try (FrozenWriter writer = FrozenWriter.open(database, false)) {
-      for (int i = 0; i < BARE_TRIALS; i++) {
-        late += writer.freeze().late();
+      for (int i = 0; i < UNFENCED_TRIALS; i++) {
+        late += writer.freeze().lateWrites();
       }
     }
     return late;

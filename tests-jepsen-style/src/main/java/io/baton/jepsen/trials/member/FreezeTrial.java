@@ -27,7 +27,7 @@ public final class FreezeTrial {
    * The time by which the freeze outlasts the TTL. The takeover alone can come sooner, if the last
    * renewal was some time before the freeze.
    */
-  private static final long BEYOND_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final long BEYOND_TTL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private FreezeTrial() {}
 
@@ -41,50 +41,50 @@ public final class FreezeTrial {
                 FreezeTrial::trial)));
   }
 
-  private static TrialResult trial(TrialCluster stage) throws InterruptedException {
-    TrialMember frozen = stage.active();
-    List<TrialMember> standbys = stage.standbys();
+  private static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember frozen = trialCluster.active();
+    List<TrialMember> standbys = trialCluster.standbys();
     int position = frozen.process().position();
     long epoch = frozen.process().active().map(AgentEvent::epoch).orElseThrow();
-    List<String> broken = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
 
     long stopped = frozen.freeze();
-    long activated = stage.awaitActivation(standbys, stopped);
-    TrialMember successor = stage.awaitActive(standbys);
-    expect(broken, epochOf(successor) > epoch, "the epoch did not increase");
+    long activated = trialCluster.awaitActivation(standbys, stopped);
+    TrialMember successor = trialCluster.awaitActive(standbys);
+    expect(violations, epochOf(successor) > epoch, "the epoch did not increase");
 
-    long outlasted = stopped + TimeUnit.MILLISECONDS.toNanos(stage.ttlMillis()) + BEYOND_NANOS;
-    Await.until("the TTL to pass", TrialCluster.PATIENCE, () -> System.nanoTime() - outlasted >= 0);
+    long outlasted = stopped + TimeUnit.MILLISECONDS.toNanos(trialCluster.ttlMillis()) + BEYOND_TTL_NANOS;
+    Await.until("the TTL to pass", TrialCluster.TIMEOUT, () -> System.nanoTime() - outlasted >= 0);
     long continued = System.nanoTime();
     frozen.process().releaseAll();
-    AgentEvent woken = frozen.process().await(Kind.PAUSED, TrialCluster.PATIENCE, position);
-    expect(broken, woken.detail("assert").equals("threw"), "assertActive() did not throw");
-    expect(broken, woken.detail("write").equals("refused"), "a stale write was accepted");
-    AgentEvent told = frozen.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
-    AgentEvent passive = frozen.process().await(Kind.PASSIVE, TrialCluster.PATIENCE, position);
-    expect(broken, passive.epoch() == epoch, "onPassive was called for another epoch");
+    AgentEvent woken = frozen.process().await(Kind.PAUSED, TrialCluster.TIMEOUT, position);
+    expect(violations, woken.detail("assert").equals("threw"), "assertActive() did not throw");
+    expect(violations, woken.detail("write").equals("refused"), "a stale write was accepted");
+    AgentEvent passivating = frozen.process().await(Kind.PASSIVATING, TrialCluster.TIMEOUT, position);
+    AgentEvent passive = frozen.process().await(Kind.PASSIVE, TrialCluster.TIMEOUT, position);
+    expect(violations, passive.epoch() == epoch, "onPassive was called for another epoch");
 
-    promoteAgain(stage, frozen, successor, broken);
-    broken.addAll(stage.broken());
+    promoteAgain(trialCluster, frozen, successor, violations);
+    violations.addAll(trialCluster.violations());
     return TrialResult.of(
         activated - stopped,
         "paused %s ms, onPassive called %d ms after SIGCONT was sent"
             .formatted(
-                woken.detail("millis"), TimeUnit.NANOSECONDS.toMillis(told.nanos() - continued)),
-        broken);
+                woken.detail("millis"), TimeUnit.NANOSECONDS.toMillis(passivating.nanos() - continued)),
+        violations);
   }
 
   private static void promoteAgain(
-      TrialCluster stage, TrialMember frozen, TrialMember successor, List<String> broken)
+      TrialCluster trialCluster, TrialMember frozen, TrialMember successor, List<String> violations)
       throws InterruptedException {
     long before = epochOf(successor);
-    stage.settle();
+    trialCluster.settle();
     int position = frozen.process().position();
-    stage.operator().switchover(0, frozen).run();
-    AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.PATIENCE, position);
-    expect(broken, active.epoch() > before, "the epoch did not increase with the later promotion");
+    trialCluster.operator().switchover(0, frozen).run();
+    AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.TIMEOUT, position);
+    expect(violations, active.epoch() > before, "the epoch did not increase with the later promotion");
     expect(
-        broken,
+        violations,
         active.detail("write").equals("accepted"),
         "a write with the new epoch was rejected");
   }
@@ -93,9 +93,9 @@ public final class FreezeTrial {
     return member.process().active().map(AgentEvent::epoch).orElse(0L);
   }
 
-  private static void expect(List<String> broken, boolean kept, String otherwise) {
-    if (!kept) {
-      broken.add(otherwise);
+  private static void expect(List<String> violations, boolean condition, String violation) {
+    if (!condition) {
+      violations.add(violation);
     }
   }
 }

@@ -52,27 +52,27 @@ public final class LongStopTrial implements Experiment {
         "a switchover with a stop of %d s (TTL %d ms, demote-deadline %d min)%n",
         SLOW_STOP.toSeconds(), ttl.toMillis(), DEMOTE_DEADLINE.toMinutes());
     List<MemberPair> pairs = new ArrayList<>();
-    try (SupervisedCluster stage = SupervisedCluster.open()) {
+    try (SupervisedCluster cluster = SupervisedCluster.open()) {
       try {
         List<Callable<Boolean>> cases = new ArrayList<>();
         for (Fault fault : Fault.values()) {
           String suffix = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
           for (MemberPair pair :
               List.of(
-                  new EmbeddedGroup(stage, "embedded-" + suffix, spec, SLOW_STOP),
-                  new SupervisedGroup(stage, "run-" + suffix, spec, CommandShape.STOPS_SLOWLY))) {
+                  new EmbeddedGroup(cluster, "embedded-" + suffix, spec, SLOW_STOP),
+                  new SupervisedGroup(cluster, "run-" + suffix, spec, CommandShape.STOPS_SLOWLY))) {
             pairs.add(pair);
             pair.settle();
-            cases.add(() -> report(pair, runCase(stage, pair, fault, ttl), out));
+            cases.add(() -> report(pair, runCase(cluster, pair, fault, ttl), out));
           }
         }
         if (!Concurrently.run(cases).contains(false)) {
           out.println("passed");
-          return KEPT;
+          return PASSED;
         }
-        stage.keepFiles();
-        out.println("a guarantee was violated; logs are in " + stage.directory());
-        return BROKEN;
+        cluster.keepFiles();
+        out.println("a guarantee was violated; logs are in " + cluster.directory());
+        return FAILED;
       } finally {
         pairs.forEach(MemberPair::close);
       }
@@ -80,7 +80,7 @@ public final class LongStopTrial implements Experiment {
   }
 
   private static TrialResult runCase(
-      SupervisedCluster stage, MemberPair pair, Fault fault, Duration ttl)
+      SupervisedCluster cluster, MemberPair pair, Fault fault, Duration ttl)
       throws InterruptedException {
     try {
       String holder = pair.settle();
@@ -91,7 +91,7 @@ public final class LongStopTrial implements Experiment {
       if (fault == Fault.KILLED) {
         pair.kill(holder);
       } else if (fault == Fault.CUT_OFF) {
-        var unused = stage.cutOff(pair.admin().name(), holder);
+        var unused = cluster.cutOff(pair.admin().name(), holder);
       }
       Instant started =
           Await.value(
@@ -99,52 +99,52 @@ public final class LongStopTrial implements Experiment {
               SupervisedCluster.PATIENCE,
               () -> pair.startAfter(MemberPair.other(holder), requested));
       return fault == Fault.UNDISTURBED
-          ? judgeCompleteStop(pair, holder, requested, started)
-          : judgeFailover(Duration.between(middle, started), ttl);
+          ? checkCompleteStop(pair, holder, requested, started)
+          : checkFailover(Duration.between(middle, started), ttl);
     } catch (IllegalStateException timeout) {
       return new TrialResult(0, "", List.of(String.valueOf(timeout.getMessage())));
     }
   }
 
-  private static TrialResult judgeCompleteStop(
+  private static TrialResult checkCompleteStop(
       MemberPair pair, String holder, Instant requested, Instant started)
       throws InterruptedException {
-    List<String> broken = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     if (pair.stopOf(holder).orElse(requested).isBefore(requested.plus(SLOW_STOP))) {
-      broken.add("the holder's stop was cut short");
+      violations.add("the holder's stop was cut short");
     }
     StopKind stop =
         Await.value(
                 "the handover in history", SupervisedCluster.PATIENCE, pair.admin()::lastHandover)
             .getStop();
     if (stop != StopKind.STOP_KIND_CLEAN) {
-      broken.add("history records " + stop + " instead of a clean stop");
+      violations.add("history records " + stop + " instead of a clean stop");
     }
     return TrialResult.of(
-        Duration.between(requested, started).toNanos(), "after the request", broken);
+        Duration.between(requested, started).toNanos(), "after the request", violations);
   }
 
-  private static TrialResult judgeFailover(Duration sinceFault, Duration ttl) {
-    List<String> broken = new ArrayList<>();
+  private static TrialResult checkFailover(Duration sinceFault, Duration ttl) {
+    List<String> violations = new ArrayList<>();
     if (sinceFault.isNegative()) {
-      broken.add("the successor did not wait for the holder");
+      violations.add("the successor did not wait for the holder");
     }
     if (sinceFault.compareTo(ttl.plus(MARGIN)) > 0) {
-      broken.add("the successor started later than " + ttl.plus(MARGIN).toMillis() + " ms");
+      violations.add("the successor started later than " + ttl.plus(MARGIN).toMillis() + " ms");
     }
-    return TrialResult.of(sinceFault.toNanos(), "after the fault", broken);
+    return TrialResult.of(sinceFault.toNanos(), "after the fault", violations);
   }
 
-  private static boolean report(MemberPair pair, TrialResult finding, PrintStream out) {
-    List<String> broken = new ArrayList<>(finding.broken());
-    broken.addAll(pair.overlaps());
+  private static boolean report(MemberPair pair, TrialResult result, PrintStream out) {
+    List<String> violations = new ArrayList<>(result.violations());
+    violations.addAll(pair.overlaps());
     out.printf(
         Locale.ROOT,
         "%-21s successor started %6.0f ms %s%s%n",
         pair.admin().name(),
-        finding.millis(),
-        finding.note(),
-        broken.isEmpty() ? ", no overlap" : "  VIOLATION: " + String.join("; ", broken));
-    return broken.isEmpty();
+        result.millis(),
+        result.note(),
+        violations.isEmpty() ? ", no overlap" : "  VIOLATION: " + String.join("; ", violations));
+    return violations.isEmpty();
   }
 }

@@ -38,20 +38,20 @@ public final class ManualFailoverTrial {
                 ManualFailoverTrial::trial)));
   }
 
-  private static TrialResult trial(TrialCluster stage) throws InterruptedException {
-    List<TrialMember> standbys = stage.standbys();
+  private static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {
+    List<TrialMember> standbys = trialCluster.standbys();
     UnaffectedMembers waiting = new UnaffectedMembers(standbys);
-    long unused = stage.active().kill9();
+    long unused = trialCluster.active().kill9();
     Await.until(
         "the group to wait for its operator",
-        TrialCluster.PATIENCE,
-        () -> stage.group().getHeldBackList().stream().anyMatch(h -> h.getRule().equals("MANUAL")));
-    Runnable failover = stage.operator().failover();
-    List<String> broken = new ArrayList<>(waiting.disturbed());
-    long asked = System.nanoTime();
+        TrialCluster.TIMEOUT,
+        () -> trialCluster.group().getHeldBackList().stream().anyMatch(h -> h.getRule().equals("MANUAL")));
+    Runnable failover = trialCluster.operator().failover();
+    List<String> violations = new ArrayList<>(waiting.roleChanges());
+    long requestedNanos = System.nanoTime();
     failover.run();
-    long activated = stage.awaitActivation(standbys, asked);
-    broken.addAll(stage.broken());
-    return TrialResult.of(activated - asked, "", broken);
+    long activated = trialCluster.awaitActivation(standbys, requestedNanos);
+    violations.addAll(trialCluster.violations());
+    return TrialResult.of(activated - requestedNanos, "", violations);
   }
 }

@@ -33,60 +33,60 @@ public final class ManyAgentsTrial {
   private static final int SECONDS = 60;
   private static final int GROUPS = 200;
   private static final int TTL_MILLIS = 3_000;
-  private static final int MOST_THREADS = 64;
-  private static final Duration GATHERING = Duration.ofMinutes(3);
+  private static final int MAX_THREADS = 64;
+  private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(3);
   private static final int PAGE = 1_000;
 
-  private final TrialLog transcript;
+  private final TrialLog log;
 
-  private ManyAgentsTrial(TrialLog transcript) {
-    this.transcript = transcript;
+  private ManyAgentsTrial(TrialLog log) {
+    this.log = log;
   }
 
   public static Experiment experiment() {
     return (options, out) -> {
-      TrialLog transcript = new TrialLog(out);
-      new ManyAgentsTrial(transcript).run();
-      return transcript.conclude("many");
+      TrialLog log = new TrialLog(out);
+      new ManyAgentsTrial(log).run();
+      return log.finish("many");
     };
   }
 
   private void run() throws InterruptedException {
     ClusterPlan plan = ClusterPlan.of(3).withJvmOptions("-Xmx512m");
     try (LocalCluster cluster = LocalCluster.started(plan);
-        RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints());
-        AgentFleet crowd = new AgentFleet()) {
+        RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints());
+        AgentFleet fleet = new AgentFleet()) {
       List<String> groups = IntStream.range(0, GROUPS).mapToObj(i -> "g" + i).toList();
       for (String group : groups) {
-        commands.create(group, TTL_MILLIS);
+        adminClient.create(group, TTL_MILLIS);
       }
-      FleetListener listener = new FleetListener(transcript);
-      long begun = System.nanoTime();
-      try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
-        crowd.start(AGENTS, groups, cluster.endpoints(), listener);
+      FleetListener listener = new FleetListener(log);
+      long startNanos = System.nanoTime();
+      try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
+        fleet.start(AGENTS, groups, cluster.endpoints(), listener);
         Await.until(
             AGENTS + " sessions and " + GROUPS + " active members",
-            GATHERING,
-            () -> crowd.active() == GROUPS && status(commands).getSessions() == AGENTS);
-        transcript.say(
+            JOIN_TIMEOUT,
+            () -> fleet.active() == GROUPS && status(adminClient).getSessions() == AGENTS);
+        log.print(
             "%d agents in %d groups joined in %.1f s; TTL %d ms; onPassive calls meanwhile: %s;"
                 + " highest scheduling delay %.0f ms",
             AGENTS,
             GROUPS,
-            (System.nanoTime() - begun) / 1e9,
+            (System.nanoTime() - startNanos) / 1e9,
             TTL_MILLIS,
             listener.losses(),
-            canary.worstMillis());
+            delayProbe.maxDelayMillis());
       }
-      watch(cluster, commands, crowd, listener);
+      watch(cluster, adminClient, fleet, listener);
     }
   }
 
   private void watch(
-      LocalCluster cluster, RetryingAdminClient commands, AgentFleet crowd, FleetListener listener)
+      LocalCluster cluster, RetryingAdminClient adminClient, AgentFleet fleet, FleetListener listener)
       throws InterruptedException {
-    GetStatusResponse at = status(commands);
-    listener.forgetLosses();
+    GetStatusResponse initial = status(adminClient);
+    listener.resetLosses();
     Map<String, Long> pids = new LinkedHashMap<>();
     int leader = cluster.awaitLeader(Duration.ofSeconds(30));
     for (int i = 0; i < cluster.size(); i++) {
@@ -97,74 +97,74 @@ public final class ManyAgentsTrial {
     pids.forEach((name, pid) -> before.put(name, ProcessUsage.of(pid)));
     long threads = AgentFleet.threads();
     double worstMillis;
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (int second = 0; second < SECONDS; second++) {
         TimeUnit.SECONDS.sleep(1);
         threads = Math.max(threads, AgentFleet.threads());
       }
-      worstMillis = canary.worstMillis();
+      worstMillis = delayProbe.maxDelayMillis();
     }
-    transcript.say(
+    log.print(
         "ran for %d s; highest scheduling delay %.0f ms; the leader's term went from %d to %d",
-        SECONDS, worstMillis, at.getTerm(), status(commands).getTerm());
+        SECONDS, worstMillis, initial.getTerm(), status(adminClient).getTerm());
     pids.forEach((name, pid) -> print(name, before.getOrDefault(name, ProcessUsage.of(pid)), pid));
-    judge(commands, crowd, listener, at.getRevision(), threads);
+    check(adminClient, fleet, listener, initial.getRevision(), threads);
   }
 
   private void print(String name, ProcessUsage before, long pid) {
     ProcessUsage now = ProcessUsage.of(pid);
     double cpu = (now.cpuMillis() - before.cpuMillis()) / 1e3;
-    transcript.say(
+    log.print(
         "  %-12s %6.1f s of CPU (%4.1f %% of a core), %d MB resident",
         name, cpu, 100 * cpu / SECONDS, now.residentMegabytes());
   }
 
-  private void judge(
-      RetryingAdminClient commands,
-      AgentFleet crowd,
+  private void check(
+      RetryingAdminClient adminClient,
+      AgentFleet fleet,
       FleetListener listener,
       long from,
       long threads) {
-    int sessions = status(commands).getSessions();
+    int sessions = status(adminClient).getSessions();
     List<Event> lost =
-        events(commands, from).stream()
+        events(adminClient, from).stream()
             .filter(e -> e.getType().equals("SESSION_ENDED") || e.getType().equals("MEMBER_GONE"))
             .toList();
-    transcript.say(
+    log.print(
         "%d of %d sessions alive, %d agents connected, %d sessions or members lost; %d onPassive"
             + " calls; %d threads",
         sessions,
         AGENTS,
-        crowd.connected(),
+        fleet.connected(),
         lost.size(),
         listener.losses().values().stream().mapToInt(AtomicInteger::get).sum(),
         threads);
     if (sessions != AGENTS || !lost.isEmpty()) {
-      transcript.broken(
+      log.recordViolation(
           "%d of %d sessions are alive; lost: %s",
           sessions, AGENTS, lost.stream().limit(3).map(Event::getText).toList());
     }
     if (!listener.losses().isEmpty()) {
-      transcript.broken("onPassive was called: %s", listener.losses());
+      log.recordViolation("onPassive was called: %s", listener.losses());
     }
-    if (threads > MOST_THREADS) {
-      transcript.broken("the agents use %d threads", threads);
+    if (threads > MAX_THREADS) {
+      log.recordViolation("the agents use %d threads", threads);
     }
   }
 
-  private static GetStatusResponse status(RetryingAdminClient commands) {
-    return commands
+  private static GetStatusResponse status(RetryingAdminClient adminClient) {
+    return adminClient
         .client()
         .read(false, stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
   }
 
-  private static List<Event> events(RetryingAdminClient commands, long from) {
+  private static List<Event> events(RetryingAdminClient adminClient, long from) {
     List<Event> events = new ArrayList<>();
     long next = from + 1;
     while (next != 0) {
       long first = next;
       ListEventsResponse page =
-          commands
+          adminClient
               .client()
               .read(
                   false,

@@ -38,15 +38,15 @@ public final class NActiveTrial {
                 SwitchoverTrial::trial)));
   }
 
-  private static TrialResult crash(TrialCluster stage) throws InterruptedException {
-    TrialMember victim = stage.active();
-    List<TrialMember> standbys = stage.standbys();
+  private static TrialResult crash(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember victim = trialCluster.active();
+    List<TrialMember> standbys = trialCluster.standbys();
     UnaffectedMembers others =
-        new UnaffectedMembers(stage.actives().stream().filter(m -> m != victim).toList());
+        new UnaffectedMembers(trialCluster.actives().stream().filter(m -> m != victim).toList());
     long killed = victim.kill9();
-    long activated = stage.awaitActivation(standbys, killed);
-    List<String> broken = new ArrayList<>(stage.broken());
-    broken.addAll(others.disturbed());
-    return TrialResult.of(activated - killed, "", broken);
+    long activated = trialCluster.awaitActivation(standbys, killed);
+    List<String> violations = new ArrayList<>(trialCluster.violations());
+    violations.addAll(others.roleChanges());
+    return TrialResult.of(activated - killed, "", violations);
   }
 }

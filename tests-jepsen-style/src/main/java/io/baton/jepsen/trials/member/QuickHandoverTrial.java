@@ -39,7 +39,7 @@ public final class QuickHandoverTrial implements Experiment {
   private static final double TOLERATED_RATIO = 1.05;
 
   private interface PairFactory {
-    MemberPair on(SupervisedCluster stage) throws InterruptedException;
+    MemberPair on(SupervisedCluster cluster) throws InterruptedException;
   }
 
   @Override
@@ -52,9 +52,9 @@ public final class QuickHandoverTrial implements Experiment {
     out.println("from the switchover request until the successor starts; baseline " + baselineHome);
     List<PairFactory> kinds =
         List.of(
-            stage -> new EmbeddedGroup(stage, "embedded", spec, Duration.ZERO),
-            stage -> new SupervisedGroup(stage, "run", spec, CommandShape.PLAIN, "--linger=1ms"));
-    int worst = KEPT;
+            cluster -> new EmbeddedGroup(cluster, "embedded", spec, Duration.ZERO),
+            cluster -> new SupervisedGroup(cluster, "run", spec, CommandShape.PLAIN, "--linger=1ms"));
+    int worst = PASSED;
     try (SupervisedCluster current = SupervisedCluster.open();
         SupervisedCluster baseline = SupervisedCluster.open(baselineHome)) {
       for (PairFactory kind : kinds) {
@@ -77,12 +77,12 @@ public final class QuickHandoverTrial implements Experiment {
     List<Double> currentMillis = new ArrayList<>();
     List<Double> baselineMillis = new ArrayList<>();
     int quiet = 0;
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
       for (int i = 0; i < switchovers; i++) {
-        canary.begin();
+        delayProbe.reset();
         currentMillis.add(switchoverMillis(current));
         baselineMillis.add(switchoverMillis(baseline));
-        quiet += canary.worstMillis() < TrialEvaluation.QUIET_MILLIS ? 1 : 0;
+        quiet += delayProbe.maxDelayMillis() < TrialEvaluation.QUIET_MILLIS ? 1 : 0;
       }
     }
     MedianRatio ratio = MedianRatio.of(currentMillis, baselineMillis);
@@ -99,7 +99,7 @@ public final class QuickHandoverTrial implements Experiment {
         switchovers);
     if (!current.overlaps().isEmpty()) {
       out.println("VIOLATION: " + String.join("; ", current.overlaps()));
-      return BROKEN;
+      return FAILED;
     }
     if (quiet * 4 < switchovers * 3) {
       out.println("machine too busy to judge");
@@ -107,7 +107,7 @@ public final class QuickHandoverTrial implements Experiment {
     }
     boolean slower = ratio.low() > TOLERATED_RATIO;
     out.println(slower ? "slower than the baseline" : "passed");
-    return slower ? BROKEN : KEPT;
+    return slower ? FAILED : PASSED;
   }
 
   private static double switchoverMillis(MemberPair pair) throws InterruptedException {

@@ -25,86 +25,86 @@ public final class RoutingTrial implements Experiment {
   private static final long AFTER_MILLIS = 3_000;
 
   /** The cause of the change of the active member. */
-  private enum Move {
+  private enum Change {
     SWITCHOVER,
     KILL
   }
 
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
-    TrialEvaluation judgement = new TrialEvaluation(TimeBounds.NONE);
+    TrialEvaluation evaluation = new TrialEvaluation(TimeBounds.NONE);
     out.println(
         "| routing | change | failed requests | failure window, ms | highest latency, ms |");
     out.println("| --- | --- | --- | --- | --- |");
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
-        RoutingCluster stage = RoutingCluster.open(SwitchableServiceMain::supervised)) {
-      for (RoutingMethod way : RoutingMethod.values()) {
-        if (way.obstacle().isPresent()) {
-          out.println("skipped: " + way.obstacle().get());
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
+        RoutingCluster cluster = RoutingCluster.open(SwitchableServiceMain::runArguments)) {
+      for (RoutingMethod method : RoutingMethod.values()) {
+        if (method.skipReason().isPresent()) {
+          out.println("skipped: " + method.skipReason().get());
           continue;
         }
-        String unused = stage.settle();
-        int port = stage.lead(way);
-        for (Move change : Move.values()) {
-          out.println(row(way, change, port, options.trials(), stage, judgement, canary));
+        String unused = cluster.settle();
+        int port = cluster.startRouting(method);
+        for (Change change : Change.values()) {
+          out.println(row(method, change, port, options.trials(), cluster, evaluation, delayProbe));
         }
       }
-      if (judgement.isBroken()) {
-        out.println("logs are in " + stage.keepFiles());
+      if (evaluation.hasViolations()) {
+        out.println("logs are in " + cluster.keepFiles());
       }
     }
-    judgement.summary().forEach(out::println);
-    return judgement.verdict();
+    evaluation.summary().forEach(out::println);
+    return evaluation.exitStatus();
   }
 
   private static String row(
-      RoutingMethod way,
-      Move change,
+      RoutingMethod method,
+      Change change,
       int port,
       int trials,
-      RoutingCluster stage,
-      TrialEvaluation judgement,
-      SchedulingDelayProbe canary)
+      RoutingCluster cluster,
+      TrialEvaluation evaluation,
+      SchedulingDelayProbe delayProbe)
       throws InterruptedException {
     List<TimedRequests.Totals> outcomes = new ArrayList<>();
     for (int i = 0; i < trials; i++) {
-      String active = stage.settle();
-      canary.begin();
+      String active = cluster.settle();
+      delayProbe.reset();
       TimedRequests.Totals outcome;
       try (TimedRequests requests = new TimedRequests(port)) {
         TimeUnit.MILLISECONDS.sleep(BEFORE_MILLIS);
-        if (change == Move.SWITCHOVER) {
-          stage.switchover();
+        if (change == Change.SWITCHOVER) {
+          cluster.switchover();
         } else {
-          stage.kill(active);
+          cluster.kill(active);
         }
         TimeUnit.MILLISECONDS.sleep(AFTER_MILLIS);
         outcome = requests.end();
       }
       outcomes.add(outcome);
-      boolean broken =
-          way == RoutingMethod.PROXY && change == Move.SWITCHOVER && outcome.failed() > 0;
+      boolean violated =
+          method == RoutingMethod.PROXY && change == Change.SWITCHOVER && outcome.failed() > 0;
       String line =
-          judgement.add(
+          evaluation.add(
               new TrialResult(
                   outcome.windowMillis(),
                   "",
-                  broken ? List.of(outcome.failed() + " requests failed") : List.of()),
-              canary.worstMillis());
+                  violated ? List.of(outcome.failed() + " requests failed") : List.of()),
+              delayProbe.maxDelayMillis());
       assert !line.isEmpty();
     }
     return String.format(
         Locale.ROOT,
         "| %s | %s | %s | %s | %s |",
-        way,
-        change == Move.SWITCHOVER ? "switchover" : "kill -9",
-        range(outcomes.stream().map(outcome -> (double) outcome.failed()).toList()),
-        range(outcomes.stream().map(TimedRequests.Totals::windowMillis).toList()),
-        range(outcomes.stream().map(TimedRequests.Totals::slowestMillis).toList()));
+        method,
+        change == Change.SWITCHOVER ? "switchover" : "kill -9",
+        medianAndMax(outcomes.stream().map(outcome -> (double) outcome.failed()).toList()),
+        medianAndMax(outcomes.stream().map(TimedRequests.Totals::windowMillis).toList()),
+        medianAndMax(outcomes.stream().map(TimedRequests.Totals::slowestMillis).toList()));
   }
 
   /** Formats the median, followed by the maximum in parentheses. */
-  private static String range(List<Double> values) {
+  private static String medianAndMax(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     return String.format(
         Locale.ROOT, "%.0f (%.0f)", sorted.get(sorted.size() / 2), sorted.get(sorted.size() - 1));

@@ -24,14 +24,14 @@ final class ShardMap {
   record Run(String member, List<AgentEvent> events, long endNanos) {}
 
   /** The period in which a process served a slot. */
-  private record Term(String member, int slot, long from, long until) {}
+  private record Ownership(String member, int slot, long from, long until) {}
 
   private ShardMap() {}
 
   /** Returns the owner of each slot that a running process currently serves. */
   static Map<Integer, Owner> owners(List<Run> runs) {
     Map<Integer, Owner> owners = new TreeMap<>();
-    for (Term term : terms(runs)) {
+    for (Ownership term : ownerships(runs)) {
       if (term.until == Long.MAX_VALUE) {
         owners.put(term.slot, new Owner(term.member, term.from));
       }
@@ -76,41 +76,41 @@ final class ShardMap {
 
   /** Returns a description of each period in which two processes served the same slot. */
   static List<String> overlaps(List<Run> runs) {
-    List<Term> terms = new ArrayList<>(terms(runs));
-    terms.sort(Comparator.comparingInt(Term::slot).thenComparingLong(Term::from));
+    List<Ownership> ownerships = new ArrayList<>(ownerships(runs));
+    ownerships.sort(Comparator.comparingInt(Ownership::slot).thenComparingLong(Ownership::from));
     List<String> overlaps = new ArrayList<>();
-    for (int i = 1; i < terms.size(); i++) {
-      Term one = terms.get(i - 1);
-      Term next = terms.get(i);
-      if (one.slot == next.slot && next.from < one.until) {
+    for (int i = 1; i < ownerships.size(); i++) {
+      Ownership previous = ownerships.get(i - 1);
+      Ownership next = ownerships.get(i);
+      if (previous.slot == next.slot && next.from < previous.until) {
         overlaps.add(
             "slot %d was served by %s and %s for %.1f ms"
                 .formatted(
-                    one.slot,
-                    one.member,
+                    previous.slot,
+                    previous.member,
                     next.member,
-                    (Math.min(one.until, next.until) - next.from) / 1e6));
+                    (Math.min(previous.until, next.until) - next.from) / 1e6));
       }
     }
     return overlaps;
   }
 
-  private static List<Term> terms(List<Run> runs) {
-    List<Term> terms = new ArrayList<>();
-    for (Run life : runs) {
+  private static List<Ownership> ownerships(List<Run> runs) {
+    List<Ownership> ownerships = new ArrayList<>();
+    for (Run run : runs) {
       Map<Integer, Long> since = new TreeMap<>();
-      for (AgentEvent event : life.events) {
+      for (AgentEvent event : run.events) {
         for (int slot : SlotRanges.parse(event.detail("slots"))) {
           if (event.kind() == Kind.ASSIGNED) {
             since.put(slot, event.nanos());
           } else {
             Long from = since.remove(slot);
-            terms.add(new Term(life.member, slot, from == null ? 0 : from, event.nanos()));
+            ownerships.add(new Ownership(run.member, slot, from == null ? 0 : from, event.nanos()));
           }
         }
       }
-      since.forEach((slot, from) -> terms.add(new Term(life.member, slot, from, life.endNanos)));
+      since.forEach((slot, from) -> ownerships.add(new Ownership(run.member, slot, from, run.endNanos)));
     }
-    return terms;
+    return ownerships;
   }
 }

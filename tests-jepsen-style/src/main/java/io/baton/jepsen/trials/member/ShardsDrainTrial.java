@@ -43,7 +43,7 @@ public final class ShardsDrainTrial {
 
   private static final TimeBounds BOUNDS =
       TimeBounds.median(
-          WAVES * (SwitchoverTrial.BOUNDS.medianMillis() + TrialCluster.LEAVE_MILLIS));
+          WAVES * (SwitchoverTrial.BOUNDS.medianMillis() + TrialCluster.ON_PASSIVE_MILLIS));
 
   private static final GroupSpec SPEC =
       GroupSpec.newBuilder()
@@ -65,44 +65,44 @@ public final class ShardsDrainTrial {
                 ShardsDrainTrial::trial)));
   }
 
-  private static TrialResult trial(TrialCluster stage) throws InterruptedException {
-    TrialMember drained = stage.active();
-    List<TrialMember> others = stage.members().stream().filter(m -> m != drained).toList();
-    Map<Integer, String> before = owners(stage.members());
-    Set<Integer> its = drained.process().serving().keySet();
-    DrainRequest what = TrialOperator.member(drained);
-    Runnable undrain = stage.operator().undrain(what);
-    Runnable drain = stage.operator().drain(what);
+  private static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember drained = trialCluster.active();
+    List<TrialMember> others = trialCluster.members().stream().filter(m -> m != drained).toList();
+    Map<Integer, String> before = owners(trialCluster.members());
+    Set<Integer> drainedSlots = drained.process().serving().keySet();
+    DrainRequest request = TrialOperator.member(drained);
+    Runnable undrain = trialCluster.operator().undrain(request);
+    Runnable drain = trialCluster.operator().drain(request);
 
-    List<String> broken = new ArrayList<>();
-    long asked = System.nanoTime();
+    List<String> violations = new ArrayList<>();
+    long requestedNanos = System.nanoTime();
     drain.run();
     Map<Integer, String> without;
     long served;
     try {
       Await.until(
           "every slot to be served by another member",
-          TrialCluster.PATIENCE,
+          TrialCluster.TIMEOUT,
           () -> owners(others).size() == SLOTS);
-      served = lastAssigned(others, asked);
-      without = owners(stage.members());
-      if (!moved(before, without).equals(its)) {
-        broken.add(
-            "slots %s moved, but %s had %s".formatted(moved(before, without), drained.id(), its));
+      served = lastAssigned(others, requestedNanos);
+      without = owners(trialCluster.members());
+      if (!moved(before, without).equals(drainedSlots)) {
+        violations.add(
+            "slots %s moved, but %s had %s".formatted(moved(before, without), drained.id(), drainedSlots));
       }
     } finally {
       undrain.run();
     }
 
-    stage.settle();
-    int back = moved(without, owners(stage.members())).size();
+    trialCluster.settle();
+    int back = moved(without, owners(trialCluster.members())).size();
     if (back > SHARE) {
-      broken.add("%d slots moved back for a share of %d".formatted(back, SHARE));
+      violations.add("%d slots moved back for a share of %d".formatted(back, SHARE));
     }
-    broken.addAll(HandoverOrderCheck.brokenIn(stage.lives(), asked));
-    broken.addAll(stage.broken());
+    violations.addAll(HandoverOrderCheck.violationsIn(trialCluster.lifetimes(), requestedNanos));
+    violations.addAll(trialCluster.violations());
     return TrialResult.of(
-        served - asked, "%d slots moved, %d moved back".formatted(its.size(), back), broken);
+        served - requestedNanos, "%d slots moved, %d moved back".formatted(drainedSlots.size(), back), violations);
   }
 
   private static long lastAssigned(List<TrialMember> members, long sinceNanos) {

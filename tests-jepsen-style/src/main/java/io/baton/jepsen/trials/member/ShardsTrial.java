@@ -41,14 +41,14 @@ public final class ShardsTrial {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final long COOL_DOWN_MILLIS = 2_000;
   private static final long AFTER_TTL_MILLIS = 1_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final LocalCluster cluster;
   private final FencedRegister register;
   private final PrintStream out;
   private final Map<String, Integer> weights = new TreeMap<>();
   private final Map<String, AgentProcess> members = new TreeMap<>();
-  private final List<ShardMap.Run> ended = new ArrayList<>();
+  private final List<ShardMap.Run> pastRuns = new ArrayList<>();
 
   private ShardsTrial(LocalCluster cluster, FencedRegister register, PrintStream out) {
     this.cluster = cluster;
@@ -61,11 +61,11 @@ public final class ShardsTrial {
       long ttlMillis = options.ttl().orElse(TTL).toMillis();
       try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3));
           FencedRegister register = FencedRegister.open();
-          SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
+          SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start()) {
         ShardsTrial shards = new ShardsTrial(cluster, register, out);
         try {
-          int status = shards.run(ttlMillis, options.trials(), canary);
-          if (status == Experiment.BROKEN) {
+          int status = shards.run(ttlMillis, options.trials(), delayProbe);
+          if (status == Experiment.FAILED) {
             cluster.keepFiles();
             out.println("logs are in " + cluster.directory());
           }
@@ -77,10 +77,10 @@ public final class ShardsTrial {
     };
   }
 
-  private int run(long ttlMillis, int trials, SchedulingDelayProbe canary)
+  private int run(long ttlMillis, int trials, SchedulingDelayProbe delayProbe)
       throws InterruptedException {
-    try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
-      commands.create(
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+      adminClient.create(
           GROUP,
           GroupSpec.newBuilder()
               .setMode(Mode.MODE_SHARDED)
@@ -93,20 +93,20 @@ public final class ShardsTrial {
       weights.put("m" + i, 1 + i % 3);
       members.put("m" + i, start("m" + i));
     }
-    awaitFair("ten members");
+    awaitBalanced("ten members");
     out.println(
         "shards: from kill -9 of a member until all of its slots are served by others (TTL "
             + ttlMillis
             + " ms)");
-    TrialEvaluation judgement =
+    TrialEvaluation evaluation =
         new TrialEvaluation(TimeBounds.maximum(ttlMillis + AFTER_TTL_MILLIS));
-    for (int i = 0; i < trials && !judgement.isBroken(); i++) {
-      canary.begin();
-      TrialResult finding = trial("m" + i % MEMBERS);
-      out.println(judgement.add(finding, canary.worstMillis()));
+    for (int i = 0; i < trials && !evaluation.hasViolations(); i++) {
+      delayProbe.reset();
+      TrialResult result = trial("m" + i % MEMBERS);
+      out.println(evaluation.add(result, delayProbe.maxDelayMillis()));
     }
-    judgement.summary().forEach(out::println);
-    return judgement.verdict();
+    evaluation.summary().forEach(out::println);
+    return evaluation.exitStatus();
   }
 
   private AgentProcess start(String member) {
@@ -120,35 +120,35 @@ public final class ShardsTrial {
   // ------------------------------------------------------------------ one trial
 
   private TrialResult trial(String victim) throws InterruptedException {
-    List<String> broken = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     Map<Integer, Owner> before = owners();
     int lost = ShardMap.counts(before).getOrDefault(victim, 0);
     int weight = weights.getOrDefault(victim, 1);
 
     long killed = kill(victim);
-    Await.until("every slot to be served again", PATIENCE, () -> owners().size() == SLOTS);
+    Await.until("every slot to be served again", TIMEOUT, () -> owners().size() == SLOTS);
     long served = owners().values().stream().mapToLong(Owner::sinceNanos).max().orElse(killed);
     TimeUnit.MILLISECONDS.sleep(COOL_DOWN_MILLIS);
-    Map<Integer, Owner> without = awaitFair(victim + " killed");
+    Map<Integer, Owner> without = awaitBalanced(victim + " killed");
     Set<Integer> moved = ShardMap.moved(before, without);
     if (moved.size() != lost) {
-      broken.add("%d slots moved, but %s had %d".formatted(moved.size(), victim, lost));
+      violations.add("%d slots moved, but %s had %d".formatted(moved.size(), victim, lost));
     }
 
     weights.put(victim, weight);
     members.put(victim, start(victim));
-    Map<Integer, Owner> with = awaitFair(victim + " restarted");
-    int came = ShardMap.moved(without, with).size();
+    Map<Integer, Owner> with = awaitBalanced(victim + " restarted");
+    int movedBack = ShardMap.moved(without, with).size();
     int total = weights.values().stream().mapToInt(Integer::intValue).sum();
     double share = (double) SLOTS * weight / total;
-    if (came > share + 1) {
-      broken.add("%d slots moved for a share of %.1f".formatted(came, share));
+    if (movedBack > share + 1) {
+      violations.add("%d slots moved for a share of %.1f".formatted(movedBack, share));
     }
-    broken.addAll(ShardMap.overlaps(lives()));
+    violations.addAll(ShardMap.overlaps(runs()));
     String note =
         "%s (weight %d): %d slots moved, %d on restart (share %.1f); largest imbalance %.2f"
-            .formatted(victim, weight, lost, came, share, ShardMap.imbalance(with, weights));
-    return TrialResult.of(served - killed, note, broken);
+            .formatted(victim, weight, lost, movedBack, share, ShardMap.imbalance(with, weights));
+    return TrialResult.of(served - killed, note, violations);
   }
 
   private long kill(String victim) {
@@ -157,7 +157,7 @@ public final class ShardsTrial {
     long now = System.nanoTime();
     if (process != null) {
       process.kill9();
-      ended.add(new ShardMap.Run(victim, process.events(), now));
+      pastRuns.add(new ShardMap.Run(victim, process.events(), now));
     }
     return now;
   }
@@ -166,29 +166,29 @@ public final class ShardsTrial {
    * Blocks until all members are ready, every slot is served, and every member is within one slot
    * of its share.
    */
-  private Map<Integer, Owner> awaitFair(String what) throws InterruptedException {
+  private Map<Integer, Owner> awaitBalanced(String situation) throws InterruptedException {
     for (AgentProcess each : members.values()) {
-      each.await(Kind.READY, PATIENCE, 0);
+      each.await(Kind.READY, TIMEOUT, 0);
     }
-    Supplier<Map<Integer, Owner>> look = this::owners;
+    Supplier<Map<Integer, Owner>> currentOwners = this::owners;
     Await.until(
-        "all slots to be distributed fairly (" + what + ")",
-        PATIENCE,
+        "all slots to be distributed fairly (" + situation + ")",
+        TIMEOUT,
         () -> {
-          Map<Integer, Owner> owners = look.get();
+          Map<Integer, Owner> owners = currentOwners.get();
           return owners.size() == SLOTS && ShardMap.imbalance(owners, weights) <= 1;
         });
     return owners();
   }
 
   private Map<Integer, Owner> owners() {
-    return ShardMap.owners(lives());
+    return ShardMap.owners(runs());
   }
 
-  private List<ShardMap.Run> lives() {
-    List<ShardMap.Run> lives = new ArrayList<>(ended);
+  private List<ShardMap.Run> runs() {
+    List<ShardMap.Run> runs = new ArrayList<>(pastRuns);
     members.forEach(
-        (member, process) -> lives.add(new ShardMap.Run(member, process.events(), Long.MAX_VALUE)));
-    return lives;
+        (member, process) -> runs.add(new ShardMap.Run(member, process.events(), Long.MAX_VALUE)));
+    return runs;
   }
 }

@@ -30,12 +30,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * an overlap. Frozen processes stay frozen until then.
  */
 final class SupervisedFaults {
-  private static final int LONGEST_DELAY_MILLIS = 1_000;
+  private static final int MAX_DELAY_MILLIS = 1_000;
 
   /**
    * Long enough for a survivor to notice the first fault and to be in the middle of its reaction.
    */
-  private static final int LONGEST_GAP_MILLIS = 400;
+  private static final int MAX_GAP_MILLIS = 400;
 
   private static final Plan CUT_OFF = new Plan(List.of(), 0);
 
@@ -57,15 +57,15 @@ final class SupervisedFaults {
     }
   }
 
-  private final SupervisedCluster stage;
+  private final SupervisedCluster cluster;
   private final Containment level;
   private final PrintStream out;
   private final Random random = new Random();
   private final Queue<Plan> plans = new ConcurrentLinkedQueue<>();
   private final AtomicInteger finished = new AtomicInteger();
 
-  SupervisedFaults(SupervisedCluster stage, Containment level, PrintStream out) {
-    this.stage = stage;
+  SupervisedFaults(SupervisedCluster cluster, Containment level, PrintStream out) {
+    this.cluster = cluster;
     this.level = level;
     this.out = out;
   }
@@ -87,14 +87,14 @@ final class SupervisedFaults {
           tasks.add(() -> runTrials(group));
         }
       }
-      boolean kept = !Concurrently.run(tasks).contains(false);
+      boolean passed = !Concurrently.run(tasks).contains(false);
       out.printf(
           "%d of %d trials ran: %s%n%n",
-          finished.get(), trials, kept ? "never two instances" : "a guarantee was violated");
-      return kept ? Experiment.KEPT : Experiment.BROKEN;
+          finished.get(), trials, passed ? "never two instances" : "a guarantee was violated");
+      return passed ? Experiment.PASSED : Experiment.FAILED;
     } catch (IllegalStateException failure) {
       failure.printStackTrace(out);
-      return Experiment.BROKEN;
+      return Experiment.FAILED;
     } finally {
       groups.forEach(SupervisedGroup::close);
     }
@@ -117,14 +117,14 @@ final class SupervisedFaults {
   private Plan randomPlan(List<ProcessFault> combination) {
     List<ProcessFault> faults = new ArrayList<>(combination);
     Collections.shuffle(faults, random);
-    return new Plan(faults, random.nextBoolean() ? 0 : random.nextInt(LONGEST_GAP_MILLIS));
+    return new Plan(faults, random.nextBoolean() ? 0 : random.nextInt(MAX_GAP_MILLIS));
   }
 
   private SupervisedGroup createGroup(GroupSpec spec, CommandShape shape, int restarts)
       throws InterruptedException {
     String name = shape.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-restarts-" + restarts;
     return new SupervisedGroup(
-        stage,
+        cluster,
         name,
         spec,
         shape,
@@ -144,10 +144,10 @@ final class SupervisedFaults {
   }
 
   private boolean runTrial(SupervisedGroup group, Plan plan) throws InterruptedException {
-    List<String> broken = new ArrayList<>();
+    List<String> violations = new ArrayList<>();
     try {
       group.settle();
-      TimeUnit.MILLISECONDS.sleep(random.nextInt(LONGEST_DELAY_MILLIS));
+      TimeUnit.MILLISECONDS.sleep(random.nextInt(MAX_DELAY_MILLIS));
       if (plan.equals(CUT_OFF)) {
         cutOff(group, group.awaitRunning());
       } else {
@@ -156,20 +156,20 @@ final class SupervisedFaults {
       // A process that was thawed must not start the command beside the successor either.
       group.settle();
     } catch (IllegalStateException timeout) {
-      broken.add(String.valueOf(timeout.getMessage()));
+      violations.add(String.valueOf(timeout.getMessage()));
     }
-    broken.addAll(group.overlaps());
+    violations.addAll(group.overlaps());
     out.printf(
         "trial %-4d %-25s %s%s%n",
         finished.incrementAndGet(),
         group.admin().name(),
         plan,
-        broken.isEmpty() ? "" : "  VIOLATION: " + String.join("; ", broken));
-    return broken.isEmpty();
+        violations.isEmpty() ? "" : "  VIOLATION: " + String.join("; ", violations));
+    return violations.isEmpty();
   }
 
   private void cutOff(SupervisedGroup group, Running running) throws InterruptedException {
-    FaultRepair repair = stage.cutOff(group.admin().name(), running.instance().member());
+    FaultRepair repair = cluster.cutOff(group.admin().name(), running.instance().member());
     try {
       group.awaitNext(running.instance());
     } finally {

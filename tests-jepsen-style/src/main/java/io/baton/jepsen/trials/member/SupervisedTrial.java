@@ -37,7 +37,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
 
   private static final long FROZEN_MILLIS = 300;
   private static final int FAULTS_PER_TRIAL = 10;
-  private static final int LONGEST_STALL_MILLIS = 6_000;
+  private static final int MAX_STALL_MILLIS = 6_000;
 
   private interface Trial {
     /** Injects a fault, and returns the measured time. */
@@ -51,23 +51,23 @@ public record SupervisedTrial(Containment level) implements Experiment {
     long ttlMillis = options.ttl().orElse(TTL).toMillis();
     GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis).build();
     out.printf("containment: %s, TTL %d ms%n%n", level, ttlMillis);
-    try (SupervisedCluster stage = SupervisedCluster.open()) {
-      if (!stage.canStall()) {
+    try (SupervisedCluster cluster = SupervisedCluster.open()) {
+      if (!cluster.canStall()) {
         out.println("skipped: disk stalls need a C compiler: apt install gcc libc6-dev");
       }
-      int worst = runOneAtATime(stage, spec, options.trials(), out);
-      SupervisedFaults faults = new SupervisedFaults(stage, level, out);
+      int worst = runOneAtATime(cluster, spec, options.trials(), out);
+      SupervisedFaults faults = new SupervisedFaults(cluster, level, out);
       worst = Experiment.worse(worst, faults.run(spec, options.trials() * FAULTS_PER_TRIAL));
-      if (worst == BROKEN) {
-        stage.keepFiles();
-        out.println("logs are in " + stage.directory());
+      if (worst == FAILED) {
+        cluster.keepFiles();
+        out.println("logs are in " + cluster.directory());
       }
       return worst;
     }
   }
 
   /** These trials measure times or stall the whole cluster, so nothing else runs meanwhile. */
-  private int runOneAtATime(SupervisedCluster stage, GroupSpec spec, int trials, PrintStream out)
+  private int runOneAtATime(SupervisedCluster cluster, GroupSpec spec, int trials, PrintStream out)
       throws InterruptedException {
     long ttlMillis = spec.getTtlMillis();
     List<Variant> variants =
@@ -86,47 +86,47 @@ public record SupervisedTrial(Containment level) implements Experiment {
                 "the coordinators' disks stall: duration of the stall",
                 TimeBounds.NONE,
                 Math.max(1, trials / 4),
-                (group, running) -> stall(stage, ttlMillis)));
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
+                (group, running) -> stall(cluster, ttlMillis)));
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
         SupervisedGroup group =
             new SupervisedGroup(
-                stage,
+                cluster,
                 "timed",
                 spec,
                 CommandShape.LEAVES_DAEMON,
                 level.option(),
                 "--restarts=0",
                 "--restart-window=1s")) {
-      int worst = KEPT;
+      int worst = PASSED;
       for (int i = 0; i < variants.size() && group.overlaps().isEmpty(); i++) {
-        worst = Experiment.worse(worst, run(variants.get(i), group, canary, out));
+        worst = Experiment.worse(worst, run(variants.get(i), group, delayProbe, out));
       }
       return worst;
     }
   }
 
   private static int run(
-      Variant variant, SupervisedGroup group, SchedulingDelayProbe canary, PrintStream out)
+      Variant variant, SupervisedGroup group, SchedulingDelayProbe delayProbe, PrintStream out)
       throws InterruptedException {
     out.println(variant.title());
-    TrialEvaluation judgement = new TrialEvaluation(variant.bounds());
-    for (int i = 0; i < variant.trials() && !judgement.isBroken(); i++) {
+    TrialEvaluation evaluation = new TrialEvaluation(variant.bounds());
+    for (int i = 0; i < variant.trials() && !evaluation.hasViolations(); i++) {
       try {
         Running running = group.awaitRunning();
-        canary.begin();
+        delayProbe.reset();
         Duration time = variant.trial().on(group, running);
-        double canaryMillis = canary.worstMillis();
+        double schedulingDelayMillis = delayProbe.maxDelayMillis();
         group.settle();
         out.println(
-            judgement.add(TrialResult.of(time.toNanos(), "", group.overlaps()), canaryMillis));
+            evaluation.add(TrialResult.of(time.toNanos(), "", group.overlaps()), schedulingDelayMillis));
       } catch (IllegalStateException timeout) {
         TrialResult failure = new TrialResult(0, "", List.of(String.valueOf(timeout.getMessage())));
-        out.println(judgement.add(failure, canary.worstMillis()));
+        out.println(evaluation.add(failure, delayProbe.maxDelayMillis()));
       }
     }
-    judgement.summary().forEach(out::println);
+    evaluation.summary().forEach(out::println);
     out.println();
-    return judgement.verdict();
+    return evaluation.exitStatus();
   }
 
   private static Duration crash(SupervisedGroup group, Running running)
@@ -151,10 +151,10 @@ public record SupervisedTrial(Containment level) implements Experiment {
   }
 
   /** Returns one TTL after the stall, because a lease can still expire when the disks are back. */
-  private static Duration stall(SupervisedCluster stage, long ttlMillis)
+  private static Duration stall(SupervisedCluster cluster, long ttlMillis)
       throws InterruptedException {
-    Duration length = Duration.ofMillis(new Random().nextInt(LONGEST_STALL_MILLIS));
-    stage.stall(length);
+    Duration length = Duration.ofMillis(new Random().nextInt(MAX_STALL_MILLIS));
+    cluster.stall(length);
     TimeUnit.MILLISECONDS.sleep(ttlMillis);
     return length;
   }

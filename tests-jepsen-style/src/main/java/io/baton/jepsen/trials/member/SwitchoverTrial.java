@@ -42,11 +42,11 @@ public final class SwitchoverTrial {
   }
 
   /** Runs one switchover. If several members are active, the first one's slot is moved. */
-  static TrialResult trial(TrialCluster stage) throws InterruptedException {
-    TrialMember from = stage.active();
-    TrialMember to = stage.standbys().get(0);
-    TimedHandover handover = new TimedHandover(stage, from, List.of(to));
+  static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {
+    TrialMember from = trialCluster.active();
+    TrialMember to = trialCluster.standbys().get(0);
+    TimedHandover handover = new TimedHandover(trialCluster, from, List.of(to));
     int slot = from.process().active().orElseThrow().slot();
-    return handover.by(stage.operator().switchover(slot, to));
+    return handover.measure(trialCluster.operator().switchover(slot, to));
   }
 }

@@ -43,26 +43,26 @@ public final class UnhealthyTrial {
         List.of(
             SwitchoverTrial.variant(
                 "unhealthy: from the failed check to the successor's onActive",
-                stage -> trial(stage, "ill")),
+                trialCluster -> trial(trialCluster, "ill")),
             new TimedExperiment.Variant(
                 "hung: from the stall of the loop to the successor's onActive",
                 ttl -> TimeBounds.maximum(HUNG_MILLIS + 500),
-                stage -> trial(stage, "hang"))));
+                trialCluster -> trial(trialCluster, "hang"))));
   }
 
-  private static TrialResult trial(TrialCluster stage, String ailment) throws InterruptedException {
-    TrialMember ill = stage.active();
-    TimedHandover handover = new TimedHandover(stage, ill, stage.standbys());
-    int position = ill.process().position();
-    long told = System.nanoTime();
-    ill.process().send(ailment);
+  private static TrialResult trial(TrialCluster trialCluster, String fault) throws InterruptedException {
+    TrialMember victim = trialCluster.active();
+    TimedHandover handover = new TimedHandover(trialCluster, victim, trialCluster.standbys());
+    int position = victim.process().position();
+    long injectedNanos = System.nanoTime();
+    victim.process().send(fault);
     try {
-      return handover.since(
-          ailment.equals("ill")
-              ? ill.process().await(Kind.ILL, TrialCluster.PATIENCE, position).nanos()
-              : told);
+      return handover.measureSince(
+          fault.equals("ill")
+              ? victim.process().await(Kind.ILL, TrialCluster.TIMEOUT, position).nanos()
+              : injectedNanos);
     } finally {
-      ill.process().send("well");
+      victim.process().send("well");
     }
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The JSON output of a set of subcommands of one release's CLI. */
 final class CliResponses {
   /** Fields that are not compared, because they change over time or contain text for people. */
-  private static final Set<String> PASSING =
+  private static final Set<String> IGNORED_FIELDS =
       Set.of(
           "term",
           "appliedIndex",
@@ -31,7 +31,7 @@ final class CliResponses {
           "warnings");
 
   /** These describe the running binary, not the data, so an upgrade changes them. */
-  private static final Set<String> OF_THE_BINARY = Set.of("version", "latestLevel");
+  private static final Set<String> BINARY_FIELDS = Set.of("version", "latestLevel");
 
   /** Maps phrases in the problems that release 0.2.0 reports to their current wording. */
   private static final Map<String, String> REWORDED_PHRASES =
@@ -47,29 +47,29 @@ final class CliResponses {
           "two members may be working at once: with hold-if-fenced, the active member keeps working"
               + " when no coordinator responds; only a fence stops the old holder");
 
-  private final Map<String, JsonElement> byVerb;
+  private final Map<String, JsonElement> bySubcommand;
 
-  CliResponses(Map<String, JsonElement> byVerb) {
-    this.byVerb = Map.copyOf(byVerb);
+  CliResponses(Map<String, JsonElement> bySubcommand) {
+    this.bySubcommand = Map.copyOf(bySubcommand);
   }
 
   /**
    * Runs each subcommand, and collects the output. A subcommand is given with its arguments,
    * separated by spaces.
    */
-  static CliResponses of(Path home, String endpoint, List<String> verbs)
+  static CliResponses of(Path home, String endpoint, List<String> subcommands)
       throws InterruptedException {
-    Map<String, JsonElement> byVerb = new TreeMap<>();
-    for (String verb : verbs) {
-      byVerb.put(verb, JsonParser.parseString(run(home, endpoint, verb)));
+    Map<String, JsonElement> bySubcommand = new TreeMap<>();
+    for (String subcommand : subcommands) {
+      bySubcommand.put(subcommand, JsonParser.parseString(run(home, endpoint, subcommand)));
     }
     // In the status, atMillis is the time of the response. In events it is the time of the change,
     // and is compared.
-    JsonElement status = byVerb.get("status");
+    JsonElement status = bySubcommand.get("status");
     if (status != null) {
       status.getAsJsonObject().remove("atMillis");
     }
-    return new CliResponses(byVerb);
+    return new CliResponses(bySubcommand);
   }
 
   /**
@@ -77,29 +77,29 @@ final class CliResponses {
    *
    * @throws IllegalStateException if the subcommand fails
    */
-  static String run(Path home, String endpoint, String verb) throws InterruptedException {
-    return run(home, endpoint, "json", verb);
+  static String run(Path home, String endpoint, String subcommand) throws InterruptedException {
+    return run(home, endpoint, "json", subcommand);
   }
 
   /** Runs a subcommand with the given value of {@code --output}, and returns its output. */
-  static String run(Path home, String endpoint, String format, String verb)
+  static String run(Path home, String endpoint, String format, String subcommand)
       throws InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(home.resolve("bin/baton").toString());
     command.addAll(List.of("--endpoints", endpoint, "--output", format, "--timeout", "60s"));
-    command.addAll(List.of(verb.split(" ", -1)));
+    command.addAll(List.of(subcommand.split(" ", -1)));
     try {
       Process process = new ProcessBuilder(command).start();
       process.getOutputStream().close();
       // Standard error gets a few lines at most, so the process cannot block before it is read.
-      String printed = text(process.getInputStream());
-      String said = text(process.getErrorStream());
+      String output = text(process.getInputStream());
+      String errors = text(process.getErrorStream());
       int status = process.waitFor();
       if (status != 0) {
         throw new IllegalStateException(
-            "baton " + verb + " exited with status " + status + ": " + said);
+            "baton " + subcommand + " exited with status " + status + ": " + errors);
       }
-      return printed;
+      return output;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -115,7 +115,7 @@ final class CliResponses {
    */
   List<String> missingIn(CliResponses others) {
     List<String> missing = new ArrayList<>();
-    byVerb.forEach((verb, answer) -> compare(verb + ":", answer, others.byVerb.get(verb), missing));
+    bySubcommand.forEach((subcommand, response) -> compare(subcommand + ":", response, others.bySubcommand.get(subcommand), missing));
     return missing;
   }
 
@@ -127,8 +127,8 @@ final class CliResponses {
   }
 
   private static void compare(
-      String where, JsonElement one, @Nullable JsonElement other, List<String> missing) {
-    if (one instanceof JsonObject fields && other instanceof JsonObject others) {
+      String path, JsonElement expected, @Nullable JsonElement actual, List<String> missing) {
+    if (expected instanceof JsonObject fields && actual instanceof JsonObject others) {
       fields
           .asMap()
           .forEach(
@@ -139,18 +139,18 @@ final class CliResponses {
                     && inCurrentWording(after).containsAll(inCurrentWording(before))) {
                   return; // A newer version may diagnose more, but must not lose a problem.
                 }
-                if (!PASSING.contains(name) && !OF_THE_BINARY.contains(name)) {
-                  compare(where + " " + name, value, others.get(name), missing);
+                if (!IGNORED_FIELDS.contains(name) && !BINARY_FIELDS.contains(name)) {
+                  compare(path + " " + name, value, others.get(name), missing);
                 }
               });
-    } else if (one instanceof JsonArray list
-        && other instanceof JsonArray others
+    } else if (expected instanceof JsonArray list
+        && actual instanceof JsonArray others
         && list.size() == others.size()) {
       for (int i = 0; i < list.size(); i++) {
-        compare(where + " [" + i + "]", list.get(i), others.get(i), missing);
+        compare(path + " [" + i + "]", list.get(i), others.get(i), missing);
       }
-    } else if (!one.equals(other)) {
-      missing.add(where + " was " + one + ", but is now " + other);
+    } else if (!expected.equals(actual)) {
+      missing.add(path + " was " + expected + ", but is now " + actual);
     }
   }
 }

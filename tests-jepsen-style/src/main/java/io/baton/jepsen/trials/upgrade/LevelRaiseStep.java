@@ -22,50 +22,50 @@ import java.util.Optional;
 final class LevelRaiseStep {
   private final LocalCluster cluster;
   private final InstalledRelease old;
-  private final InstalledRelease today;
-  private final GuaranteeReport promises;
+  private final InstalledRelease current;
+  private final GuaranteeReport report;
 
   private LevelRaiseStep(
       LocalCluster cluster,
       InstalledRelease old,
-      InstalledRelease today,
-      GuaranteeReport promises) {
+      InstalledRelease current,
+      GuaranteeReport report) {
     this.cluster = cluster;
     this.old = old;
-    this.today = today;
-    this.promises = promises;
+    this.current = current;
+    this.report = report;
   }
 
   /** Runs the step on a cluster whose coordinators all run the current version. */
   static void run(
-      TrialCluster stage, InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
+      TrialCluster trialCluster, InstalledRelease old, InstalledRelease current, GuaranteeReport report)
       throws InterruptedException {
-    UnaffectedMembers members = new UnaffectedMembers(stage.members());
-    LevelRaiseStep step = new LevelRaiseStep(stage.cluster(), old, today, promises);
+    UnaffectedMembers members = new UnaffectedMembers(trialCluster.members());
+    LevelRaiseStep step = new LevelRaiseStep(trialCluster.cluster(), old, current, report);
     step.raise();
-    step.startOnNewData((stage.cluster().awaitLeader(TrialCluster.PATIENCE) + 1) % 3);
-    step.addStranger();
-    promises.judge("no role changed meanwhile", members.disturbed());
+    step.startOnNewData((trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT) + 1) % 3);
+    step.addOldCoordinator();
+    report.check("no role changed meanwhile", members.roleChanges());
   }
 
   private void raise() throws InterruptedException {
     JsonObject before = status();
-    promises.judge(
+    report.check(
         "status reports that the feature level can be raised",
         before.has("possible_level") ? List.of() : List.of(before.toString()));
-    var unused = command("cluster raise-level --reason upgraded");
+    var unused = runCli("cluster raise-level --reason upgraded");
     int level = status().get("featureLevel").getAsInt();
-    promises.judge(
+    report.check(
         "the cluster is at level " + FeatureLevel.LATEST,
         level == FeatureLevel.LATEST ? List.of() : List.of("it is at level " + level));
   }
 
   private JsonObject status() throws InterruptedException {
-    return JsonParser.parseString(command("status")).getAsJsonObject();
+    return JsonParser.parseString(runCli("status")).getAsJsonObject();
   }
 
-  private String command(String verb) throws InterruptedException {
-    return CliResponses.run(today.home(), String.join(",", cluster.endpoints()), verb);
+  private String runCli(String subcommand) throws InterruptedException {
+    return CliResponses.run(current.home(), String.join(",", cluster.endpoints()), subcommand);
   }
 
   private void startOnNewData(int node) throws InterruptedException {
@@ -73,51 +73,51 @@ final class LevelRaiseStep {
     var unused = cluster.terminate(node);
     cluster.install(node, old.home());
     cluster.start(node);
-    Await.until(id + " to exit by itself", TrialCluster.PATIENCE, () -> !cluster.isRunning(node));
+    Await.until(id + " to exit by itself", TrialCluster.TIMEOUT, () -> !cluster.isRunning(node));
     int status = cluster.status(node).orElseThrow();
-    promises.judge(
+    report.check(
         "%s with %s refuses to run on data of the new level".formatted(id, old.name()),
         status == 0 ? List.of("it exited with status 0") : List.of());
-    promises.say(LogFiles.lastLine(cluster.log(node)));
-    try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
-      long revision = commands.change(TrialCluster.GROUP, 20_000);
-      promises.say("the other coordinators keep serving: revision " + revision);
+    report.printDetail(LogFiles.lastLine(cluster.log(node)));
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
+      long revision = adminClient.updatePromoteDeadline(TrialCluster.GROUP, 20_000);
+      report.printDetail("the other coordinators keep serving: revision " + revision);
     }
-    cluster.install(node, today.home());
+    cluster.install(node, current.home());
     cluster.start(node);
-    cluster.awaitServing(node, TrialCluster.PATIENCE);
+    cluster.awaitServing(node, TrialCluster.TIMEOUT);
   }
 
-  private void addStranger() throws InterruptedException {
-    int stranger = cluster.plan();
-    cluster.install(stranger, old.home());
-    cluster.start(stranger);
+  private void addOldCoordinator() throws InterruptedException {
+    int oldNode = cluster.plan();
+    cluster.install(oldNode, old.home());
+    cluster.start(oldNode);
     AddCoordinatorRequest request =
         AddCoordinatorRequest.newBuilder()
-            .setId(cluster.id(stranger))
-            .setApiAddress(cluster.apiAddress(stranger))
-            .setHttpAddress(cluster.httpAddress(stranger))
-            .setRaftAddress(cluster.raftAddress(stranger))
+            .setId(cluster.id(oldNode))
+            .setApiAddress(cluster.apiAddress(oldNode))
+            .setHttpAddress(cluster.httpAddress(oldNode))
+            .setRaftAddress(cluster.raftAddress(oldNode))
             .build();
-    try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(cluster.endpoints())) {
       // Until the new coordinator can report its feature level, it is rejected for another reason.
-      String refusal =
+      String rejection =
           Await.value(
-              cluster.id(stranger) + " to be rejected because of its feature level",
-              TrialCluster.PATIENCE,
-              () -> refusal(commands, request).filter(words -> words.contains("level")));
-      promises.judge("a new coordinator that runs " + old.name() + " is rejected", List.of());
-      promises.say(refusal);
+              cluster.id(oldNode) + " to be rejected because of its feature level",
+              TrialCluster.TIMEOUT,
+              () -> rejection(adminClient, request).filter(message -> message.contains("level")));
+      report.check("a new coordinator that runs " + old.name() + " is rejected", List.of());
+      report.printDetail(rejection);
     } finally {
-      cluster.kill9(stranger);
+      cluster.kill9(oldNode);
     }
   }
 
   /** Tries to add the coordinator, and returns the reason for the rejection. */
-  private static Optional<String> refusal(
-      RetryingAdminClient commands, AddCoordinatorRequest request) {
+  private static Optional<String> rejection(
+      RetryingAdminClient adminClient, AddCoordinatorRequest request) {
     try {
-      var unused = commands.client().once(stub -> stub.addCoordinator(request));
+      var unused = adminClient.client().sendWithoutRetry(stub -> stub.addCoordinator(request));
       throw new IllegalStateException(
           request.getId() + " was added, but should have been rejected");
     } catch (CommandFailure refused) {

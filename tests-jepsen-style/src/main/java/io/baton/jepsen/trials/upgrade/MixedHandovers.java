@@ -26,20 +26,20 @@ final class MixedHandovers {
           "explain " + TrialCluster.GROUP,
           "group describe " + TrialCluster.GROUP);
 
-  private final TrialCluster stage;
+  private final TrialCluster trialCluster;
   private final TrialMember oldAgent;
-  private final InstalledRelease command;
-  private final GuaranteeReport promises;
+  private final InstalledRelease cli;
+  private final GuaranteeReport report;
 
   private MixedHandovers(
-      TrialCluster stage,
+      TrialCluster trialCluster,
       TrialMember oldAgent,
-      InstalledRelease command,
-      GuaranteeReport promises) {
-    this.stage = stage;
+      InstalledRelease cli,
+      GuaranteeReport report) {
+    this.trialCluster = trialCluster;
     this.oldAgent = oldAgent;
-    this.command = command;
-    this.promises = promises;
+    this.cli = cli;
+    this.report = report;
   }
 
   /**
@@ -48,36 +48,36 @@ final class MixedHandovers {
    * @param oldMember the id of the only member that runs the old agent; a standby
    */
   static void run(
-      TrialCluster stage,
+      TrialCluster trialCluster,
       String oldMember,
       InstalledRelease old,
-      InstalledRelease today,
-      GuaranteeReport promises)
+      InstalledRelease current,
+      GuaranteeReport report)
       throws InterruptedException {
     TrialMember oldAgent =
-        stage.members().stream().filter(m -> m.id().equals(oldMember)).findFirst().orElseThrow();
-    for (InstalledRelease command : List.of(old, today)) {
-      new MixedHandovers(stage, oldAgent, command, promises).run();
+        trialCluster.members().stream().filter(m -> m.id().equals(oldMember)).findFirst().orElseThrow();
+    for (InstalledRelease cli : List.of(old, current)) {
+      new MixedHandovers(trialCluster, oldAgent, cli, report).run();
     }
   }
 
   private void run() throws InterruptedException {
-    TrialMember newAgent = stage.active();
+    TrialMember newAgent = trialCluster.active();
     switchoverTo(oldAgent);
     switchoverTo(newAgent);
     drainActive(TrialCluster.GROUP + " " + newAgent.id());
-    if (stage.active() != oldAgent) {
+    if (trialCluster.active() != oldAgent) {
       switchoverTo(oldAgent);
     }
     drainActive("--host " + TrialCluster.hostOf(oldAgent.id()));
 
-    List<String> silent = new ArrayList<>();
+    List<String> emptyOutputs = new ArrayList<>();
     for (String query : QUERIES) {
       if (baton(query).isBlank()) {
-        silent.add(query + " printed nothing");
+        emptyOutputs.add(query + " printed nothing");
       }
     }
-    promises.judge("the CLI of " + command.name() + " shows the cluster afterwards", silent);
+    report.check("the CLI of " + cli.name() + " shows the cluster afterwards", emptyOutputs);
   }
 
   private void switchoverTo(TrialMember target) throws InterruptedException {
@@ -85,37 +85,37 @@ final class MixedHandovers {
   }
 
   private void drainActive(String arguments) throws InterruptedException {
-    handOver("drain " + arguments, stage.standbys());
+    handOver("drain " + arguments, trialCluster.standbys());
     var unused = baton("undrain " + arguments);
   }
 
-  private void handOver(String verb, List<TrialMember> successors) throws InterruptedException {
-    TrialMember holder = stage.active();
-    long epoch = stage.group().getLeases(0).getEpoch();
-    TimedHandover handover = new TimedHandover(stage, holder, successors);
-    long begunNanos = System.nanoTime();
+  private void handOver(String subcommand, List<TrialMember> successors) throws InterruptedException {
+    TrialMember holder = trialCluster.active();
+    long epoch = trialCluster.group().getLeases(0).getEpoch();
+    TimedHandover handover = new TimedHandover(trialCluster, holder, successors);
+    long startNanos = System.nanoTime();
 
-    var unused = baton(verb);
+    var unused = baton(subcommand);
 
-    List<String> broken = new ArrayList<>();
-    if (stage.group().getLeasesList().stream().anyMatch(lease -> lease.getEpoch() == epoch)) {
-      broken.add("the command returned while " + holder.id() + " still held the lease");
+    List<String> violations = new ArrayList<>();
+    if (trialCluster.group().getLeasesList().stream().anyMatch(lease -> lease.getEpoch() == epoch)) {
+      violations.add("the command returned while " + holder.id() + " still held the lease");
     }
-    broken.addAll(handover.since(begunNanos).broken());
-    TrialMember successor = stage.awaitActive(successors);
+    violations.addAll(handover.measureSince(startNanos).violations());
+    TrialMember successor = trialCluster.awaitActive(successors);
     boolean requested = releaseWasRequested(epoch);
     if (requested == (holder == oldAgent)) {
-      broken.add(holder.id() + (requested ? " got a release request" : " got no release request"));
+      violations.add(holder.id() + (requested ? " got a release request" : " got no release request"));
     }
-    promises.judge(
+    report.check(
         "\"%s\" of %s moves the lease from %s to %s"
-            .formatted(verb, command.name(), describe(holder), describe(successor)),
-        broken);
+            .formatted(subcommand, cli.name(), describe(holder), describe(successor)),
+        violations);
   }
 
   private boolean releaseWasRequested(long epoch) {
-    try (RetryingAdminClient commands = new RetryingAdminClient(stage.cluster().endpoints())) {
-      return commands.events(epoch).stream()
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+      return adminClient.events(epoch).stream()
           .filter(event -> event.getEpoch() == epoch)
           .map(Event::getType)
           .anyMatch(RELEASE_REQUESTED::equals);
@@ -126,8 +126,8 @@ final class MixedHandovers {
     return member == oldAgent ? "an old agent" : "a new agent";
   }
 
-  private String baton(String verb) throws InterruptedException {
-    String endpoints = String.join(",", stage.cluster().endpoints());
-    return CliResponses.run(command.home(), endpoints, "table", verb);
+  private String baton(String subcommand) throws InterruptedException {
+    String endpoints = String.join(",", trialCluster.cluster().endpoints());
+    return CliResponses.run(cli.home(), endpoints, "table", subcommand);
   }
 }

@@ -56,7 +56,7 @@ final class OldDataDirectory {
   private static final int SLOTS = 9;
 
   /** The subcommands that change the state, in the order in which they run. */
-  private static final List<String> ORDERS =
+  private static final List<String> CHANGES =
       List.of(
           "switchover orders --to orders-2 --reason exercise",
           "drain orders orders-1 --reason repair",
@@ -66,7 +66,7 @@ final class OldDataDirectory {
           "pause reports --reason inventory",
           "pause --cluster --for 12h");
 
-  private static final List<String> QUESTIONS =
+  private static final List<String> QUERIES =
       List.of(
           "status",
           "groups",
@@ -88,42 +88,42 @@ final class OldDataDirectory {
   }
 
   /** Runs the test, which takes about a minute. */
-  static void run(InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
+  static void run(InstalledRelease old, InstalledRelease current, GuaranteeReport report)
       throws InterruptedException {
-    int broken = promises.broken();
+    int failedBefore = report.failedCount();
     List<AgentProcess> members = new ArrayList<>();
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(1).withHome(old.home()));
         FencedRegister register = FencedRegister.open()) {
       try {
-        new OldDataDirectory(old, cluster, register).run(today, members, promises);
-      } catch (RuntimeException inVain) {
-        promises.judge(
-            "the data of " + old.name() + " can be compared", List.of(String.valueOf(inVain)));
+        new OldDataDirectory(old, cluster, register).run(current, members, report);
+      } catch (RuntimeException failure) {
+        report.check(
+            "the data of " + old.name() + " can be compared", List.of(String.valueOf(failure)));
       } finally {
         members.forEach(AgentProcess::close);
       }
-      if (promises.broken() > broken) {
+      if (report.failedCount() > failedBefore) {
         cluster.keepFiles();
-        promises.say("logs are in " + cluster.directory());
+        report.printDetail("logs are in " + cluster.directory());
       }
     }
   }
 
-  private void run(InstalledRelease today, List<AgentProcess> members, GuaranteeReport promises)
+  private void run(InstalledRelease current, List<AgentProcess> members, GuaranteeReport report)
       throws InterruptedException {
     fill(members);
-    CliResponses before = ask(old);
-    restart(today);
-    promises.judge(
+    CliResponses before = query(old);
+    restart(current);
+    report.check(
         "%s opens the data of %s without loss: the old CLI returns the same results as before"
-            .formatted(today.name(), old.name()),
-        before.missingIn(ask(old)));
-    promises.judge(
-        "the CLI of " + today.name() + " returns the same results", before.missingIn(ask(today)));
+            .formatted(current.name(), old.name()),
+        before.missingIn(query(old)));
+    report.check(
+        "the CLI of " + current.name() + " returns the same results", before.missingIn(query(current)));
     restart(old);
-    promises.judge(
-        "%s opens the data again after %s has opened it".formatted(old.name(), today.name()),
-        before.missingIn(ask(old)));
+    report.check(
+        "%s opens the data again after %s has opened it".formatted(old.name(), current.name()),
+        before.missingIn(query(old)));
   }
 
   private void restart(InstalledRelease release) throws InterruptedException {
@@ -133,12 +133,12 @@ final class OldDataDirectory {
     cluster.awaitServing();
   }
 
-  private CliResponses ask(InstalledRelease release) throws InterruptedException {
-    return CliResponses.of(release.home(), cluster.apiAddress(0), QUESTIONS);
+  private CliResponses query(InstalledRelease release) throws InterruptedException {
+    return CliResponses.of(release.home(), cluster.apiAddress(0), QUERIES);
   }
 
-  private void order(String verb) throws InterruptedException {
-    var unused = CliResponses.run(old.home(), cluster.apiAddress(0), verb);
+  private void runOldCli(String subcommand) throws InterruptedException {
+    var unused = CliResponses.run(old.home(), cluster.apiAddress(0), subcommand);
   }
 
   // ------------------------------------------------------------------ test data
@@ -150,7 +150,7 @@ final class OldDataDirectory {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    order("apply -f " + groups);
+    runOldCli("apply -f " + groups);
     List<String> endpoints = cluster.endpoints();
     String address = register.address();
     for (AgentArguments each :
@@ -162,11 +162,11 @@ final class OldDataDirectory {
           AgentProcess.start(
               AgentProcess.Plan.here(each, cluster.directory()).withClassPath(old.memberClasses()));
       members.add(member);
-      var unused = member.await(Kind.READY, TrialCluster.PATIENCE, 0);
+      var unused = member.await(Kind.READY, TrialCluster.TIMEOUT, 0);
     }
     awaitLeases();
-    for (String verb : ORDERS) {
-      order(verb);
+    for (String subcommand : CHANGES) {
+      runOldCli(subcommand);
     }
     awaitLeases();
   }
@@ -176,10 +176,10 @@ final class OldDataDirectory {
    * itself.
    */
   private void awaitLeases() throws InterruptedException {
-    Await.until("each slot to have a holder", TrialCluster.PATIENCE, () -> started() == SLOTS);
+    Await.until("each slot to have a holder", TrialCluster.TIMEOUT, () -> countStartedLeases() == SLOTS);
   }
 
-  private long started() {
+  private long countStartedLeases() {
     return cluster.localStatus(0).stream()
         .flatMap(status -> status.getGroupsList().stream())
         .map(Group::getLeasesList)

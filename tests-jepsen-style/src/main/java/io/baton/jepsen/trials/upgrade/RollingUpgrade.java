@@ -38,24 +38,24 @@ import java.util.stream.Collectors;
  * wrote.
  */
 final class RollingUpgrade {
-  private static final ClusterSetup SETTING =
+  private static final ClusterSetup SETUP =
       new ClusterSetup(Optional.of(Duration.ofSeconds(5)), GroupSpec.getDefaultInstance(), 3, true);
 
   /**
    * A tenth of the TTL, while a switchover takes about a hundredth. The bound is only checked if
    * the machine is quiet.
    */
-  private static final double LONGEST_HANDOVER_MILLIS = 500;
+  private static final double MAX_HANDOVER_MILLIS = 500;
 
   /**
    * Forces frequent snapshots, so that each release has to read and install the other's snapshots.
    */
-  private static final String[] OFTEN_SNAPSHOTS = {
+  private static final String[] FREQUENT_SNAPSHOTS = {
     "--advanced.snapshot-entries=200", "--advanced.kept-entries=100", "--advanced.segment-size=64KB"
   };
 
   /** The causes that show that a lease ended by a timeout instead of a graceful handover. */
-  private static final Set<Cause> BY_TIME =
+  private static final Set<Cause> TIMEOUT_CAUSES =
       Set.of(Cause.CAUSE_SESSION_EXPIRED, Cause.CAUSE_FORCED, Cause.CAUSE_DISCONNECTED);
 
   private static final Pattern LINKAGE =
@@ -64,86 +64,86 @@ final class RollingUpgrade {
               + "|IncompatibleClassChange)Error\\b.*");
 
   private final InstalledRelease old;
-  private final InstalledRelease today;
-  private final GuaranteeReport promises;
-  private final TrialCluster stage;
-  private final SchedulingDelayProbe canary;
+  private final InstalledRelease current;
+  private final GuaranteeReport report;
+  private final TrialCluster trialCluster;
+  private final SchedulingDelayProbe delayProbe;
 
   private RollingUpgrade(
       InstalledRelease old,
-      InstalledRelease today,
-      GuaranteeReport promises,
-      TrialCluster stage,
-      SchedulingDelayProbe canary) {
+      InstalledRelease current,
+      GuaranteeReport report,
+      TrialCluster trialCluster,
+      SchedulingDelayProbe delayProbe) {
     this.old = old;
-    this.today = today;
-    this.promises = promises;
-    this.stage = stage;
-    this.canary = canary;
+    this.current = current;
+    this.report = report;
+    this.trialCluster = trialCluster;
+    this.delayProbe = delayProbe;
   }
 
   /** Runs the upgrade, which takes several minutes. */
-  static void run(InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
+  static void run(InstalledRelease old, InstalledRelease current, GuaranteeReport report)
       throws InterruptedException {
-    int broken = promises.broken();
-    ClusterPlan plan = ClusterPlan.of(3).withHome(old.home()).withFlags(OFTEN_SNAPSHOTS);
-    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
-        TrialCluster stage = TrialCluster.open(SETTING, plan, old.memberClasses())) {
+    int violations = report.failedCount();
+    ClusterPlan plan = ClusterPlan.of(3).withHome(old.home()).withFlags(FREQUENT_SNAPSHOTS);
+    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
+        TrialCluster trialCluster = TrialCluster.open(SETUP, plan, old.memberClasses())) {
       try {
-        new RollingUpgrade(old, today, promises, stage, canary).run();
-      } catch (RuntimeException inVain) {
-        promises.judge("the upgrade completes", List.of(String.valueOf(inVain)));
+        new RollingUpgrade(old, current, report, trialCluster, delayProbe).run();
+      } catch (RuntimeException failure) {
+        report.check("the upgrade completes", List.of(String.valueOf(failure)));
       }
-      if (promises.broken() > broken) {
-        stage.keepFiles();
-        promises.say("logs are in " + stage.cluster().directory());
+      if (report.failedCount() > violations) {
+        trialCluster.keepFiles();
+        report.printDetail("logs are in " + trialCluster.cluster().directory());
       }
     }
   }
 
   private void run() throws InterruptedException {
-    List<String> members = stage.members().stream().map(TrialMember::id).toList();
-    WriteLedger ledger = WriteLedger.start(stage.cluster().endpoints());
+    List<String> members = trialCluster.members().stream().map(TrialMember::id).toList();
+    WriteLedger ledger = WriteLedger.start(trialCluster.cluster().endpoints());
     try (ledger) {
       // The first handover is timed, and must not compete with the start of these clients.
-      Await.until("the ledger's clients to warm up", TrialCluster.PATIENCE, ledger::isWarm);
+      Await.until("the ledger's clients to warm up", TrialCluster.TIMEOUT, ledger::isWarm);
       // Agents and coordinators may be upgraded in any order, so one agent goes first.
-      String first = stage.active().id();
-      replaceMember(first, today);
-      replaceCoordinators(List.of(0, 1, 2), today);
+      String first = trialCluster.active().id();
+      replaceMember(first, current);
+      replaceCoordinators(List.of(0, 1, 2), current);
       replaceCoordinators(List.of(0, 1), old);
-      replaceCoordinators(List.of(0, 1), today);
+      replaceCoordinators(List.of(0, 1), current);
       for (String member : members) {
         if (!member.equals(first)) {
-          replaceMember(member, today);
+          replaceMember(member, current);
         }
       }
     }
-    judgeWhatIsLeft(ledger);
-    judgeStates();
-    String downgraded = stage.standbys().get(0).id();
-    promises.say(downgraded + " is downgraded to the agent of " + old.name());
+    checkAfterUpgrade(ledger);
+    compareStates();
+    String downgraded = trialCluster.standbys().get(0).id();
+    report.printDetail(downgraded + " is downgraded to the agent of " + old.name());
     replaceMember(downgraded, old);
-    LevelRaiseStep.run(stage, old, today, promises);
-    MixedHandovers.run(stage, downgraded, old, today, promises);
+    LevelRaiseStep.run(trialCluster, old, current, report);
+    MixedHandovers.run(trialCluster, downgraded, old, current, report);
   }
 
   // ------------------------------------------------------------------ coordinators
 
   private void replaceCoordinators(List<Integer> nodes, InstalledRelease release)
       throws InterruptedException {
-    UnaffectedMembers members = new UnaffectedMembers(stage.members());
+    UnaffectedMembers members = new UnaffectedMembers(trialCluster.members());
     for (int node : nodes) {
       replace(node, release);
     }
-    promises.judge(
+    report.check(
         "%s were restarted with %s one at a time, and no role changed"
             .formatted(names(nodes), release.name()),
-        members.disturbed());
+        members.roleChanges());
   }
 
   private String names(List<Integer> nodes) {
-    return nodes.stream().map(stage.cluster()::id).collect(Collectors.joining(", "));
+    return nodes.stream().map(trialCluster.cluster()::id).collect(Collectors.joining(", "));
   }
 
   /**
@@ -151,15 +151,15 @@ final class RollingUpgrade {
    * cluster.
    */
   private void replace(int node, InstalledRelease release) throws InterruptedException {
-    LocalCluster cluster = stage.cluster();
+    LocalCluster cluster = trialCluster.cluster();
     var unused = cluster.terminate(node);
     cluster.install(node, release.home());
     cluster.start(node);
-    cluster.awaitServing(node, TrialCluster.PATIENCE);
-    long applied = stage.status().getAppliedIndex();
+    cluster.awaitServing(node, TrialCluster.TIMEOUT);
+    long applied = trialCluster.status().getAppliedIndex();
     Await.until(
         cluster.id(node) + " to catch up",
-        TrialCluster.PATIENCE,
+        TrialCluster.TIMEOUT,
         () -> cluster.localStatus(node).filter(s -> s.getAppliedIndex() >= applied).isPresent());
   }
 
@@ -167,22 +167,22 @@ final class RollingUpgrade {
 
   private void replaceMember(String id, InstalledRelease release) throws InterruptedException {
     TrialMember leaving =
-        stage.members().stream().filter(m -> m.id().equals(id)).findFirst().orElseThrow();
-    List<TrialMember> others = stage.members().stream().filter(m -> m != leaving).toList();
-    UnaffectedMembers told = new UnaffectedMembers(others);
+        trialCluster.members().stream().filter(m -> m.id().equals(id)).findFirst().orElseThrow();
+    List<TrialMember> others = trialCluster.members().stream().filter(m -> m != leaving).toList();
+    UnaffectedMembers unaffected = new UnaffectedMembers(others);
     boolean active = leaving.process().active().isPresent();
-    List<String> broken = new ArrayList<>();
-    String how = "a standby, was replaced, and no role changed";
-    stage.installMembers(release.memberClasses());
+    List<String> violations = new ArrayList<>();
+    String description = "a standby, was replaced, and no role changed";
+    trialCluster.installMembers(release.memberClasses());
     if (active) {
-      canary.begin();
-      TrialResult handover = new TimedHandover(stage, leaving, others).by(() -> close(leaving));
-      broken.addAll(handover.broken());
-      boolean quiet = canary.worstMillis() < TrialEvaluation.QUIET_MILLIS;
-      if (quiet && handover.millis() > LONGEST_HANDOVER_MILLIS) {
-        broken.add("the handover took longer than a switchover should");
+      delayProbe.reset();
+      TrialResult handover = new TimedHandover(trialCluster, leaving, others).measure(() -> close(leaving));
+      violations.addAll(handover.violations());
+      boolean quiet = delayProbe.maxDelayMillis() < TrialEvaluation.QUIET_MILLIS;
+      if (quiet && handover.millis() > MAX_HANDOVER_MILLIS) {
+        violations.add("the handover took longer than a switchover should");
       }
-      how =
+      description =
           String.format(
               Locale.ROOT,
               "the active member, was replaced with one handover after %.0f ms, %s",
@@ -191,49 +191,49 @@ final class RollingUpgrade {
     } else {
       close(leaving);
     }
-    awaitEnd(leaving);
-    stage.settle();
-    if (told.disturbed().size() != (active ? 1 : 0)) {
-      broken.addAll(told.disturbed());
+    awaitExit(leaving);
+    trialCluster.settle();
+    if (unaffected.roleChanges().size() != (active ? 1 : 0)) {
+      violations.addAll(unaffected.roleChanges());
     }
-    promises.judge(id + ", " + how, broken);
+    report.check(id + ", " + description, violations);
   }
 
   private static void close(TrialMember member) {
     member.process().send("close");
   }
 
-  private static void awaitEnd(TrialMember member) throws InterruptedException {
+  private static void awaitExit(TrialMember member) throws InterruptedException {
     Await.until(
-        member.id() + " to exit", TrialCluster.PATIENCE, () -> !member.process().isRunning());
+        member.id() + " to exit", TrialCluster.TIMEOUT, () -> !member.process().isRunning());
   }
 
   // ------------------------------------------------------------------ final checks
 
-  private void judgeWhatIsLeft(WriteLedger ledger) {
+  private void checkAfterUpgrade(WriteLedger ledger) {
     Map<String, List<Long>> acknowledged = ledger.acknowledged();
-    List<String> lost = new ArrayList<>(ledger.refused());
+    List<String> lost = new ArrayList<>(ledger.failures());
     List<Event> history;
-    try (RetryingAdminClient commands = new RetryingAdminClient(stage.cluster().endpoints())) {
-      history = commands.events(0);
-      lost.addAll(WriteLedger.lost(acknowledged, history, commands.groups()));
+    try (RetryingAdminClient adminClient = new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+      history = adminClient.events(0);
+      lost.addAll(WriteLedger.lostChanges(acknowledged, history, adminClient.groups()));
     }
-    promises.judge(
+    report.check(
         "%d acknowledged changes are in the history, and the last ones are in the current state"
             .formatted(acknowledged.values().stream().mapToInt(List::size).sum()),
         lost);
-    promises.judge(
+    report.check(
         "no lease ended by a timeout",
         history.stream()
-            .filter(e -> e.getGroup().equals(TrialCluster.GROUP) && BY_TIME.contains(e.getCause()))
+            .filter(e -> e.getGroup().equals(TrialCluster.GROUP) && TIMEOUT_CAUSES.contains(e.getCause()))
             .map(e -> "revision " + e.getRevision() + ": " + e.getText())
             .toList());
-    List<String> broken = new ArrayList<>(stage.broken());
-    stage.members().forEach(member -> broken.addAll(linkageErrors(member)));
-    promises.judge(
+    List<String> violations = new ArrayList<>(trialCluster.violations());
+    trialCluster.members().forEach(member -> violations.addAll(linkageErrors(member)));
+    report.check(
         "a program compiled for the agent of %s runs with that of %s"
-            .formatted(old.name(), today.name()),
-        broken);
+            .formatted(old.name(), current.name()),
+        violations);
   }
 
   private static List<String> linkageErrors(TrialMember member) {
@@ -247,19 +247,19 @@ final class RollingUpgrade {
   }
 
   /** Checks that old and new coordinators compute the same state from the same log. */
-  private void judgeStates() throws InterruptedException {
+  private void compareStates() throws InterruptedException {
     replace(0, old);
     // Stop the members, because the log keeps growing while there are sessions.
-    for (TrialMember member : stage.members()) {
+    for (TrialMember member : trialCluster.members()) {
       close(member);
-      awaitEnd(member);
+      awaitExit(member);
     }
     List<GetStatusResponse> states =
-        ReplicaComparator.atOneEntry(stage.cluster(), List.of(0, 1, 2), TrialCluster.PATIENCE);
-    promises.judge(
+        ReplicaComparator.atSameIndex(trialCluster.cluster(), List.of(0, 1, 2), TrialCluster.TIMEOUT);
+    report.check(
         "coordinators of both releases have the same state after the same entries",
-        ReplicaComparator.areEqual(states) ? List.of() : List.of(ReplicaComparator.words(states)));
-    replace(0, today);
-    stage.settle();
+        ReplicaComparator.areEqual(states) ? List.of() : List.of(ReplicaComparator.describe(states)));
+    replace(0, current);
+    trialCluster.settle();
   }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * to a new one.
  */
 public final class UpgradeMain {
-  private static final int USAGE = 2;
+  private static final int EXIT_USAGE = 2;
 
   private UpgradeMain() {}
 
@@ -20,14 +20,14 @@ public final class UpgradeMain {
   public static void main(String[] args) throws InterruptedException {
     if (args.length != 6) {
       System.err.println("usage: upgrade NAME HOME MEMBER-CLASSES NAME HOME MEMBER-CLASSES");
-      System.exit(USAGE);
+      System.exit(EXIT_USAGE);
       return;
     }
     InstalledRelease old = new InstalledRelease(args[0], Path.of(args[1]), args[2]);
-    InstalledRelease today = new InstalledRelease(args[3], Path.of(args[4]), args[5]);
-    GuaranteeReport promises = new GuaranteeReport(System.out);
-    OldDataDirectory.run(old, today, promises);
-    RollingUpgrade.run(old, today, promises);
-    System.exit(promises.conclude());
+    InstalledRelease current = new InstalledRelease(args[3], Path.of(args[4]), args[5]);
+    GuaranteeReport report = new GuaranteeReport(System.out);
+    OldDataDirectory.run(old, current, report);
+    RollingUpgrade.run(old, current, report);
+    System.exit(report.finish());
   }
 }

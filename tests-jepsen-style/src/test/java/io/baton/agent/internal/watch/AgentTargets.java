@@ -23,45 +23,45 @@ public final class AgentTargets {
     return List.of(
         FuzzTarget.ofText(
             "StateDirectory",
-            text -> StateDirectory.listed(text, "boot:1:2"),
+            text -> StateDirectory.parseIncarnations(text, "boot:1:2"),
             ("\nboot:1:2 " + new UUID(1, 2) + "\n").repeat(3)),
         FuzzTarget.ofMessage(
-            "Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::judge),
+            "Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::checkAccess),
         FuzzTarget.ofMessage(
                 "InboundCodec", CoordinatorMessage.getDefaultInstance(), InboundCodec::message)
-            .withShare(50),
+            .withWeight(50),
         FuzzTarget.ofBytes(
             "InboundCodec",
             m -> m.message(ErrorDetail.getDefaultInstance()),
-            AgentTargets::trailer),
+            AgentTargets::decodeTrailer),
         FuzzTarget.ofMessage(
-            "GroupViewAssembler", WatchGroupResponse.getDefaultInstance(), AgentTargets::news),
+            "GroupViewAssembler", WatchGroupResponse.getDefaultInstance(), AgentTargets::assembleView),
         FuzzTarget.ofText(
                 "CoordinatorAddresses",
                 text ->
                     CoordinatorAddresses.parse(List.of(text)).forEach(CoordinatorEndpoint::parse),
                 "n1:7000, http://n2.test/",
                 "[::1%lo]:7000 ::1:7000")
-            .refusingWith(IllegalArgumentException.class));
+            .rejectingWith(IllegalArgumentException.class));
   }
 
-  private static void judge(GetAudienceResponse said) {
-    PortAccessPolicy audience =
-        new PortAccessPolicy(said.getVersion(), true, said.getAccountsList());
-    said.getAccountsList()
-        .forEach(account -> audience.mayBe(account.getName(), "orders", said.getVersion()));
+  private static void checkAccess(GetAudienceResponse response) {
+    PortAccessPolicy policy =
+        new PortAccessPolicy(response.getVersion(), true, response.getAccountsList());
+    response.getAccountsList()
+        .forEach(account -> policy.mayActAs(account.getName(), "orders", response.getVersion()));
   }
 
-  private static void trailer(byte[] detail) {
+  private static void decodeTrailer(byte[] detail) {
     Metadata trailers = new Metadata();
     trailers.put(InboundCodec.ERROR_DETAIL, detail);
-    InboundCodec.streamEnd(Status.UNAVAILABLE, trailers);
+    InboundCodec.closeReason(Status.UNAVAILABLE, trailers);
   }
 
-  private static void news(WatchGroupResponse message) {
-    GroupViewAssembler states = new GroupViewAssembler("orders");
-    if (states.take(message)) {
-      states.snapshot();
+  private static void assembleView(WatchGroupResponse message) {
+    GroupViewAssembler assembler = new GroupViewAssembler("orders");
+    if (assembler.accept(message)) {
+      assembler.snapshot();
     }
   }
 }

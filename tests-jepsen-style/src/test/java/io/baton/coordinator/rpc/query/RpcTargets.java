@@ -34,7 +34,7 @@ public final class RpcTargets {
                     "AgentMessageCodec",
                     AgentMessage.getDefaultInstance(),
                     AgentMessageCodec::decode)
-                .withShare(50),
+                .withWeight(50),
             FuzzTarget.ofMessage(
                 "AgentMessageCodec",
                 Open.getDefaultInstance(),
@@ -59,11 +59,11 @@ public final class RpcTargets {
             request(PauseRequest.getDefaultInstance(), RequestCodec::pause),
             request(AcknowledgeRequest.getDefaultInstance(), RequestCodec::acknowledge),
             request(AddCoordinatorRequest.getDefaultInstance(), RequestCodec::coordinator))
-        .map(target -> target.refusingWith(InvalidRequestException.class))
+        .map(target -> target.rejectingWith(InvalidRequestException.class))
         .toList();
   }
 
   private static <M extends Message> FuzzTarget request(M type, FuzzTarget.Decoder<M> decoder) {
-    return FuzzTarget.ofMessage("RequestCodec", type, decoder).withShare(6);
+    return FuzzTarget.ofMessage("RequestCodec", type, decoder).withWeight(6);
   }
 }

@@ -20,26 +20,26 @@ final class WriteLedgerTest {
   }
 
   @Test
-  void whatIsInHistoryAndInTheStateIsNotLost() {
+  void aChangeInBothHistoryAndStateIsNotLost() {
     List<Event> history = List.of(event("a", 3), event("b", 4), event("a", 5));
 
-    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(5))).isEmpty();
+    assertThat(WriteLedger.lostChanges(ACKNOWLEDGED, history, present(5))).isEmpty();
   }
 
   @Test
-  void aChangeThatHistoryLacksIsLost() {
+  void aChangeMissingFromTheHistoryIsLost() {
     List<Event> history = List.of(event("b", 3), event("a", 5));
 
-    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(5)))
+    assertThat(WriteLedger.lostChanges(ACKNOWLEDGED, history, present(5)))
         .containsExactly("the change of a at revision 3 is missing from the history");
   }
 
   @Test
-  void aChangeThatTheStateLacksIsLost() {
+  void aChangeMissingFromTheStateIsLost() {
     List<Event> history = List.of(event("a", 3), event("a", 5));
 
-    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(3)))
+    assertThat(WriteLedger.lostChanges(ACKNOWLEDGED, history, present(3)))
         .containsExactly("a was last changed at revision 5, but its spec is at revision 3");
-    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, Map.of())).hasSize(1);
+    assertThat(WriteLedger.lostChanges(ACKNOWLEDGED, history, Map.of())).hasSize(1);
   }
 }

@@ -10,11 +10,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShardMapTest {
-  private static final long LIVES = Long.MAX_VALUE;
+  private static final long STILL_RUNNING = Long.MAX_VALUE;
 
   @Test
-  void whatWasGivenUpOrDiedIsNobodys() {
-    Run one = new Run("a", List.of(assigned(10, "0-3"), unassigned(20, "2")), LIVES);
+  void unassignedSlotsAndSlotsOfADeadProcessHaveNoOwner() {
+    Run one = new Run("a", List.of(assigned(10, "0-3"), unassigned(20, "2")), STILL_RUNNING);
     Run dead = new Run("b", List.of(assigned(10, "4-5")), 30);
 
     Map<Integer, ShardMap.Owner> owners = ShardMap.owners(List.of(one, dead));
@@ -25,9 +25,9 @@ class ShardMapTest {
   }
 
   @Test
-  void imbalanceIsByWeight() {
-    Run one = new Run("a", List.of(assigned(10, "0-3")), LIVES);
-    Run other = new Run("b", List.of(assigned(10, "4-5")), LIVES);
+  void imbalanceTakesWeightsIntoAccount() {
+    Run one = new Run("a", List.of(assigned(10, "0-3")), STILL_RUNNING);
+    Run other = new Run("b", List.of(assigned(10, "4-5")), STILL_RUNNING);
     Map<Integer, ShardMap.Owner> owners = ShardMap.owners(List.of(one, other));
 
     assertThat(ShardMap.imbalance(owners, Map.of("a", 2, "b", 1))).isZero();
@@ -36,23 +36,23 @@ class ShardMapTest {
   }
 
   @Test
-  void whoeverServesAnotherSlotThanBeforeHasMoved() {
+  void aSlotHasMovedIfItsOwnerChangedOrIsGone() {
     Map<Integer, ShardMap.Owner> before =
-        ShardMap.owners(List.of(new Run("a", List.of(assigned(10, "0-3")), LIVES)));
+        ShardMap.owners(List.of(new Run("a", List.of(assigned(10, "0-3")), STILL_RUNNING)));
     Map<Integer, ShardMap.Owner> now =
         ShardMap.owners(
             List.of(
-                new Run("a", List.of(assigned(40, "0-1")), LIVES),
-                new Run("b", List.of(assigned(50, "2")), LIVES)));
+                new Run("a", List.of(assigned(40, "0-1")), STILL_RUNNING),
+                new Run("b", List.of(assigned(50, "2")), STILL_RUNNING)));
 
     assertThat(ShardMap.moved(before, now)).containsExactlyInAnyOrder(2, 3);
   }
 
   @Test
-  void aSlotThatTwoServeIsNoticed() {
-    Run one = new Run("a", List.of(assigned(10, "0-3"), unassigned(20, "0-3")), LIVES);
-    Run after = new Run("b", List.of(assigned(20, "0-3")), LIVES);
-    Run before = new Run("b", List.of(assigned(19, "3")), LIVES);
+  void detectsASlotServedByTwoMembers() {
+    Run one = new Run("a", List.of(assigned(10, "0-3"), unassigned(20, "0-3")), STILL_RUNNING);
+    Run after = new Run("b", List.of(assigned(20, "0-3")), STILL_RUNNING);
+    Run before = new Run("b", List.of(assigned(19, "3")), STILL_RUNNING);
 
     assertThat(ShardMap.overlaps(List.of(one, after))).isEmpty();
     assertThat(ShardMap.overlaps(List.of(one, before)))

@@ -8,16 +8,16 @@ import org.junit.jupiter.api.Test;
 
 final class CliResponsesTest {
   private static final CliResponses BEFORE =
-      answers("{'groups': [{'name': 'orders', 'drained': ['m1'], 'renewedMillisAgo': '3'}]}");
+      responses("{'groups': [{'name': 'orders', 'drained': ['m1'], 'renewedMillisAgo': '3'}]}");
 
-  private static CliResponses answers(String json) {
+  private static CliResponses responses(String json) {
     return new CliResponses(Map.of("groups", JsonParser.parseString(json.replace('\'', '"'))));
   }
 
   @Test
-  void aLaterReleaseMaySayMore() {
+  void aLaterReleaseMayAddFields() {
     CliResponses after =
-        answers(
+        responses(
             "{'groups': [{'name': 'orders', 'drained': ['m1'], 'renewedMillisAgo': '8', 'new': 1}],"
                 + " 'more': []}");
 
@@ -25,11 +25,11 @@ final class CliResponsesTest {
   }
 
   @Test
-  void whatIsGoneOrSaysOtherwiseIsNamed() {
-    assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders'}]}")))
+  void reportsMissingAndChangedFields() {
+    assertThat(BEFORE.missingIn(responses("{'groups': [{'name': 'orders'}]}")))
         .containsExactly("groups: groups [0] drained was [\"m1\"], but is now null");
-    assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders', 'drained': ['m2']}]}")))
+    assertThat(BEFORE.missingIn(responses("{'groups': [{'name': 'orders', 'drained': ['m2']}]}")))
         .containsExactly("groups: groups [0] drained [0] was \"m1\", but is now \"m2\"");
-    assertThat(BEFORE.missingIn(answers("{'groups': []}"))).hasSize(1);
+    assertThat(BEFORE.missingIn(responses("{'groups': []}"))).hasSize(1);
   }
 }

@@ -16,12 +16,12 @@ final class ProcUptime implements BootTime {
   /**
    * The allowance for reading the two clocks at slightly different instants.
    */
-  private static final long PLAY = 20_000_000L;
+  private static final long READ_SKEW_NANOS = 20_000_000L;
 
   private final Path path;
   private final RandomAccessFile file;
   private final byte[] text = new byte[64];
-  private long step = SECOND;
+  private long resolutionNanos = SECOND;
 
   ProcUptime(Path path) throws IOException {
     this.path = path;
@@ -49,8 +49,8 @@ final class ProcUptime implements BootTime {
    * Opens the file. The kernel responds immediately, but a user-space file system may hang, so the latter is sampled on a separate thread.
    */
   private static BootTime open(Path path) throws IOException {
-    boolean kernels = Files.getFileStore(path).type().equals("proc");
-    return kernels
+    boolean isProcfs = Files.getFileStore(path).type().equals("proc");
+    return isProcfs
         ? new ProcUptime(path)
         : new SampledBootTime(new ProcUptime(path), System::nanoTime);
   }
@@ -59,8 +59,8 @@ final class ProcUptime implements BootTime {
   public long nanos() throws IOException {
     file.seek(0);
     long nanos = parse(file.read(text));
-    while (nanos % step != 0) {
-      step /= 10;
+    while (nanos % resolutionNanos != 0) {
+      resolutionNanos /= 10;
     }
     return nanos;
   }
@@ -93,6 +93,6 @@ final class ProcUptime implements BootTime {
 
   @Override
   public long toleranceNanos() {
-    return step + PLAY;
+    return resolutionNanos + READ_SKEW_NANOS;
   }
 }

@@ -8,25 +8,25 @@ import org.jspecify.annotations.Nullable;
  * Wraps a {@link BootTime} whose source may hang. A background thread samples the source, so callers never block. Between samples the value advances with monotonic time. Reading fails once callers have polled for a second without a new sample.
  */
 final class SampledBootTime implements BootTime, Runnable {
-  private static final long EVERY_MILLIS = 50;
-  private static final long PATIENCE_NANOS = 1_000_000_000L;
+  private static final long SAMPLE_INTERVAL_MILLIS = 50;
+  private static final long SAMPLE_TIMEOUT_NANOS = 1_000_000_000L;
 
   /**
    * A read that takes longer than this is retried, because its two timestamps do not match.
    */
-  private static final long LONGEST_LOOK_NANOS = 5_000_000L;
+  private static final long MAX_READ_NANOS = 5_000_000L;
 
-  private static final int MOST_LOOKS = 3;
+  private static final int MAX_READ_ATTEMPTS = 3;
 
   /**
    * The most that a gap between two calls adds to the timeout. A longer gap proves nothing about the source, because the whole process may have been paused.
    */
-  private static final long LONGEST_COUNTED_NANOS = 2 * EVERY_MILLIS * 1_000_000L;
+  private static final long MAX_COUNTED_GAP_NANOS = 2 * SAMPLE_INTERVAL_MILLIS * 1_000_000L;
 
   /**
    * A value of the source, the monotonic time right after the read, and the read's duration.
    */
-  private record Sample(long boot, long at, long took) {}
+  private record Sample(long boot, long at, long durationNanos) {}
 
   private final BootTime source;
   private final LongSupplier monotonic;
@@ -34,30 +34,30 @@ final class SampledBootTime implements BootTime, Runnable {
   private volatile Sample latest;
   private volatile @Nullable Throwable failure;
   private volatile boolean closed;
-  private long seenAt;
-  private long lookedAt;
-  private long silence;
+  private long lastSampleAt;
+  private long lastCallAt;
+  private long staleNanos;
 
   SampledBootTime(BootTime source, LongSupplier monotonic) throws IOException {
     this.source = source;
     this.monotonic = monotonic;
     this.latest = sample();
-    this.seenAt = latest.at();
-    this.lookedAt = latest.at();
+    this.lastSampleAt = latest.at();
+    this.lastCallAt = latest.at();
     reader.setDaemon(true);
     reader.start();
   }
 
   private Sample sample() throws IOException {
-    Sample best = look();
-    for (int i = 1; i < MOST_LOOKS && best.took() > LONGEST_LOOK_NANOS; i++) {
-      Sample next = look();
-      best = next.took() < best.took() ? next : best;
+    Sample best = readSource();
+    for (int i = 1; i < MAX_READ_ATTEMPTS && best.durationNanos() > MAX_READ_NANOS; i++) {
+      Sample next = readSource();
+      best = next.durationNanos() < best.durationNanos() ? next : best;
     }
     return best;
   }
 
-  private Sample look() throws IOException {
+  private Sample readSource() throws IOException {
     long before = monotonic.getAsLong();
     long boot = source.nanos();
     long after = monotonic.getAsLong();
@@ -68,7 +68,7 @@ final class SampledBootTime implements BootTime, Runnable {
   public void run() {
     try {
       while (!closed) {
-        Thread.sleep(EVERY_MILLIS);
+        Thread.sleep(SAMPLE_INTERVAL_MILLIS);
         latest = sample();
       }
     } catch (Throwable e) {
@@ -84,10 +84,10 @@ final class SampledBootTime implements BootTime, Runnable {
     }
     Sample sample = latest;
     long now = monotonic.getAsLong();
-    silence = sample.at() == seenAt ? silence + Math.min(now - lookedAt, LONGEST_COUNTED_NANOS) : 0;
-    seenAt = sample.at();
-    lookedAt = now;
-    if (silence > PATIENCE_NANOS) {
+    staleNanos = sample.at() == lastSampleAt ? staleNanos + Math.min(now - lastCallAt, MAX_COUNTED_GAP_NANOS) : 0;
+    lastSampleAt = sample.at();
+    lastCallAt = now;
+    if (staleNanos > SAMPLE_TIMEOUT_NANOS) {
       throw new IOException("the clock source does not respond");
     }
     return sample.boot() + now - sample.at();

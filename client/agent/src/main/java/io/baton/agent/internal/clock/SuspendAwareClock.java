@@ -11,167 +11,167 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SuspendAwareClock implements AgentClock {
   private final LongSupplier monotonic;
-  private final Consumer<String> news;
+  private final Consumer<String> warnings;
   private final long origin;
-  private @Nullable Gauge measure;
-  private @Nullable Gauge witness;
-  private long suspended;
+  private @Nullable OffsetClock reference;
+  private @Nullable OffsetClock wallClock;
+  private long suspendedNanos;
   private int suspensions;
-  private int doubts;
+  private int unmeasuredSuspensions;
 
   /**
    * A boot time source and its offset from agent time.
    */
-  private static final class Gauge {
+  private static final class OffsetClock {
     private final BootTime time;
-    private long lead;
+    private long offset;
 
-    Gauge(BootTime time, long lead) {
+    OffsetClock(BootTime time, long offset) {
       this.time = time;
-      this.lead = lead;
+      this.offset = offset;
     }
 
     /**
      * Returns how much the source has gained on agent time, or 0 if that is within its tolerance. The gain is measured against the later reading, so that a pause between the readings is not mistaken for a suspension. The earlier reading caps the offset, for clocks that can go backwards.
      */
     long gained(long value, long before, long after) {
-      long gained = value - after - lead;
+      long gained = value - after - offset;
       if (gained > time.toleranceNanos()) {
         return gained;
       }
-      lead = Math.min(lead, value - before);
+      offset = Math.min(offset, value - before);
       return 0;
     }
   }
 
-  SuspendAwareClock(LongSupplier monotonic, BootTime measure) {
-    this(monotonic, measure, null, line -> {});
+  SuspendAwareClock(LongSupplier monotonic, BootTime reference) {
+    this(monotonic, reference, null, line -> {});
   }
 
   /**
    * Creates a clock that starts at 0.
-   * @param measure the reference clock
-   * @param witness the wall clock as a cross-check, or null if the reference is the wall clock
-   * @param news receives a warning if the reference clock fails; must neither block nor throw
+   * @param reference the reference clock
+   * @param wallClock the wall clock as a cross-check, or null if the reference is the wall clock
+   * @param warnings receives a warning if the reference clock fails; must neither block nor throw
    */
   public SuspendAwareClock(
-      LongSupplier monotonic, BootTime measure, @Nullable BootTime witness, Consumer<String> news) {
+      LongSupplier monotonic, BootTime reference, @Nullable BootTime wallClock, Consumer<String> warnings) {
     this.monotonic = monotonic;
-    this.news = news;
+    this.warnings = warnings;
     this.origin = monotonic.getAsLong();
-    Gauge second = witness == null ? null : gauge(witness);
-    Gauge first = gauge(measure);
-    this.measure = first == null ? second : first;
-    this.witness = first == null ? null : second;
+    OffsetClock second = wallClock == null ? null : calibrate(wallClock);
+    OffsetClock first = calibrate(reference);
+    this.reference = first == null ? second : first;
+    this.wallClock = first == null ? null : second;
     if (first == null) {
-      news.accept("cannot read the clock that detects suspensions, " + instead(second));
+      warnings.accept("cannot read the clock that detects suspensions, " + describeFallback(second));
     }
   }
 
-  public static SuspendAwareClock ofThisMachine(Consumer<String> news) {
+  public static SuspendAwareClock ofThisMachine(Consumer<String> warnings) {
     BootTime wall = new BootTime.WallTime(System::currentTimeMillis);
     BootTime uptime = ProcUptime.ofThisMachine();
     return uptime == null
-        ? new SuspendAwareClock(System::nanoTime, wall, null, news)
-        : new SuspendAwareClock(System::nanoTime, uptime, wall, news);
+        ? new SuspendAwareClock(System::nanoTime, wall, null, warnings)
+        : new SuspendAwareClock(System::nanoTime, uptime, wall, warnings);
   }
 
   /**
    * Measures a source's offset, or returns null if the source cannot be read. A pause between the two readings makes the offset too small, so the largest of several attempts is used.
    */
-  private @Nullable Gauge gauge(BootTime time) {
+  private @Nullable OffsetClock calibrate(BootTime time) {
     try {
-      long lead = Long.MIN_VALUE;
+      long offset = Long.MIN_VALUE;
       for (int i = 0; i < 3; i++) {
         long value = time.nanos();
-        lead = Math.max(lead, value - agentTime());
+        offset = Math.max(offset, value - agentTime());
       }
-      return new Gauge(time, lead);
+      return new OffsetClock(time, offset);
     } catch (Exception e) {
       return null;
     }
   }
 
   private long agentTime() {
-    return monotonic.getAsLong() - origin + suspended;
+    return monotonic.getAsLong() - origin + suspendedNanos;
   }
 
   @Override
   public synchronized long nanos() {
-    return look();
+    return readAgentTime();
   }
 
   @Override
   public synchronized AgentInstant reading() {
-    long nanos = look();
-    hearWitness();
-    return new AgentInstant(nanos, suspensions, doubts);
+    long nanos = readAgentTime();
+    checkWallClock();
+    return new AgentInstant(nanos, suspensions, unmeasuredSuspensions);
   }
 
-  private long look() {
-    Gauge by = measure;
-    if (by == null) {
+  private long readAgentTime() {
+    OffsetClock source = reference;
+    if (source == null) {
       return agentTime();
     }
     long before = agentTime();
     long value;
     try {
-      value = by.time.nanos();
+      value = source.time.nanos();
     } catch (StackOverflowError e) {
       throw e; // the caller's problem, not the clock's; no state has changed
     } catch (Throwable e) {
-      by.time.close();
-      replaceMeasure(e);
-      return look();
+      source.time.close();
+      replaceReference(e);
+      return readAgentTime();
     }
     long after = agentTime();
-    long gained = by.gained(value, before, after);
+    long gained = source.gained(value, before, after);
     if (gained > 0) {
-      suspended += gained;
+      suspendedNanos += gained;
       suspensions++;
     }
     return after + gained;
   }
 
-  private void replaceMeasure(Throwable failure) {
-    doubt();
-    measure = witness;
-    witness = null;
-    news.accept(
-        "the clock that detects suspensions failed, " + instead(measure) + ": " + CallbackRun.describe(failure));
+  private void replaceReference(Throwable failure) {
+    recordUnmeasuredSuspension();
+    reference = wallClock;
+    wallClock = null;
+    warnings.accept(
+        "the clock that detects suspensions failed, " + describeFallback(reference) + ": " + CallbackRun.describe(failure));
   }
 
-  private static String instead(@Nullable Gauge other) {
+  private static String describeFallback(@Nullable OffsetClock other) {
     return other == null ? "and there is no fallback" : "falling back to the wall clock";
   }
 
-  private void hearWitness() {
-    Gauge by = witness;
-    if (by == null) {
+  private void checkWallClock() {
+    OffsetClock source = wallClock;
+    if (source == null) {
       return;
     }
     try {
       long before = agentTime();
-      long value = by.time.nanos();
-      long gained = by.gained(value, before, agentTime());
+      long value = source.time.nanos();
+      long gained = source.gained(value, before, agentTime());
       if (gained > 0) {
-        by.lead += gained;
-        doubt();
+        source.offset += gained;
+        recordUnmeasuredSuspension();
       }
     } catch (Exception e) {
-      witness = null;
+      wallClock = null;
     }
   }
 
-  private void doubt() {
+  private void recordUnmeasuredSuspension() {
     suspensions++;
-    doubts++;
+    unmeasuredSuspensions++;
   }
 
   @Override
   public synchronized void close() {
-    if (measure != null) {
-      measure.time.close();
+    if (reference != null) {
+      reference.time.close();
     }
   }
 }

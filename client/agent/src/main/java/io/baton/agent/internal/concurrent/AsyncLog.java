@@ -16,17 +16,17 @@ import org.slf4j.event.Level;
  */
 public final class AsyncLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("io.baton.agent");
-  private static final int LONGEST_QUEUE = 1_000;
-  private static final int LAST_LINES_MILLIS = 500;
+  private static final int QUEUE_CAPACITY = 1_000;
+  private static final int FLUSH_TIMEOUT_MILLIS = 500;
 
   private final AtomicLong dropped = new AtomicLong();
-  private final ThreadPoolExecutor lane;
+  private final ThreadPoolExecutor executor;
 
   public AsyncLog(ThreadFactory threads) {
-    lane =
+    executor =
         new ThreadPoolExecutor(
-            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(LONGEST_QUEUE), threads);
-    boolean unused = lane.prestartCoreThread();
+            1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUE_CAPACITY), threads);
+    boolean unused = executor.prestartCoreThread();
   }
 
   public void info(String line) {
@@ -51,13 +51,13 @@ public final class AsyncLog implements AutoCloseable {
 
   private void write(Level level, String line, @Nullable Throwable cause) {
     try {
-      write(() -> writeWhole(level, line, cause));
+      write(() -> writeWithFallback(level, line, cause));
     } catch (RuntimeException | Error e) { // out of memory
       dropped.incrementAndGet();
     }
   }
 
-  private static void writeWhole(Level level, String line, @Nullable Throwable cause) {
+  private static void writeWithFallback(Level level, String line, @Nullable Throwable cause) {
     try {
       writeNow(level, line, cause);
     } catch (Throwable e) { // a user exception that throws when it is printed
@@ -78,7 +78,7 @@ public final class AsyncLog implements AutoCloseable {
    */
   void write(Runnable line) {
     try {
-      lane.execute(() -> writeNow(line));
+      executor.execute(() -> writeNow(line));
     } catch (RuntimeException | Error e) {
       dropped.incrementAndGet();
     }
@@ -105,10 +105,10 @@ public final class AsyncLog implements AutoCloseable {
    */
   public void flush() {
     CountDownLatch written = new CountDownLatch(1);
-    if (!lane.isShutdown()) {
+    if (!executor.isShutdown()) {
       write(written::countDown);
       try {
-        boolean unused = written.await(LAST_LINES_MILLIS, TimeUnit.MILLISECONDS);
+        boolean unused = written.await(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -120,9 +120,9 @@ public final class AsyncLog implements AutoCloseable {
    */
   @Override
   public void close() {
-    lane.shutdown();
+    executor.shutdown();
     try {
-      boolean unused = lane.awaitTermination(LAST_LINES_MILLIS, TimeUnit.MILLISECONDS);
+      boolean unused = executor.awaitTermination(FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -44,13 +44,13 @@ public record RuntimeThreads(
         Executors.newCachedThreadPool(named("baton-observer")));
   }
 
-  private static ThreadPoolExecutor pool(int most, String name) {
+  private static ThreadPoolExecutor pool(int maxThreads, String name) {
     return new ThreadPoolExecutor(
-        most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
+        maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
   }
 
-  private static ExecutorService onDemand(int most, String name) {
-    ThreadPoolExecutor pool = pool(most, name);
+  private static ExecutorService onDemand(int maxThreads, String name) {
+    ThreadPoolExecutor pool = pool(maxThreads, name);
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }

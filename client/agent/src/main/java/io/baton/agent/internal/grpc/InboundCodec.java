@@ -126,12 +126,12 @@ public final class InboundCodec {
         assignment.getPromoteMillis(),
         assignment.getDemoteMillis(),
         assignment.getKeepaliveMillis(),
-        loss(assignment.getOnCoordinatorLoss()),
+        lossPolicy(assignment.getOnCoordinatorLoss()),
         new InboundMessage.Peers(
             peers(assignment.getPeers().getAcknowledged()),
             peers(assignment.getPeers().getOffered()),
             assignment.getAfterPromises()),
-        assignment.getLeasesList().stream().map(InboundCodec::order).toList(),
+        assignment.getLeasesList().stream().map(InboundCodec::assignedLease).toList(),
         assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
         assignment.getChecksList().stream().map(InboundCodec::check).toList(),
         assignment.getAcceptsReleasing());
@@ -167,8 +167,8 @@ public final class InboundCodec {
   /**
    * Converts the policy. A policy that this version does not know maps to the safe choice, STOP.
    */
-  private static CoordinatorLossPolicy loss(io.baton.proto.v1.CoordinatorLoss loss) {
-    return switch (loss) {
+  private static CoordinatorLossPolicy lossPolicy(io.baton.proto.v1.CoordinatorLoss lossPolicy) {
+    return switch (lossPolicy) {
       case COORDINATOR_LOSS_HOLD_IF_FENCED -> CoordinatorLossPolicy.HOLD_IF_FENCED;
       case COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE -> CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
       default -> CoordinatorLossPolicy.STOP;
@@ -183,12 +183,12 @@ public final class InboundCodec {
             .toList());
   }
 
-  private static InboundMessage.Order order(Order order) {
-    return new InboundMessage.Order(
-        order.getSlot(),
-        order.getEpoch(),
-        order.getRevokedAtRevision() == 0 ? null : cause(order.getRevokeCause()),
-        order.getReleaseRequestedAtRevision() == 0 ? null : cause(order.getReleaseCause()));
+  private static InboundMessage.AssignedLease assignedLease(Order assignedLease) {
+    return new InboundMessage.AssignedLease(
+        assignedLease.getSlot(),
+        assignedLease.getEpoch(),
+        assignedLease.getRevokedAtRevision() == 0 ? null : cause(assignedLease.getRevokeCause()),
+        assignedLease.getReleaseRequestedAtRevision() == 0 ? null : cause(assignedLease.getReleaseCause()));
   }
 
   private static Cause cause(io.baton.proto.v1.Cause cause) {
@@ -282,7 +282,7 @@ public final class InboundCodec {
   /**
    * Determines why a stream was closed, from its status and the error detail in its trailers.
    */
-  public static StreamCloseReason streamEnd(Status status, @Nullable Metadata trailers) {
+  public static StreamCloseReason closeReason(Status status, @Nullable Metadata trailers) {
     ErrorDetail detail = detail(trailers);
     if (detail == null) {
       String text = StatusText.ofCoordinator(status);

@@ -25,12 +25,12 @@ import io.baton.proto.v1.SlotEpoch;
  */
 public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
   private static final int PROTOCOL = 1;
-  private static final int LONGEST_DETAIL = 512;
+  private static final int MAX_DETAIL_CHARS = 512;
 
   /**
    * The shared instance, to be passed to {@link OutboundMessage#accept}.
    */
-  public static final OutboundCodec TO_WIRE = new OutboundCodec();
+  public static final OutboundCodec INSTANCE = new OutboundCodec();
 
   private OutboundCodec() {}
 
@@ -77,7 +77,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                         .setZone(member.site().zone())
                         .setWeight(member.site().weight())
                         .setPeerAddress(member.site().peerAddress()))
-                .setSharesOut(member.together())
+                .setSharesOut(member.batched())
                 .setStoppedEpoch(message.stoppedEpoch())
                 .setRunsChecks(true)
                 .setHandlesReleaseRequests(true))
@@ -99,10 +99,10 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
             .setGroup(message.group())
             .setJoinRevision(message.joinRevision())
             .setReadiness(readiness(message.readiness()))
-            .setReadinessDetail(detail(message.detail()))
+            .setReadinessDetail(truncate(message.detail()))
             .setPeersRevision(message.peersRevision())
             .setStoppedEpoch(message.stoppedEpoch())
-            .setReturns(message.returns())
+            .setReturns(message.expectsRestart())
             .setHandlesReleaseRequests(true);
     message.started().forEach(grant -> report.addStarted(grant(grant)));
     message.stopped().forEach(grant -> report.addStopped(grant(grant)));
@@ -123,7 +123,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
                 .setNumber(message.number())
                 .setName(message.name())
                 .setPermits(message.permits())
-                .setRestMillis(message.restMillis())
+                .setRestMillis(message.minHoldMillis())
                 .setWaits(message.waits()))
         .build();
   }
@@ -135,7 +135,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
             Release.newBuilder()
                 .setGroup(message.group())
                 .setNumber(message.number())
-                .setRestMillis(message.restMillis()))
+                .setRestMillis(message.minHoldMillis()))
         .build();
   }
 
@@ -153,7 +153,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
         .setSlot(lapse.slot())
         .setEpoch(lapse.epoch())
         .setCause(cause(lapse.cause()))
-        .setDetail(detail(lapse.detail()))
+        .setDetail(truncate(lapse.detail()))
         .setServiceFailed(lapse.cause() == Cause.FAILED)
         .build();
   }
@@ -162,12 +162,12 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
     return ForcedStop.newBuilder()
         .setSlot(stop.slot())
         .setEpoch(stop.epoch())
-        .setDetail(detail(stop.detail()))
+        .setDetail(truncate(stop.detail()))
         .build();
   }
 
-  private static String detail(String text) {
-    return text.length() <= LONGEST_DETAIL ? text : text.substring(0, LONGEST_DETAIL);
+  private static String truncate(String text) {
+    return text.length() <= MAX_DETAIL_CHARS ? text : text.substring(0, MAX_DETAIL_CHARS);
   }
 
   private static io.baton.proto.v1.Progress progress(MemberProgress progress) {

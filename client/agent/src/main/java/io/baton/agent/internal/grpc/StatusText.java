@@ -13,19 +13,19 @@ public final class StatusText {
    * Returns the status code, the description, and the message of the root cause.
    */
   public static String of(Status status) {
-    StringJoiner words = new StringJoiner(" ");
-    words.add(status.getCode().name());
+    StringJoiner parts = new StringJoiner(" ");
+    parts.add(status.getCode().name());
     if (status.getDescription() != null) {
-      words.add(status.getDescription());
+      parts.add(status.getDescription());
     }
     Throwable root = status.getCause();
     while (root != null && root.getCause() != null) {
       root = root.getCause();
     }
     if (root != null && root.getMessage() != null) {
-      words.add("(" + root.getMessage() + ")");
+      parts.add("(" + root.getMessage() + ")");
     }
-    return words.toString().replaceAll("\\s+", " ");
+    return parts.toString().replaceAll("\\s+", " ");
   }
 
   /**
@@ -33,7 +33,7 @@ public final class StatusText {
    */
   public static String ofCoordinator(Status status) {
     String text = of(status);
-    return status.getCode() == Status.Code.UNIMPLEMENTED || isNoHttp2(text)
+    return status.getCode() == Status.Code.UNIMPLEMENTED || isNotHttp2(text)
         ? text + "; is this the API port?"
         : text;
   }
@@ -41,7 +41,7 @@ public final class StatusText {
   /**
    * Returns whether the error shows that the server responded with HTTP/1, or did not start HTTP/2.
    */
-  private static boolean isNoHttp2(String text) {
+  private static boolean isNotHttp2(String text) {
     return text.contains("http2 exception") || text.contains("HTTP/2");
   }
 }

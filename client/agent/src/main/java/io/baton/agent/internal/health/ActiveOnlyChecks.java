@@ -17,39 +17,39 @@ final class ActiveOnlyChecks implements HealthChecks {
 
   private final HealthSettings settings;
   private final SharedRuntime runtime;
-  private final Runnable told;
-  private List<GroupCheck> ofSpec = List.of();
-  private volatile @Nullable Duty duty;
+  private final Runnable onResult;
+  private List<GroupCheck> specChecks = List.of();
+  private volatile @Nullable Activation activation;
   private boolean closed;
 
-  ActiveOnlyChecks(HealthSettings settings, SharedRuntime runtime, Runnable told) {
+  ActiveOnlyChecks(HealthSettings settings, SharedRuntime runtime, Runnable onResult) {
     this.settings = settings;
     this.runtime = runtime;
-    this.told = told;
+    this.onResult = onResult;
   }
 
   /**
    * The checks of one activation, from {@code onActive} until the member stops.
    */
-  private final class Duty {
+  private final class Activation {
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
-    private final RunningChecks health = new RunningChecks(settings, runtime, this::look);
+    private final RunningChecks health = new RunningChecks(settings, runtime, this::handleResult);
 
     void begin() {
       health.start();
-      look();
+      handleResult();
     }
 
     /**
      * Handles a check result. Results are reported only once all checks have passed.
      */
-    private void look() {
+    private void handleResult() {
       boolean first =
           health.verdict().state() == Verdict.State.WELL
               && !passed.isDone()
               && passed.complete(null);
       if (first || passed.isDone()) {
-        told.run();
+        onResult.run();
       }
     }
   }
@@ -58,29 +58,29 @@ final class ActiveOnlyChecks implements HealthChecks {
   public void start() {}
 
   @Override
-  public synchronized void ofSpec(List<GroupCheck> checks) {
-    ofSpec = List.copyOf(checks);
-    Duty present = duty;
-    if (present == null) {
-      runtime.io().execute(told);
+  public synchronized void setSpecChecks(List<GroupCheck> checks) {
+    specChecks = List.copyOf(checks);
+    Activation current = activation;
+    if (current == null) {
+      runtime.io().execute(onResult);
     } else {
-      present.health.ofSpec(checks);
+      current.health.setSpecChecks(checks);
     }
   }
 
   @Override
-  public CompletionStage<?> begun(BooleanSupplier over) {
-    Duty last;
-    Duty next;
+  public CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
+    Activation previous;
+    Activation next;
     synchronized (this) {
-      if (closed || over.getAsBoolean()) {
+      if (closed || leaseEnded.getAsBoolean()) {
         return DONE;
       }
-      last = duty;
-      next = newDuty();
+      previous = activation;
+      next = newActivation();
     }
-    if (last != null) {
-      last.health.close();
+    if (previous != null) {
+      previous.health.close();
     }
     next.begin();
     return next.passed;
@@ -90,22 +90,22 @@ final class ActiveOnlyChecks implements HealthChecks {
    * Restarts the checks. The service never stopped, so their results apply immediately.
    */
   @Override
-  public void resumed(BooleanSupplier idle) {
-    Duty next;
+  public void onResumed(BooleanSupplier idle) {
+    Activation next;
     synchronized (this) {
-      if (closed || duty != null || idle.getAsBoolean()) {
+      if (closed || activation != null || idle.getAsBoolean()) {
         return;
       }
-      next = newDuty();
+      next = newActivation();
     }
     boolean unused = next.passed.complete(null);
     next.begin();
   }
 
-  private synchronized Duty newDuty() {
-    Duty next = new Duty();
-    next.health.ofSpec(ofSpec); // under the lock, so that it cannot overwrite a newer spec
-    duty = next;
+  private synchronized Activation newActivation() {
+    Activation next = new Activation();
+    next.health.setSpecChecks(specChecks); // under the lock, so that it cannot overwrite a newer spec
+    activation = next;
     return next;
   }
 
@@ -113,40 +113,40 @@ final class ActiveOnlyChecks implements HealthChecks {
    * Stops the checks, and unblocks an activation that is waiting for them to pass.
    */
   @Override
-  public void ended(BooleanSupplier idle) {
-    Duty last;
+  public void onDeactivated(BooleanSupplier idle) {
+    Activation previous;
     synchronized (this) {
       if (!idle.getAsBoolean()) {
         return;
       }
-      last = duty;
-      duty = null;
+      previous = activation;
+      activation = null;
     }
-    if (last != null) {
-      last.health.close();
-      boolean unused = last.passed.complete(null);
-      runtime.io().execute(told);
+    if (previous != null) {
+      previous.health.close();
+      boolean unused = previous.passed.complete(null);
+      runtime.io().execute(onResult);
     }
   }
 
   @Override
   public Verdict verdict() {
-    Duty present = duty;
-    return present == null || !present.passed.isDone() ? Verdict.WELL : present.health.verdict();
+    Activation current = activation;
+    return current == null || !current.passed.isDone() ? Verdict.WELL : current.health.verdict();
   }
 
   @Override
   public @Nullable Throwable causeOf(String why) {
-    Duty present = duty;
-    return present == null ? null : present.health.causeOf(why);
+    Activation current = activation;
+    return current == null ? null : current.health.causeOf(why);
   }
 
   @Override
-  public void moved(String loop) {
-    Duty present = duty;
-    if (present != null) {
-      present.health.moved(loop);
-    } else if (!settings.movements().containsKey(loop)) {
+  public void recordHeartbeat(String loop) {
+    Activation current = activation;
+    if (current != null) {
+      current.health.recordHeartbeat(loop);
+    } else if (!settings.loopMaxAges().containsKey(loop)) {
       throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
     }
   }
@@ -156,6 +156,6 @@ final class ActiveOnlyChecks implements HealthChecks {
     synchronized (this) {
       closed = true;
     }
-    ended(() -> true);
+    onDeactivated(() -> true);
   }
 }

@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class CheckLoop {
   private final Check check;
   private final CheckSettings settings;
-  private final CheckResultCounter tally;
+  private final CheckResultCounter counter;
   private final ScheduledExecutorService timer;
   private final Executor threads;
-  private final Runnable told;
+  private final Runnable onResult;
   private volatile Verdict verdict;
   private volatile @Nullable Throwable cause;
-  private @Nullable Look present;
+  private @Nullable CheckRun currentRun;
   private boolean closed;
 
   /**
    * Creates a loop, which does nothing until {@link #start}.
    * @param timer schedules the runs and their timeouts; its tasks never block
    * @param threads executes the runs, which may block
-   * @param told called after each run, on an arbitrary thread
+   * @param onResult called after each run, on an arbitrary thread
    */
   CheckLoop(
       String name,
@@ -38,14 +38,14 @@ final class CheckLoop {
       CheckSettings settings,
       ScheduledExecutorService timer,
       Executor threads,
-      Runnable told) {
+      Runnable onResult) {
     this.check = check;
     this.settings = settings;
-    this.tally = new CheckResultCounter(name, settings);
-    this.verdict = tally.verdict();
+    this.counter = new CheckResultCounter(name, settings);
+    this.verdict = counter.verdict();
     this.timer = timer;
     this.threads = threads;
-    this.told = told;
+    this.onResult = onResult;
   }
 
   /**
@@ -63,7 +63,7 @@ final class CheckLoop {
   }
 
   void start() {
-    begin();
+    runOnce();
   }
 
   /**
@@ -71,37 +71,37 @@ final class CheckLoop {
    */
   synchronized void close() {
     closed = true;
-    if (present != null) {
-      present.interrupt();
+    if (currentRun != null) {
+      currentRun.interrupt();
     }
   }
 
-  private void begin() {
-    String failure = look();
+  private void runOnce() {
+    String failure = startRun();
     if (failure != null) {
-      judge(failure, null);
+      recordResult(failure, null);
     }
   }
 
   /**
    * Starts a run. Returns the reason if it could not be started, and null otherwise.
    */
-  private synchronized @Nullable String look() {
+  private synchronized @Nullable String startRun() {
     if (closed) {
       return null;
     }
-    if (present != null) {
-      return noAnswer();
+    if (currentRun != null) {
+      return timeoutMessage();
     }
-    Look look = new Look();
-    present = look;
+    CheckRun checkRun = new CheckRun();
+    currentRun = checkRun;
     try {
-      threads.execute(look);
-      look.alarm =
-          timer.schedule(look::overdue, settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+      threads.execute(checkRun);
+      checkRun.timeoutTask =
+          timer.schedule(checkRun::onTimeout, settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
       return null;
     } catch (RuntimeException | Error e) {
-      present = null;
+      currentRun = null;
       return "cannot start the check: " + e;
     }
   }
@@ -109,43 +109,43 @@ final class CheckLoop {
   /**
    * Records a result and schedules the next run. The callback is invoked outside the lock, because it may query other loops that invoke it too.
    */
-  private void judge(@Nullable String failure, @Nullable Throwable thrown) {
+  private void recordResult(@Nullable String failure, @Nullable Throwable thrown) {
     synchronized (this) {
       if (closed) {
         return;
       }
       if (failure == null) {
-        tally.succeeded();
+        counter.succeeded();
       } else {
-        tally.failed(failure);
+        counter.failed(failure);
       }
-      Verdict next = tally.verdict();
+      Verdict next = counter.verdict();
       if (!next.equals(verdict)) {
         cause = thrown;
         verdict = next;
       }
-      var unused = timer.schedule(this::begin, settings.interval().toNanos(), TimeUnit.NANOSECONDS);
+      var unused = timer.schedule(this::runOnce, settings.interval().toNanos(), TimeUnit.NANOSECONDS);
     }
-    told.run();
+    onResult.run();
   }
 
-  private String noAnswer() {
+  private String timeoutMessage() {
     return "timed out after " + settings.timeout().toMillis() + " ms";
   }
 
-  private synchronized void ended(Look look) {
-    if (present == look) {
-      present = null;
+  private synchronized void onRunFinished(CheckRun checkRun) {
+    if (currentRun == checkRun) {
+      currentRun = null;
     }
   }
 
   /**
    * One run of the check. Its result is recorded once, when it finishes or times out.
    */
-  private final class Look implements Runnable {
+  private final class CheckRun implements Runnable {
     private @Nullable Thread thread;
-    private @Nullable ScheduledFuture<?> alarm;
-    private boolean judged;
+    private @Nullable ScheduledFuture<?> timeoutTask;
+    private boolean recorded;
 
     @Override
     public void run() {
@@ -153,46 +153,46 @@ final class CheckLoop {
       Throwable thrown = null;
       synchronized (this) {
         thread = Thread.currentThread();
-        if (judged) {
+        if (recorded) {
           thread.interrupt();
         }
       }
       try {
         check.run();
       } catch (Throwable e) {
-        failure = text(e);
+        failure = messageOf(e);
         thrown = e;
       }
       synchronized (this) {
         thread = null;
         Thread.interrupted();
       }
-      ended(this);
-      judgeOnce(failure, thrown);
+      onRunFinished(this);
+      recordOnce(failure, thrown);
     }
 
-    private String text(Throwable e) {
+    private String messageOf(Throwable e) {
       String message = e.getMessage();
       return message == null || message.isEmpty() ? CallbackRun.describe(e) : message;
     }
 
-    private void overdue() {
+    private void onTimeout() {
       interrupt();
-      judgeOnce(noAnswer(), null);
+      recordOnce(timeoutMessage(), null);
     }
 
-    private void judgeOnce(@Nullable String failure, @Nullable Throwable thrown) {
+    private void recordOnce(@Nullable String failure, @Nullable Throwable thrown) {
       synchronized (this) {
-        if (judged) {
+        if (recorded) {
           return;
         }
-        judged = true;
+        recorded = true;
       }
-      ScheduledFuture<?> set = alarm;
-      if (set != null) {
-        set.cancel(false);
+      ScheduledFuture<?> scheduled = timeoutTask;
+      if (scheduled != null) {
+        scheduled.cancel(false);
       }
-      judge(failure, thrown);
+      recordResult(failure, thrown);
     }
 
     synchronized void interrupt() {

@@ -20,14 +20,14 @@ interface HealthChecks extends AutoCloseable {
   /**
    * Replaces the checks that the group's spec defines. Never blocks, and does not invoke the result callback before it returns.
    */
-  void ofSpec(List<GroupCheck> checks);
+  void setSpecChecks(List<GroupCheck> checks);
 
   /**
    * Called when the service has been activated.
-   * @param over returns whether the lease has ended since, in which case there is nothing to wait for
+   * @param leaseEnded returns whether the lease has ended since, in which case there is nothing to wait for
    * @return a stage that completes when the checks confirm that the service is active
    */
-  default CompletionStage<?> begun(BooleanSupplier over) {
+  default CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
     return CompletableFuture.completedStage(null);
   }
 
@@ -35,13 +35,13 @@ interface HealthChecks extends AutoCloseable {
    * Called when the service is about to be stopped, or admits no new work.
    * @param idle returns whether that is still the case, because calls may arrive out of order
    */
-  default void ended(BooleanSupplier idle) {}
+  default void onDeactivated(BooleanSupplier idle) {}
 
   /**
    * Called when a release was withdrawn, and the service admits work again.
    * @param idle returns whether the service has stopped admitting work again since
    */
-  default void resumed(BooleanSupplier idle) {}
+  default void onResumed(BooleanSupplier idle) {}
 
   /**
    * Returns the current combined verdict of all checks. Never blocks.
@@ -51,13 +51,13 @@ interface HealthChecks extends AutoCloseable {
   /**
    * Returns the exception of the check that is unhealthy for the given reason, or null if there is no such check or it threw nothing.
    */
-  @Nullable Throwable causeOf(String why);
+  @Nullable Throwable causeOf(String reason);
 
   /**
    * Records a heartbeat of the named loop.
    * @throws IllegalArgumentException if no loop of that name is registered
    */
-  void moved(String loop);
+  void recordHeartbeat(String loop);
 
   @Override
   void close();

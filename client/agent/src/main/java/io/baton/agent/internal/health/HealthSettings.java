@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that determine a member's readiness, in addition to the readiness that the service reports.
- * @param movements the longest allowed time between heartbeats, by loop name
+ * @param loopMaxAges the longest allowed time between heartbeats, by loop name
  * @param resync the resync task, or null if the service itself reports when it is up to date
- * @param specCommands whether command checks in the group's spec are run
+ * @param allowSpecCommands whether command checks in the group's spec are run
  * @param whileActive whether the checks apply only while the member is active
  * @param commandRunner builds the check for a command in the group's spec
  */
 public record HealthSettings(
     List<NamedCheck> checks,
-    Map<String, Duration> movements,
+    Map<String, Duration> loopMaxAges,
     @Nullable Resync resync,
-    boolean specCommands,
+    boolean allowSpecCommands,
     boolean whileActive,
     Function<List<String>, Check> commandRunner) {
   /** Runs a command of the group's spec as a child process. */
@@ -37,7 +37,7 @@ public record HealthSettings(
 
   public HealthSettings {
     checks = List.copyOf(checks);
-    movements = Map.copyOf(movements);
+    loopMaxAges = Map.copyOf(loopMaxAges);
   }
 
   /**

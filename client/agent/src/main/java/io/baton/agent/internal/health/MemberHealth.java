@@ -36,58 +36,58 @@ public final class MemberHealth implements AutoCloseable {
     HealthSettings settings = group.health();
     // The verdict is read when the listener applies the change, so that an older verdict cannot
     // overwrite a newer one.
-    Runnable told = () -> listener.changed(this::checked);
+    Runnable onResult = () -> listener.changed(this::applyChecks);
     health =
         settings.whileActive()
-            ? new ActiveOnlyChecks(settings, runtime, told)
-            : new RunningChecks(settings, runtime, told);
-    Resync wanted = settings.resync();
+            ? new ActiveOnlyChecks(settings, runtime, onResult)
+            : new RunningChecks(settings, runtime, onResult);
+    Resync task = settings.resync();
     resync =
-        wanted == null
+        task == null
             ? null
-            : new ResyncLoop(group.group(), wanted, listener, runtime, listener::resynced);
+            : new ResyncLoop(group.group(), task, listener, runtime, listener::resynced);
   }
 
   /**
    * Returns the evaluator updated with the current verdict of the checks. Never blocks.
    */
-  public ReadinessEvaluator checked(ReadinessEvaluator fitness) {
-    return fitness.checks(health.verdict());
+  public ReadinessEvaluator applyChecks(ReadinessEvaluator evaluator) {
+    return evaluator.checks(health.verdict());
   }
 
   /**
-   * Delegates to {@link HealthChecks#begun}.
+   * Delegates to {@link HealthChecks#onActivated}.
    */
-  public CompletionStage<?> begun(BooleanSupplier over) {
-    return health.begun(over);
+  public CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
+    return health.onActivated(leaseEnded);
   }
 
   /**
-   * Delegates to {@link HealthChecks#ended}.
+   * Delegates to {@link HealthChecks#onDeactivated}.
    */
-  public void ended(BooleanSupplier idle) {
-    health.ended(idle);
+  public void onDeactivated(BooleanSupplier idle) {
+    health.onDeactivated(idle);
   }
 
   /**
-   * Delegates to {@link HealthChecks#resumed}.
+   * Delegates to {@link HealthChecks#onResumed}.
    */
-  public void resumed(BooleanSupplier idle) {
-    health.resumed(idle);
+  public void onResumed(BooleanSupplier idle) {
+    health.onResumed(idle);
   }
 
   /**
    * Returns the exception of the check that is unhealthy for the given reason, or null if there is none.
    */
-  public @Nullable Throwable causeOf(String why) {
-    return health.causeOf(why);
+  public @Nullable Throwable causeOf(String reason) {
+    return health.causeOf(reason);
   }
 
   /**
    * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener before it returns.
    */
-  public void ofSpec(List<GroupCheck> checks) {
-    health.ofSpec(checks);
+  public void setSpecChecks(List<GroupCheck> checks) {
+    health.setSpecChecks(checks);
   }
 
   public void start() {
@@ -98,16 +98,16 @@ public final class MemberHealth implements AutoCloseable {
   /**
    * Returns whether the member has to resync after each loss of its membership.
    */
-  public boolean resyncs() {
+  public boolean hasResync() {
     return resync != null;
   }
 
   /**
    * Marks the data as outdated, because the membership has ended.
    */
-  public void left() {
+  public void onMembershipEnded() {
     if (resync != null) {
-      resync.outdate();
+      resync.invalidate();
     }
   }
 
@@ -124,8 +124,8 @@ public final class MemberHealth implements AutoCloseable {
     }
   }
 
-  public void moved(String loop) {
-    health.moved(loop);
+  public void recordHeartbeat(String loop) {
+    health.recordHeartbeat(loop);
   }
 
   @Override

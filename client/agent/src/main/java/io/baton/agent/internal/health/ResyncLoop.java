@@ -15,15 +15,15 @@ final class ResyncLoop implements AutoCloseable {
   /**
    * Notified of each successful resync, on the thread that ran it.
    */
-  interface Done {
+  interface SuccessListener {
     /**
      * Called with the value that {@link #generation()} had when the resync started.
      */
     void succeeded(long generation);
   }
 
-  private static final long FIRST_PAUSE_MILLIS = 1_000;
-  private static final long LONGEST_PAUSE_MILLIS = 30_000;
+  private static final long INITIAL_BACKOFF_MILLIS = 1_000;
+  private static final long MAX_BACKOFF_MILLIS = 30_000;
 
   private final String group;
   private final Resync resync;
@@ -31,32 +31,32 @@ final class ResyncLoop implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final Executor threads;
   private final AsyncLog log;
-  private final Done done;
+  private final SuccessListener listener;
   private @Nullable Thread worker;
   private boolean busy;
   private long generation;
-  private long begunUnder;
+  private long startGeneration;
   private boolean closed;
-  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
   /**
    * Creates a loop, which does nothing until {@link #run}.
    */
   ResyncLoop(
-      String group, Resync resync, Resync.Progress progress, SharedRuntime runtime, Done done) {
+      String group, Resync resync, Resync.Progress progress, SharedRuntime runtime, SuccessListener listener) {
     this.group = group;
     this.resync = resync;
     this.progress = progress;
     this.timer = runtime.io();
     this.threads = runtime.observers();
     this.log = runtime.log();
-    this.done = done;
+    this.listener = listener;
   }
 
   /**
    * Marks the results of past and running resyncs as outdated, so that another resync must follow. Never blocks.
    */
-  synchronized void outdate() {
+  synchronized void invalidate() {
     generation++;
   }
 
@@ -73,15 +73,15 @@ final class ResyncLoop implements AutoCloseable {
   synchronized void run() {
     if (!busy && !closed) {
       busy = true;
-      begin();
+      submit();
     }
   }
 
-  private void begin() {
+  private void submit() {
     try {
       threads.execute(this::attempt);
     } catch (RuntimeException | Error e) {
-      again("could not be scheduled", e);
+      scheduleRetry("could not be scheduled", e);
     }
   }
 
@@ -99,7 +99,7 @@ final class ResyncLoop implements AutoCloseable {
     if (failure == null) {
       succeeded();
     } else {
-      again("failed", failure);
+      scheduleRetry("failed", failure);
     }
   }
 
@@ -108,7 +108,7 @@ final class ResyncLoop implements AutoCloseable {
       return false;
     }
     worker = Thread.currentThread();
-    begunUnder = generation;
+    startGeneration = generation;
     return true;
   }
 
@@ -121,27 +121,27 @@ final class ResyncLoop implements AutoCloseable {
    * Starts again immediately if the result is already outdated, and notifies the listener otherwise. The listener must detect a result that becomes outdated later.
    */
   private void succeeded() {
-    long began;
+    long resultGeneration;
     synchronized (this) {
-      pauseMillis = FIRST_PAUSE_MILLIS;
-      began = begunUnder;
-      busy = began != generation;
+      backoffMillis = INITIAL_BACKOFF_MILLIS;
+      resultGeneration = startGeneration;
+      busy = resultGeneration != generation;
       if (busy) {
-        begin();
+        submit();
         return;
       }
     }
-    done.succeeded(began);
+    listener.succeeded(resultGeneration);
   }
 
-  private synchronized void again(String what, Throwable failure) {
+  private synchronized void scheduleRetry(String outcome, Throwable failure) {
     if (closed) {
       return;
     }
     log.warn(
-        "group " + group + ": resync " + what + "; retrying in " + pauseMillis + " ms", failure);
-    var unused = timer.schedule(this::begin, pauseMillis, TimeUnit.MILLISECONDS);
-    pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+        "group " + group + ": resync " + outcome + "; retrying in " + backoffMillis + " ms", failure);
+    var unused = timer.schedule(this::submit, backoffMillis, TimeUnit.MILLISECONDS);
+    backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }
 
   @Override

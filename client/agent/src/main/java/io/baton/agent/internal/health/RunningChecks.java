@@ -21,110 +21,110 @@ final class RunningChecks implements HealthChecks {
   /**
    * How often a loop is checked per maximum age. A stall is detected at most that fraction of the maximum age late.
    */
-  private static final int LOOKS_AN_AGE = 5;
+  private static final int CHECKS_PER_MAX_AGE = 5;
 
-  private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(20);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(20);
 
-  private final Map<String, Movement> movements = new LinkedHashMap<>();
-  private final List<CheckLoop> own = new ArrayList<>();
+  private final Map<String, Movement> stallChecks = new LinkedHashMap<>();
+  private final List<CheckLoop> ownLoops = new ArrayList<>();
   private final SharedRuntime runtime;
   private final boolean commandsAllowed;
   private final Function<List<String>, Check> commandRunner;
-  private final Runnable told;
-  private Map<GroupCheck, CheckLoop> ofSpec = Map.of();
+  private final Runnable onResult;
+  private Map<GroupCheck, CheckLoop> specLoops = Map.of();
   private boolean closed;
   private volatile List<CheckLoop> loops;
-  private volatile String notRun = "";
+  private volatile String skippedChecks = "";
 
   /**
    * Creates the checks, which do not run until {@link #start}.
-   * @param told called after each run of a check
+   * @param onResult called after each run of a check
    */
-  RunningChecks(HealthSettings settings, SharedRuntime runtime, Runnable told) {
+  RunningChecks(HealthSettings settings, SharedRuntime runtime, Runnable onResult) {
     this.runtime = runtime;
-    this.commandsAllowed = settings.specCommands();
+    this.commandsAllowed = settings.allowSpecCommands();
     this.commandRunner = settings.commandRunner();
-    this.told = told;
+    this.onResult = onResult;
     for (HealthSettings.NamedCheck check : settings.checks()) {
-      own.add(loop(check));
+      ownLoops.add(loop(check));
     }
     settings
-        .movements()
+        .loopMaxAges()
         .forEach(
             (loop, maxAge) -> {
-              Movement movement = new Movement(maxAge, System::nanoTime);
-              movements.put(loop, movement);
-              own.add(loop(new HealthSettings.NamedCheck(loop, movement, looks(maxAge))));
+              Movement stallCheck = new Movement(maxAge, System::nanoTime);
+              stallChecks.put(loop, stallCheck);
+              ownLoops.add(loop(new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
             });
-    loops = List.copyOf(own);
+    loops = List.copyOf(ownLoops);
   }
 
   private CheckLoop loop(HealthSettings.NamedCheck check) {
     return new CheckLoop(
-        check.name(), check.check(), check.settings(), runtime.io(), runtime.observers(), told);
+        check.name(), check.check(), check.settings(), runtime.io(), runtime.observers(), onResult);
   }
 
-  private static CheckSettings looks(Duration maxAge) {
-    Duration interval = maxAge.dividedBy(LOOKS_AN_AGE);
+  private static CheckSettings stallCheckSettings(Duration maxAge) {
+    Duration interval = maxAge.dividedBy(CHECKS_PER_MAX_AGE);
     return CheckSettings.DEFAULT
-        .every(interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval)
+        .every(interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval)
         .counts(1, 1);
   }
 
   @Override
   public void start() {
-    own.forEach(CheckLoop::start);
+    ownLoops.forEach(CheckLoop::start);
   }
 
   /**
    * Replaces the checks that the group's spec defines. Unchanged checks keep running, new ones start, and removed ones stop. Never blocks, and does not invoke the result callback before it returns.
    */
   @Override
-  public synchronized void ofSpec(List<GroupCheck> checks) {
+  public synchronized void setSpecChecks(List<GroupCheck> checks) {
     if (closed) {
       return;
     }
     Map<GroupCheck, CheckLoop> next = new LinkedHashMap<>();
-    List<CheckLoop> begun = new ArrayList<>();
-    List<String> left = new ArrayList<>();
+    List<CheckLoop> added = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (GroupCheck check : checks) {
-      String obstacle = SpecChecks.obstacle(check, commandsAllowed);
-      CheckLoop present = ofSpec.get(check);
-      if (!obstacle.isEmpty()) {
-        left.add("check " + SpecChecks.nameOf(check) + " is not run: " + obstacle);
-      } else if (present != null) {
-        next.put(check, present);
+      String skipReason = SpecChecks.skipReason(check, commandsAllowed);
+      CheckLoop existing = specLoops.get(check);
+      if (!skipReason.isEmpty()) {
+        skipped.add("check " + SpecChecks.nameOf(check) + " is not run: " + skipReason);
+      } else if (existing != null) {
+        next.put(check, existing);
       } else {
         CheckLoop loop = loop(SpecChecks.of(check, commandRunner));
         next.put(check, loop);
-        begun.add(loop);
+        added.add(loop);
       }
     }
-    ofSpec.forEach(
+    specLoops.forEach(
         (check, loop) -> {
           if (!next.containsKey(check)) {
             loop.close();
           }
         });
-    ofSpec = next;
-    List<CheckLoop> all = new ArrayList<>(own);
+    specLoops = next;
+    List<CheckLoop> all = new ArrayList<>(ownLoops);
     all.addAll(next.values());
     loops = List.copyOf(all);
-    say(String.join("; ", left));
+    reportSkipped(String.join("; ", skipped));
     runtime
         .io()
         .execute(
             () -> {
-              begun.forEach(CheckLoop::start);
-              told.run();
+              added.forEach(CheckLoop::start);
+              onResult.run();
             });
   }
 
-  private void say(String obstacles) {
-    if (!obstacles.isEmpty() && !obstacles.equals(notRun)) {
-      runtime.log().warn(obstacles);
+  private void reportSkipped(String reasons) {
+    if (!reasons.isEmpty() && !reasons.equals(skippedChecks)) {
+      runtime.log().warn(reasons);
     }
-    notRun = obstacles;
+    skippedChecks = reasons;
   }
 
   @Override
@@ -133,13 +133,13 @@ final class RunningChecks implements HealthChecks {
     for (CheckLoop loop : loops) {
       all = all.and(loop.verdict());
     }
-    return all.state() == Verdict.State.WELL ? new Verdict(Verdict.State.WELL, notRun) : all;
+    return all.state() == Verdict.State.WELL ? new Verdict(Verdict.State.WELL, skippedChecks) : all;
   }
 
   @Override
-  public @Nullable Throwable causeOf(String why) {
+  public @Nullable Throwable causeOf(String reason) {
     for (CheckLoop loop : loops) {
-      if (loop.verdict().why().equals(why)) {
+      if (loop.verdict().why().equals(reason)) {
         return loop.cause();
       }
     }
@@ -147,12 +147,12 @@ final class RunningChecks implements HealthChecks {
   }
 
   @Override
-  public void moved(String loop) {
-    Movement movement = movements.get(loop);
-    if (movement == null) {
+  public void recordHeartbeat(String loop) {
+    Movement stallCheck = stallChecks.get(loop);
+    if (stallCheck == null) {
       throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
     }
-    movement.moved();
+    stallCheck.moved();
   }
 
   @Override

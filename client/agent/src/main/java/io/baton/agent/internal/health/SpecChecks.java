@@ -27,7 +27,7 @@ final class SpecChecks {
   /**
    * Returns why the check is not run by this agent, or an empty string if it is run.
    */
-  static String obstacle(GroupCheck check, boolean commandsAllowed) {
+  static String skipReason(GroupCheck check, boolean commandsAllowed) {
     return switch (check.kind()) {
       case COMMAND ->
           commandsAllowed ? "" : "the service does not allow command checks from the group's spec";
@@ -47,16 +47,16 @@ final class SpecChecks {
    * Converts a definition. The actual check is created on its first run, by the thread that runs it, so that an invalid definition counts as a failed check.
    */
   static HealthSettings.NamedCheck of(GroupCheck check, Function<List<String>, Check> commands) {
-    AtomicReference<@Nullable Check> made = new AtomicReference<>();
+    AtomicReference<@Nullable Check> created = new AtomicReference<>();
     return new HealthSettings.NamedCheck(
         nameOf(check),
         () -> {
-          Check present = made.get();
-          if (present == null) {
-            present = make(check, commands);
-            made.set(present);
+          Check current = created.get();
+          if (current == null) {
+            current = create(check, commands);
+            created.set(current);
           }
-          present.run();
+          current.run();
         },
         new CheckSettings(
             Duration.ofMillis(Math.max(1, check.intervalMillis())),
@@ -65,7 +65,7 @@ final class SpecChecks {
             Math.max(1, check.fall())));
   }
 
-  private static Check make(GroupCheck check, Function<List<String>, Check> commands) {
+  private static Check create(GroupCheck check, Function<List<String>, Check> commands) {
     List<String> target = check.target();
     String first = target.get(0);
     return switch (check.kind()) {

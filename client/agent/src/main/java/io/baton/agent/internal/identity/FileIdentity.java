@@ -39,10 +39,10 @@ final class FileIdentity {
     if (!Files.isReadable(BOOT_ID) || !isLocal(Files.getFileStore(file).type())) {
       return "";
     }
-    String machine = Files.isReadable(MACHINE_ID) ? word(MACHINE_ID) : "";
+    String machine = Files.isReadable(MACHINE_ID) ? readTrimmed(MACHINE_ID) : "";
     return machine
         + ":"
-        + word(BOOT_ID)
+        + readTrimmed(BOOT_ID)
         + ":"
         + Files.getAttribute(file, "unix:dev")
         + ":"
@@ -53,7 +53,7 @@ final class FileIdentity {
     return LOCAL.contains(fileSystemType);
   }
 
-  private static String word(Path file) throws IOException {
+  private static String readTrimmed(Path file) throws IOException {
     return Files.readString(file).strip();
   }
 }

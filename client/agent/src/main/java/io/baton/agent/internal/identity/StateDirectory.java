@@ -21,12 +21,12 @@ import java.util.UUID;
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
-  private static final int LARGEST_FILE_BYTES = 1 << 20;
+  private static final int MAX_FILE_BYTES = 1 << 20;
 
   /**
    * The number of most recent predecessors to report. Any older ones never joined a group.
    */
-  private static final int MOST_PREDECESSORS = 64;
+  private static final int MAX_PREDECESSORS = 64;
 
   /**
    * The directories that are open in this process. The set is checked before the file is opened, because closing any descriptor of a file drops the process's locks on it.
@@ -55,8 +55,8 @@ public final class StateDirectory implements AutoCloseable {
     if (!proveDeath) {
       erase();
     }
-    this.predecessors = identity.isEmpty() ? List.of() : listed(content(), identity);
-    add();
+    this.predecessors = identity.isEmpty() ? List.of() : parseIncarnations(content(), identity);
+    appendIncarnation();
   }
 
   /**
@@ -116,10 +116,10 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private static IllegalStateException inUse(Path directory, String by) {
+  private static IllegalStateException inUse(Path directory, String owner) {
     return new IllegalStateException(
         "stateDirectory: %s is in use by %s; give each instance its own directory"
-            .formatted(directory, by));
+            .formatted(directory, owner));
   }
 
   /**
@@ -143,7 +143,7 @@ public final class StateDirectory implements AutoCloseable {
     return predecessors;
   }
 
-  public static List<String> listed(String content, String identity) {
+  public static List<String> parseIncarnations(String content, String identity) {
     List<String> found = new ArrayList<>();
     for (String line : content.split("\n", -1)) {
       String[] words = line.split(" ", -1);
@@ -151,7 +151,7 @@ public final class StateDirectory implements AutoCloseable {
         found.add(words[1]);
       }
     }
-    int from = Math.max(0, found.size() - MOST_PREDECESSORS);
+    int from = Math.max(0, found.size() - MAX_PREDECESSORS);
     return List.copyOf(found.subList(from, found.size()));
   }
 
@@ -161,13 +161,13 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private String content() throws IOException {
-    byte[] bytes = new byte[(int) Math.min(file.length(), LARGEST_FILE_BYTES)];
+    byte[] bytes = new byte[(int) Math.min(file.length(), MAX_FILE_BYTES)];
     file.seek(file.length() - bytes.length);
     file.readFully(bytes);
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  private void add() throws IOException {
+  private void appendIncarnation() throws IOException {
     if (!identity.isEmpty()) {
       file.seek(file.length());
       file.write(("\n" + line()).getBytes(StandardCharsets.UTF_8));
@@ -187,10 +187,10 @@ public final class StateDirectory implements AutoCloseable {
       return;
     }
     try {
-      byte[] only = line().getBytes(StandardCharsets.UTF_8);
+      byte[] bytes = line().getBytes(StandardCharsets.UTF_8);
       file.seek(0);
-      file.write(only);
-      file.setLength(only.length);
+      file.write(bytes);
+      file.setLength(bytes.length);
       file.getFD().sync();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to state directory " + directory, e);

@@ -65,7 +65,7 @@ final class LocalGroup {
         0,
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
-        granted ? List.of(new InboundMessage.Order(0, epoch, null)) : List.of(),
+        granted ? List.of(new InboundMessage.AssignedLease(0, epoch, null)) : List.of(),
         null,
         List.of(),
         true);

@@ -74,8 +74,8 @@ final class LocalLocks {
     ClaimId id = new ClaimId(request.group(), request.number());
     List<InboundMessage> responses = new ArrayList<>(List.of(absent(id, null)));
     Entry entry = claims.remove(id);
-    if (entry != null && entry.epoch != 0 && request.restMillis() > 0) {
-      entry.expiresNanos = nowNanos + request.restMillis() * NANOS_PER_MILLI;
+    if (entry != null && entry.epoch != 0 && request.minHoldMillis() > 0) {
+      entry.expiresNanos = nowNanos + request.minHoldMillis() * NANOS_PER_MILLI;
       released.add(entry);
     } else if (entry != null) {
       responses.addAll(remove(entry));

@@ -20,7 +20,7 @@ public final class GroupLocks implements Locks {
 
   private final AgentEngine engine;
   private final String group;
-  private final ThreadLocks threads = new ThreadLocks(this);
+  private final ThreadLocks threadLocks = new ThreadLocks(this);
 
   public GroupLocks(AgentEngine engine, String group) {
     this.engine = engine;
@@ -29,24 +29,24 @@ public final class GroupLocks implements Locks {
 
   @Override
   public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
-    long begun = System.nanoTime();
-    long patience = LockGrant.nanos(request.waitTimeout());
+    long startNanos = System.nanoTime();
+    long timeoutNanos = LockGrant.nanos(request.waitTimeout());
     while (true) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       LockGrant grant = new LockGrant(engine, group, request);
-      if (isGranted(grant, begun, patience)) {
+      if (awaitGrant(grant, startNanos, timeoutNanos)) {
         return Optional.of(grant);
       }
       LockClaim claim = grant.claim();
       LockClaim.Refusal refusal = claim.refusal();
-      long waited = System.nanoTime() - begun;
-      if (waited >= patience && (refusal == null ? claim.isQueued() : refusal.taken())) {
+      long waited = System.nanoTime() - startNanos;
+      if (waited >= timeoutNanos && (refusal == null ? claim.isQueued() : refusal.taken())) {
         return Optional.empty();
       }
-      if (engine.isClosing() || (waited >= patience && grant.responseTimeLeft(begun) <= 0)) {
-        throw new LocksUnavailableException(request.name(), why(refusal));
+      if (engine.isClosing() || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
+        throw new LocksUnavailableException(request.name(), unavailableReason(refusal));
       }
       if (refusal != null) {
         TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
@@ -57,30 +57,30 @@ public final class GroupLocks implements Locks {
   /**
    * Waits for the lock, and returns whether it was granted. Otherwise the claim is withdrawn. A free lock is acquired even if the wait timeout is shorter than a round trip.
    */
-  private static boolean isGranted(LockGrant grant, long begun, long patience)
+  private static boolean awaitGrant(LockGrant grant, long startNanos, long timeoutNanos)
       throws InterruptedException {
     boolean held = false;
     try {
-      grant.awaitResponse(GroupLocks::isAnswered, begun);
-      grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, patience, begun);
+      grant.awaitResponse(GroupLocks::hasResponse, startNanos);
+      grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, timeoutNanos, startNanos);
       held = grant.claim().wasHeld();
     } finally {
       if (!held) {
-        grant.giveUp();
+        grant.releaseAsync();
       }
     }
     return held;
   }
 
-  private static boolean isAnswered(LockClaim claim) {
+  private static boolean hasResponse(LockClaim claim) {
     return claim.phase() != LockClaim.Phase.OPEN || claim.isQueued();
   }
 
-  private String why(LockClaim.@Nullable Refusal refusal) {
+  private String unavailableReason(LockClaim.@Nullable Refusal refusal) {
     if (engine.isClosing()) {
       return "the agent is closed";
     }
-    return refusal != null ? refusal.why() : engine.problem().orElse("no coordinator has responded");
+    return refusal != null ? refusal.reason() : engine.problem().orElse("no coordinator has responded");
   }
 
   @Override
@@ -110,11 +110,11 @@ public final class GroupLocks implements Locks {
 
   @Override
   public NamedLock lock(String name) {
-    return threads.of(LockRequest.of(name));
+    return threadLocks.of(LockRequest.of(name));
   }
 
   @Override
   public NamedLock readLock(String name) {
-    return threads.of(LockRequest.of(name).permits(LockRequest.SHARED));
+    return threadLocks.of(LockRequest.of(name).permits(LockRequest.SHARED));
   }
 }

@@ -17,7 +17,7 @@ final class LockGrant implements HeldLock {
   /**
    * How long a caller waits for a response, or for an outage to end. It is longer than an election.
    */
-  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long RESPONSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final AgentEngine engine;
   private final String group;
@@ -38,7 +38,7 @@ final class LockGrant implements HeldLock {
             nanos(request.atMost()),
             nanos(request.atLeast()),
             !request.waitTimeout().isZero());
-    this.claim = engine.ask((core, now) -> core.claim(now, group, terms, changes::release));
+    this.claim = engine.driveAndGet((core, now) -> core.claim(now, group, terms, changes::release));
   }
 
   /**
@@ -55,18 +55,18 @@ final class LockGrant implements HeldLock {
   /**
    * Waits until the condition holds, or until the timeout has passed since the given start time.
    */
-  void await(Predicate<LockClaim> wanted, long nanos, long begunNanos) throws InterruptedException {
-    while (!wanted.test(claim)) {
-      if (!changes.tryAcquire(nanos - (System.nanoTime() - begunNanos), TimeUnit.NANOSECONDS)) {
+  void await(Predicate<LockClaim> condition, long timeoutNanos, long startNanos) throws InterruptedException {
+    while (!condition.test(claim)) {
+      if (!changes.tryAcquire(timeoutNanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS)) {
         return;
       }
     }
   }
 
   /** Waits until the condition holds or {@link #responseTimeLeft} has run out. */
-  void awaitResponse(Predicate<LockClaim> wanted, long begunNanos) throws InterruptedException {
-    while (!wanted.test(claim)) {
-      long left = responseTimeLeft(begunNanos);
+  void awaitResponse(Predicate<LockClaim> condition, long startNanos) throws InterruptedException {
+    while (!condition.test(claim)) {
+      long left = responseTimeLeft(startNanos);
       if (left <= 0) {
         return;
       }
@@ -77,14 +77,14 @@ final class LockGrant implements HeldLock {
   /**
    * Returns how much longer a response is worth waiting for. An outage that began before the call counts from its own start, so that callers do not each wait in vain during a long outage.
    */
-  long responseTimeLeft(long begunNanos) {
-    return ANSWER_NANOS - Math.max(System.nanoTime() - begunNanos, engine.outageNanos(group));
+  long responseTimeLeft(long startNanos) {
+    return RESPONSE_TIMEOUT_NANOS - Math.max(System.nanoTime() - startNanos, engine.outageNanos(group));
   }
 
   /**
    * Releases or withdraws the claim, without waiting for the cluster.
    */
-  void giveUp() {
+  void releaseAsync() {
     if (claim.phase() != LockClaim.Phase.OVER) {
       engine.drive((core, now) -> core.release(now, group, claim));
     }
@@ -108,7 +108,7 @@ final class LockGrant implements HeldLock {
   @Override
   public boolean extend(Duration atMost, Duration atLeast) {
     LockRequest checked = LockRequest.of(name()).held(atMost, atLeast);
-    return engine.ask(
+    return engine.driveAndGet(
         (core, now) ->
             core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())));
   }
@@ -118,7 +118,7 @@ final class LockGrant implements HeldLock {
     if (released.getAndSet(true)) {
       return;
     }
-    giveUp();
+    releaseAsync();
     try {
       awaitResponse(each -> each.phase() == LockClaim.Phase.OVER, System.nanoTime());
     } catch (InterruptedException e) {

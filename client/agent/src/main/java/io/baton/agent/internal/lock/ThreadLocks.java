@@ -28,12 +28,12 @@ final class ThreadLocks {
     /**
      * The hold counts, keyed by the permits of the lock mode (read or write).
      */
-    final Map<Integer, Integer> entries = new HashMap<>();
+    final Map<Integer, Integer> holdCounts = new HashMap<>();
 
     Hold(HeldLock grant, int permits) {
       this.grant = grant;
       this.permits = permits;
-      entries.put(permits, 1);
+      holdCounts.put(permits, 1);
     }
   }
 
@@ -77,11 +77,11 @@ final class ThreadLocks {
       return tryLock(Duration.ofNanos(Math.max(0, unit.toNanos(time))));
     }
 
-    private boolean tryLock(Duration patience) throws InterruptedException {
+    private boolean tryLock(Duration timeout) throws InterruptedException {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return reenter() || enter(locks.acquire(request.waitTimeout(patience)));
+      return reenter() || enter(locks.acquire(request.waitTimeout(timeout)));
     }
 
     private boolean reenter() {
@@ -94,7 +94,7 @@ final class ThreadLocks {
             "cannot upgrade the read lock " + request.name() + " to a write lock; release it first");
       }
       hold.grant.assertHeld();
-      hold.entries.merge(request.permits(), 1, Integer::sum);
+      hold.holdCounts.merge(request.permits(), 1, Integer::sum);
       return true;
     }
 
@@ -105,10 +105,10 @@ final class ThreadLocks {
 
     @Override
     public void unlock() {
-      Hold hold = own();
-      hold.entries.computeIfPresent(
+      Hold hold = requireHold();
+      hold.holdCounts.computeIfPresent(
           request.permits(), (any, count) -> count > 1 ? count - 1 : null);
-      if (!hold.entries.isEmpty()) {
+      if (!hold.holdCounts.isEmpty()) {
         return;
       }
       holds.remove(owner());
@@ -121,7 +121,7 @@ final class ThreadLocks {
 
     @Override
     public HeldLock held() {
-      return own().grant;
+      return requireHold().grant;
     }
 
     @Override
@@ -129,9 +129,9 @@ final class ThreadLocks {
       throw new UnsupportedOperationException("distributed locks do not support conditions");
     }
 
-    private Hold own() {
+    private Hold requireHold() {
       Hold hold = holds.get(owner());
-      if (hold == null || !hold.entries.containsKey(request.permits())) {
+      if (hold == null || !hold.holdCounts.containsKey(request.permits())) {
         throw new IllegalMonitorStateException("lock " + request.name() + " is not held by the current thread");
       }
       return hold;

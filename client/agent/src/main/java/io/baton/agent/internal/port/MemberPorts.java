@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Owns the agent's optional listening ports: the peer port for other members, and the HTTP port for role probes and metrics.
  */
 public final class MemberPorts implements AutoCloseable {
-  private static final Duration HTTP_LIMIT = Duration.ofSeconds(10);
+  private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
 
   private final PortAccessWatch watch;
   private final @Nullable PeerServer peers;
@@ -38,43 +38,43 @@ public final class MemberPorts implements AutoCloseable {
       AgentSettings settings,
       SharedRuntime runtime,
       PortAccessWatch watch,
-      RoleEndpoints pages,
+      RoleEndpoints roleEndpoints,
       MetricsPage.Source meters,
-      Function<PromiseRequest, PromiseResponse> core) {
+      Function<PromiseRequest, PromiseResponse> promiseHandler) {
     Credentials credentials = runtime.channels().credentials();
     Audit audit = new Audit(line -> runtime.log().info("audit: " + line));
     CoordinatorEndpoint bind =
         settings.http().isEmpty() ? null : CoordinatorEndpoint.parse(settings.http());
     PageAuthorizer.Readers readers =
         (name, page) ->
-            pages.groupsOn(page).stream().allMatch(group -> watch.audience().mayRead(name, group));
+            roleEndpoints.groupsOn(page).stream().allMatch(group -> watch.policy().mayRead(name, group));
     this.watch = watch;
     this.peers =
         settings.peers() == null
             ? null
             : PeerServer.start(
                 settings.peers(),
-                new PeerAuthorizer(credentials, watch::audience, audit),
+                new PeerAuthorizer(credentials, watch::policy, audit),
                 new PeerConnections(
-                    PeerConnections.STRANGERS,
-                    PeerConnections.MEMBERS,
-                    PeerConnections.PATIENCE,
+                    PeerConnections.MAX_UNVERIFIED,
+                    PeerConnections.MAX_VERIFIED,
+                    PeerConnections.VERIFICATION_TIMEOUT,
                     audit),
                 runtime.io(),
-                core);
-    PageAuthorizer guard = new PageAuthorizer(credentials, readers, audit);
-    this.http = bind == null ? null : openHttp(bind, guard, pages);
-    this.metrics = http == null ? null : serveMetrics(http, guard, meters, runtime.log());
+                promiseHandler);
+    PageAuthorizer authorizer = new PageAuthorizer(credentials, readers, audit);
+    this.http = bind == null ? null : openHttp(bind, authorizer, roleEndpoints);
+    this.metrics = http == null ? null : serveMetrics(http, authorizer, meters, runtime.log());
     if (peers != null || http != null) {
-      watch.start(audience -> warnIfRefusedItself(settings, runtime, audience));
+      watch.start(policy -> warnIfOwnCertificateRejected(settings, runtime, policy));
     }
   }
 
   /**
    * Warns if the access policy rejects this agent's own certificate. The coordinators may authenticate the agent by a token, but peers see only its certificate, so the mismatch would otherwise show up only in an outage.
    */
-  private static void warnIfRefusedItself(
-      AgentSettings settings, SharedRuntime runtime, PortAccessPolicy audience) {
+  private static void warnIfOwnCertificateRejected(
+      AgentSettings settings, SharedRuntime runtime, PortAccessPolicy policy) {
     Credentials credentials = runtime.channels().credentials();
     if (settings.peers() == null || !credentials.canServe()) {
       return;
@@ -82,7 +82,7 @@ public final class MemberPorts implements AutoCloseable {
     try {
       String name = credentials.keys().ownName();
       settings.groups().stream()
-          .filter(group -> !audience.mayBe(name, group.group(), group.member()))
+          .filter(group -> !policy.mayActAs(name, group.group(), group.member()))
           .forEach(
               group ->
                   runtime
@@ -98,18 +98,18 @@ public final class MemberPorts implements AutoCloseable {
    * Serves the metrics to callers that may read the roles of all of the agent's groups.
    */
   private static MetricsPage serveMetrics(
-      HttpServerPort port, PageAuthorizer guard, MetricsPage.Source meters, AsyncLog log) {
+      HttpServerPort port, PageAuthorizer authorizer, MetricsPage.Source meters, AsyncLog log) {
     MetricsPage page =
         new MetricsPage(meters, failure -> log.warn("cannot collect the metrics", failure));
-    port.route(MetricsPage.PATH, guard.restrict(page));
+    port.route(MetricsPage.PATH, authorizer.restrict(page));
     return page;
   }
 
   private HttpServerPort openHttp(
-      CoordinatorEndpoint bind, PageAuthorizer guard, RoleEndpoints pages) {
+      CoordinatorEndpoint bind, PageAuthorizer authorizer, RoleEndpoints roleEndpoints) {
     try {
       return new HttpServerPort(
-          new InetSocketAddress(bind.host(), bind.port()), HTTP_LIMIT, guard, pages::answer);
+          new InetSocketAddress(bind.host(), bind.port()), HTTP_TIMEOUT, authorizer, roleEndpoints::respond);
     } catch (IOException e) {
       close();
       throw new UncheckedIOException(

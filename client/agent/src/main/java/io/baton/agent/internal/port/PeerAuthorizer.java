@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 /**
  * Authenticates and authorizes calls on the peer port. Once this process uses TLS, a caller may request a promise in a member's name only if its certificate is authorized to act as that member.
  */
-record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audience, Audit audit)
+record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> policy, Audit audit)
     implements ServerInterceptor {
-  private static final Context.Key<Asker> ASKER = Context.key("baton-asker");
+  private static final Context.Key<Caller> CALLER = Context.key("baton-asker");
 
-  private record Asker(String name, String from) {}
+  private record Caller(String name, String remoteHost) {}
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -29,7 +29,7 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audien
     if (!credentials.isSecure()) {
       return next.startCall(call, headers);
     }
-    String from = Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    String remoteHost = Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
     try {
       String name =
           credentials
@@ -37,9 +37,9 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audien
               .proven(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
               .orElseThrow(() -> new CertificateException("a client certificate is required"));
       return Contexts.interceptCall(
-          Context.current().withValue(ASKER, new Asker(name, from)), call, headers, next);
+          Context.current().withValue(CALLER, new Caller(name, remoteHost)), call, headers, next);
     } catch (CertificateException e) {
-      audit.refused("", from, "request a promise", String.valueOf(e.getMessage()));
+      audit.refused("", remoteHost, "request a promise", String.valueOf(e.getMessage()));
       call.close(Status.UNAUTHENTICATED.withDescription(e.getMessage()), new Metadata());
       return new ServerCall.Listener<>() {};
     }
@@ -48,14 +48,14 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audien
   /**
    * Returns the error status if the current thread's call may not act as the given member, or empty if it may.
    */
-  Optional<Status> refusal(String group, String member) {
-    Asker asker = ASKER.get();
-    if (asker == null || audience.get().mayBe(asker.name(), group, member)) {
+  Optional<Status> checkAccess(String group, String member) {
+    Caller caller = CALLER.get();
+    if (caller == null || policy.get().mayActAs(caller.name(), group, member)) {
       return Optional.empty();
     }
-    String why = "the access policy does not allow " + asker.name() + " to act as that member";
+    String reason = "the access policy does not allow " + caller.name() + " to act as that member";
     audit.refused(
-        asker.name(), asker.from(), "request a promise in " + group + " as " + member, why);
-    return Optional.of(Status.PERMISSION_DENIED.withDescription(why));
+        caller.name(), caller.remoteHost(), "request a promise in " + group + " as " + member, reason);
+    return Optional.of(Status.PERMISSION_DENIED.withDescription(reason));
   }
 }

@@ -21,31 +21,31 @@ import org.jspecify.annotations.Nullable;
  * Limits the connections to the peer port, because they use the service's file descriptors. <p>A connection is unverified until it has received a response, which requires approval by the {@link PeerAuthorizer}. Unverified connections have a short timeout and a separate limit, so they never displace a member's connection. Thread-safe.
  */
 final class PeerConnections implements ServerInterceptor {
-  static final int STRANGERS = 256;
-  static final int MEMBERS = 1_024;
+  static final int MAX_UNVERIFIED = 256;
+  static final int MAX_VERIFIED = 1_024;
 
   /**
    * The time allowed from accepting a connection until its first response.
    */
-  static final Duration PATIENCE = Duration.ofSeconds(10);
+  static final Duration VERIFICATION_TIMEOUT = Duration.ofSeconds(10);
 
-  private final ConnectionLimiter<Visit> strangers;
-  private final ConnectionLimiter<Visit> members;
-  private final Duration patience;
+  private final ConnectionLimiter<Connection> unverified;
+  private final ConnectionLimiter<Connection> verified;
+  private final Duration verificationTimeout;
   private final Audit audit;
-  private final Map<Ends, Visit> open = new ConcurrentHashMap<>();
+  private final Map<AddressPair, Connection> open = new ConcurrentHashMap<>();
 
   /**
    * The two addresses of a connection, which are all that a gRPC call exposes about it.
    */
-  private record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
+  private record AddressPair(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
-  private record Visit(Channel channel, String from) {}
+  private record Connection(Channel channel, String remoteHost) {}
 
-  PeerConnections(int strangers, int members, Duration patience, Audit audit) {
-    this.strangers = new ConnectionLimiter<>(Integer.MAX_VALUE, strangers);
-    this.members = new ConnectionLimiter<>(Integer.MAX_VALUE, members);
-    this.patience = patience;
+  PeerConnections(int unverified, int verified, Duration verificationTimeout, Audit audit) {
+    this.unverified = new ConnectionLimiter<>(Integer.MAX_VALUE, unverified);
+    this.verified = new ConnectionLimiter<>(Integer.MAX_VALUE, verified);
+    this.verificationTimeout = verificationTimeout;
     this.audit = audit;
   }
 
@@ -53,52 +53,52 @@ final class PeerConnections implements ServerInterceptor {
    * Registers a newly accepted connection. Must be called on the connection's event loop.
    */
   void admit(Channel channel) {
-    Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
-    Visit visit = new Visit(channel, Audit.host(ends.remote()));
-    open.put(ends, visit);
-    strangers
-        .enter(visit.from(), visit)
-        .ifPresent(oldest -> refuse(oldest, "too many unverified connections"));
-    Future<?> end =
+    AddressPair addresses = new AddressPair(channel.remoteAddress(), channel.localAddress());
+    Connection connection = new Connection(channel, Audit.host(addresses.remote()));
+    open.put(addresses, connection);
+    unverified
+        .enter(connection.remoteHost(), connection)
+        .ifPresent(oldest -> reject(oldest, "too many unverified connections"));
+    Future<?> timeoutTask =
         channel
             .eventLoop()
-            .schedule(() -> timeIsUp(visit), patience.toMillis(), TimeUnit.MILLISECONDS);
+            .schedule(() -> onVerificationTimeout(connection), verificationTimeout.toMillis(), TimeUnit.MILLISECONDS);
     var unused =
         channel
             .closeFuture()
             .addListener(
                 closed -> {
-                  end.cancel(false);
-                  open.remove(ends, visit);
-                  left(visit);
+                  timeoutTask.cancel(false);
+                  open.remove(addresses, connection);
+                  onClosed(connection);
                 });
   }
 
-  private void timeIsUp(Visit visit) {
-    if (strangers.leave(visit.from(), visit)) {
-      refuse(visit, "no authorized request within " + patience.toSeconds() + " s");
+  private void onVerificationTimeout(Connection connection) {
+    if (unverified.leave(connection.remoteHost(), connection)) {
+      reject(connection, "no authorized request within " + verificationTimeout.toSeconds() + " s");
     }
   }
 
-  private synchronized void answered(Visit visit) {
-    if (strangers.leave(visit.from(), visit)) {
-      members
-          .enter(visit.from(), visit)
-          .ifPresent(oldest -> refuse(oldest, "too many connections from members"));
+  private synchronized void markVerified(Connection connection) {
+    if (unverified.leave(connection.remoteHost(), connection)) {
+      verified
+          .enter(connection.remoteHost(), connection)
+          .ifPresent(oldest -> reject(oldest, "too many connections from members"));
     }
   }
 
-  private synchronized void left(Visit visit) {
-    strangers.leave(visit.from(), visit);
-    members.leave(visit.from(), visit);
+  private synchronized void onClosed(Connection connection) {
+    unverified.leave(connection.remoteHost(), connection);
+    verified.leave(connection.remoteHost(), connection);
   }
 
   /**
    * Closes a connection from the head of its pipeline, because gRPC would wait for the other side to finish its calls.
    */
-  private void refuse(Visit visit, String why) {
-    audit.refused("", visit.from(), "connect to the peer port", why);
-    Channel channel = visit.channel();
+  private void reject(Connection connection, String reason) {
+    audit.refused("", connection.remoteHost(), "connect to the peer port", reason);
+    Channel channel = connection.channel();
     channel
         .eventLoop()
         .execute(
@@ -111,19 +111,19 @@ final class PeerConnections implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    Visit visit =
+    Connection connection =
         open.get(
-            new Ends(
+            new AddressPair(
                 call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
                 call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
     return next.startCall(
         new SimpleForwardingServerCall<>(call) {
           @Override
-          public void sendMessage(A answer) {
-            if (visit != null) {
-              answered(visit);
+          public void sendMessage(A response) {
+            if (connection != null) {
+              markVerified(connection);
             }
-            super.sendMessage(answer);
+            super.sendMessage(response);
           }
         },
         headers);

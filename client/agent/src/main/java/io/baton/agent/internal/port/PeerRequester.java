@@ -21,7 +21,7 @@ public final class PeerRequester {
   /**
    * Half the duration of a promise. A later response would be of little use.
    */
-  private static final long PATIENCE_MILLIS = 1_000;
+  private static final long TIMEOUT_MILLIS = 1_000;
 
   private final CoordinatorChannels channels;
   private final AsyncLog log;
@@ -35,29 +35,29 @@ public final class PeerRequester {
   /**
    * Sends a request without blocking. If a response arrives, the callback receives the promised milliseconds.
    */
-  public void ask(Peer peer, PromiseRequest ask, LongConsumer promised) {
-    String whom = "group=" + ask.group() + " peer=" + peer.member() + "@" + peer.address();
-    PeerServiceGrpc.newStub(channels.to(peer.address()))
-        .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+  public void requestPromise(Peer peer, PromiseRequest request, LongConsumer onResponse) {
+    String peerLabel = "group=" + request.group() + " peer=" + peer.member() + "@" + peer.address();
+    PeerServiceGrpc.newStub(channels.channelTo(peer.address()))
+        .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
         .agree(
             AgreeRequest.newBuilder()
-                .setClusterId(ask.clusterId())
-                .setGroup(ask.group())
-                .setMember(ask.member())
-                .setEpoch(ask.epoch())
-                .setPeer(ask.peer())
-                .setIncarnation(ask.incarnation())
+                .setClusterId(request.clusterId())
+                .setGroup(request.group())
+                .setMember(request.member())
+                .setEpoch(request.epoch())
+                .setPeer(request.peer())
+                .setIncarnation(request.incarnation())
                 .build(),
             new StreamObserver<>() {
               @Override
               public void onNext(AgreeResponse response) {
-                said(whom, response.getRefusal());
-                promised.accept(response.getPromisedMillis());
+                logRefusal(peerLabel, response.getRefusal());
+                onResponse.accept(response.getPromisedMillis());
               }
 
               @Override
               public void onError(Throwable failure) {
-                said(whom, Status.fromThrowable(failure).getCode().name());
+                logRefusal(peerLabel, Status.fromThrowable(failure).getCode().name());
               }
 
               @Override
@@ -68,11 +68,11 @@ public final class PeerRequester {
   /**
    * Logs a peer's refusal, unless the reason is the same as last time.
    */
-  private void said(String whom, String refusal) {
+  private void logRefusal(String peerLabel, String refusal) {
     if (refusal.isEmpty()) {
-      refusals.remove(whom);
-    } else if (!refusal.equals(refusals.put(whom, refusal))) {
-      log.warn(whom + " did not promise to stay passive: " + refusal);
+      refusals.remove(peerLabel);
+    } else if (!refusal.equals(refusals.put(peerLabel, refusal))) {
+      log.warn(peerLabel + " did not promise to stay passive: " + refusal);
     }
   }
 }

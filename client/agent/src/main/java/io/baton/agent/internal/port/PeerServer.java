@@ -24,8 +24,8 @@ import java.util.function.Function;
  * The gRPC server that handles promise requests from other members of the agent's groups.
  */
 final class PeerServer implements AutoCloseable {
-  private static final int LARGEST_MESSAGE_BYTES = 64 * 1024;
-  private static final int CALLS_A_CONNECTION = 64;
+  private static final int MAX_MESSAGE_BYTES = 64 * 1024;
+  private static final int MAX_CALLS_PER_CONNECTION = 64;
   private static final int PING_SECONDS = 5;
   private static final int IDLE_SECONDS = 60;
 
@@ -41,11 +41,11 @@ final class PeerServer implements AutoCloseable {
    */
   static PeerServer start(
       PeerSettings settings,
-      PeerAuthorizer guard,
+      PeerAuthorizer authorizer,
       PeerConnections connections,
       Executor executor,
-      Function<PromiseRequest, PromiseResponse> core) {
-    Credentials credentials = guard.credentials();
+      Function<PromiseRequest, PromiseResponse> promiseHandler) {
+    Credentials credentials = authorizer.credentials();
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new InvalidSettingException(
           "peers",
@@ -59,15 +59,15 @@ final class PeerServer implements AutoCloseable {
       return new PeerServer(
           TlsOrPlain.at(
                   new InetSocketAddress(bind.host(), bind.port()), credentials, connections::admit)
-              .intercept(guard)
+              .intercept(authorizer)
               .intercept(connections)
               .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
-              .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
-              .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION)
+              .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+              .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
               .executor(executor)
-              .addService(new PeerEndpoint(guard, core))
+              .addService(new PeerEndpoint(authorizer, promiseHandler))
               .build()
               .start());
     } catch (IOException e) {
@@ -76,23 +76,23 @@ final class PeerServer implements AutoCloseable {
   }
 
   private static final class PeerEndpoint extends PeerServiceGrpc.PeerServiceImplBase {
-    private final PeerAuthorizer guard;
-    private final Function<PromiseRequest, PromiseResponse> core;
+    private final PeerAuthorizer authorizer;
+    private final Function<PromiseRequest, PromiseResponse> promiseHandler;
 
-    PeerEndpoint(PeerAuthorizer guard, Function<PromiseRequest, PromiseResponse> core) {
-      this.guard = guard;
-      this.core = core;
+    PeerEndpoint(PeerAuthorizer authorizer, Function<PromiseRequest, PromiseResponse> promiseHandler) {
+      this.authorizer = authorizer;
+      this.promiseHandler = promiseHandler;
     }
 
     @Override
     public void agree(AgreeRequest request, StreamObserver<AgreeResponse> out) {
-      Optional<Status> refusal = guard.refusal(request.getGroup(), request.getMember());
+      Optional<Status> refusal = authorizer.checkAccess(request.getGroup(), request.getMember());
       if (refusal.isPresent()) {
         out.onError(refusal.get().asRuntimeException());
         return;
       }
       PromiseResponse promise =
-          core.apply(
+          promiseHandler.apply(
               new PromiseRequest(
                   request.getClusterId(),
                   request.getGroup(),

@@ -12,7 +12,7 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
   /**
    * Denies every caller. It applies until the cluster has sent a policy.
    */
-  static final PortAccessPolicy NOBODY = new PortAccessPolicy("", true, List.of());
+  static final PortAccessPolicy DENY_ALL = new PortAccessPolicy("", true, List.of());
 
   /**
    * Returns whether the authenticated name may read the state of the group.
@@ -26,20 +26,20 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
   /**
    * Returns whether the authenticated name may act as the given member.
    */
-  public boolean mayBe(String name, String group, String member) {
+  public boolean mayActAs(String name, String group, String member) {
     return allows(
         name,
         account ->
             isAgent(account, group)
                 && (account.getMembers().isEmpty()
                     ? name.equals(member)
-                    : fits(account.getMembers(), member)));
+                    : matchesGlob(account.getMembers(), member)));
   }
 
   private boolean allows(String name, Predicate<Account> rule) {
     return !enforced
         || accounts.stream()
-            .filter(account -> fits(account.getName(), name))
+            .filter(account -> matchesGlob(account.getName(), name))
             .findFirst()
             .filter(rule)
             .isPresent();
@@ -47,31 +47,31 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
 
   private static boolean isAgent(Account account, String group) {
     return account.getRole() == AccessRole.ACCESS_ROLE_AGENT
-        && account.getGroupsList().stream().anyMatch(pattern -> fits(pattern, group));
+        && account.getGroupsList().stream().anyMatch(pattern -> matchesGlob(pattern, group));
   }
 
   /**
    * Matches a name against a pattern with {@code *} wildcards. Only the most recent wildcard is backtracked, so no name can make matching slow.
    */
-  private static boolean fits(String pattern, String name) {
-    int at = 0;
-    int star = -1;
-    int covered = 0;
-    int read = 0;
-    while (read < name.length()) {
-      if (at < pattern.length() && pattern.charAt(at) == '*') {
-        star = at++;
-        covered = read;
-      } else if (at < pattern.length() && pattern.charAt(at) == name.charAt(read)) {
-        at++;
-        read++;
-      } else if (star >= 0) {
-        at = star + 1;
-        read = ++covered;
+  private static boolean matchesGlob(String pattern, String name) {
+    int patternIndex = 0;
+    int starIndex = -1;
+    int starMatchEnd = 0;
+    int nameIndex = 0;
+    while (nameIndex < name.length()) {
+      if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == '*') {
+        starIndex = patternIndex++;
+        starMatchEnd = nameIndex;
+      } else if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == name.charAt(nameIndex)) {
+        patternIndex++;
+        nameIndex++;
+      } else if (starIndex >= 0) {
+        patternIndex = starIndex + 1;
+        nameIndex = ++starMatchEnd;
       } else {
         return false;
       }
     }
-    return pattern.substring(at).chars().allMatch(rest -> rest == '*');
+    return pattern.substring(patternIndex).chars().allMatch(rest -> rest == '*');
   }
 }

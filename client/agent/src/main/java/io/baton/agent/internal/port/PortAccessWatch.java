@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  * Polls the leader to keep an agent's {@link PortAccessPolicy} current. <p>The last policy stays in force while no coordinator responds, because that is when members need each other. If a coordinator denies this agent, the agent can no longer receive policy changes, so it rejects all callers. Thread-safe.
  */
 public final class PortAccessWatch implements AutoCloseable {
-  private static final long ASK_SECONDS = 2;
-  private static final long PATIENCE_SECONDS = 5;
+  private static final long POLL_INTERVAL_SECONDS = 2;
+  private static final long REQUEST_TIMEOUT_SECONDS = 5;
 
   /**
    * The number of consecutive failures at which a warning is logged. Fewer are normal during a leader change.
    */
-  private static final int FAILURES_TO_TELL = 3;
+  private static final int FAILURES_BEFORE_WARNING = 3;
 
   private final SharedRuntime runtime;
   private final Supplier<Optional<String>> leader;
-  private final AtomicBoolean asking = new AtomicBoolean();
-  private volatile PortAccessPolicy audience = PortAccessPolicy.NOBODY;
-  private volatile Consumer<PortAccessPolicy> changed = any -> {};
+  private final AtomicBoolean requestInFlight = new AtomicBoolean();
+  private volatile PortAccessPolicy policy = PortAccessPolicy.DENY_ALL;
+  private volatile Consumer<PortAccessPolicy> onChange = any -> {};
   private final AtomicInteger denials = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable Future<?> timer;
@@ -47,41 +47,41 @@ public final class PortAccessWatch implements AutoCloseable {
     this.leader = leader;
   }
 
-  PortAccessPolicy audience() {
-    return audience;
+  PortAccessPolicy policy() {
+    return policy;
   }
 
   /**
    * Starts polling if the process has credentials. It also polls while the process still uses plaintext, so that the ports are protected from the moment that it switches to TLS.
    */
   void start(Consumer<PortAccessPolicy> listener) {
-    changed = listener;
+    onChange = listener;
     if (!runtime.channels().credentials().equals(Credentials.NONE)) {
       timer =
           runtime
               .io()
-              .scheduleWithFixedDelay(this::ask, ASK_SECONDS, ASK_SECONDS, TimeUnit.SECONDS);
+              .scheduleWithFixedDelay(this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
   }
 
   /**
    * Returns whether polling has started, but no policy is in force.
    */
-  public boolean awaitsFirstAnswer() {
-    return timer != null && audience.equals(PortAccessPolicy.NOBODY);
+  public boolean isAwaitingPolicy() {
+    return timer != null && policy.equals(PortAccessPolicy.DENY_ALL);
   }
 
   /**
    * Requests the current policy. Never blocks or throws, because an exception would cancel the timer.
    */
-  public void ask() {
-    if (!asking.compareAndSet(false, true)) {
+  public void poll() {
+    if (!requestInFlight.compareAndSet(false, true)) {
       return;
     }
     try {
-      leader.get().ifPresentOrElse(this::askAt, () -> asking.set(false));
+      leader.get().ifPresentOrElse(this::requestPolicy, () -> requestInFlight.set(false));
     } catch (RuntimeException | Error e) {
-      asking.set(false);
+      requestInFlight.set(false);
       runtime.log().warn("failed to request the access list for the agent's ports", e);
     }
   }
@@ -89,10 +89,10 @@ public final class PortAccessWatch implements AutoCloseable {
   /**
    * Discards the policy if the status of a coordinator call, or of the session stream, shows that this agent is denied.
    */
-  public void forgetIfDenied(Status status) {
+  public void clearIfDenied(Status status) {
     Status.Code code = status.getCode();
     if ((code == Status.Code.PERMISSION_DENIED || code == Status.Code.UNAUTHENTICATED)
-        && forget()) {
+        && clearPolicy()) {
       runtime
           .log()
           .warn(
@@ -103,43 +103,43 @@ public final class PortAccessWatch implements AutoCloseable {
   /**
    * Discards the policy, and returns whether there was one.
    */
-  private synchronized boolean forget() {
-    boolean knew = !audience.equals(PortAccessPolicy.NOBODY);
-    audience = PortAccessPolicy.NOBODY;
+  private synchronized boolean clearPolicy() {
+    boolean hadPolicy = !policy.equals(PortAccessPolicy.DENY_ALL);
+    policy = PortAccessPolicy.DENY_ALL;
     denials.incrementAndGet(); // last, so that a reader of the new count also sees DENY_ALL
-    return knew;
+    return hadPolicy;
   }
 
   /**
    * Applies a response, and returns whether the policy changed. A response to a request from before a denial is ignored: it may only mean "unchanged", and its empty policy would allow every caller.
    */
-  private synchronized boolean take(GetAudienceResponse said, int denialsBefore) {
-    if (denials.get() != denialsBefore || said.getVersion().equals(audience.version())) {
+  private synchronized boolean applyResponse(GetAudienceResponse response, int denialsBefore) {
+    if (denials.get() != denialsBefore || response.getVersion().equals(policy.version())) {
       return false;
     }
-    audience = new PortAccessPolicy(said.getVersion(), said.getEnforced(), said.getAccountsList());
+    policy = new PortAccessPolicy(response.getVersion(), response.getEnforced(), response.getAccountsList());
     return true;
   }
 
-  private void askAt(String address) {
+  private void requestPolicy(String address) {
     int denialsBefore = denials.get();
-    AccessServiceGrpc.newStub(runtime.channels().to(address))
-        .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+    AccessServiceGrpc.newStub(runtime.channels().channelTo(address))
+        .withDeadlineAfter(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .getAudience(
-            GetAudienceRequest.newBuilder().setVersion(audience.version()).build(),
+            GetAudienceRequest.newBuilder().setVersion(policy.version()).build(),
             new StreamObserver<>() {
               @Override
-              public void onNext(GetAudienceResponse said) {
-                if (take(said, denialsBefore)) {
-                  changed.accept(audience);
+              public void onNext(GetAudienceResponse response) {
+                if (applyResponse(response, denialsBefore)) {
+                  onChange.accept(policy);
                 }
               }
 
               @Override
               public void onError(Throwable failure) {
-                forgetIfDenied(Status.fromThrowable(failure));
-                asking.set(false);
-                if (failures.incrementAndGet() == FAILURES_TO_TELL) {
+                clearIfDenied(Status.fromThrowable(failure));
+                requestInFlight.set(false);
+                if (failures.incrementAndGet() == FAILURES_BEFORE_WARNING) {
                   runtime
                       .log()
                       .warn(
@@ -150,7 +150,7 @@ public final class PortAccessWatch implements AutoCloseable {
               @Override
               public void onCompleted() {
                 failures.set(0);
-                asking.set(false);
+                requestInFlight.set(false);
               }
             });
   }

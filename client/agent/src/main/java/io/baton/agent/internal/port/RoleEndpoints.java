@@ -1,7 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.ActiveMember;
-import io.baton.http.HttpServerPort.Answer;
+import io.baton.http.HttpServerPort.JsonResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -30,23 +30,23 @@ public final class RoleEndpoints {
   private static final String DRAINING = "draining=404";
 
   private final Set<String> groups;
-  private final Function<String, RoleSnapshot> look;
+  private final Function<String, RoleSnapshot> snapshots;
 
   /**
    * Creates the endpoints.
-   * @param look returns the current state of the member in a group
+   * @param snapshots returns the current state of the member in a group
    */
-  public RoleEndpoints(Set<String> groups, Function<String, RoleSnapshot> look) {
+  public RoleEndpoints(Set<String> groups, Function<String, RoleSnapshot> snapshots) {
     this.groups = groups;
-    this.look = look;
+    this.snapshots = snapshots;
   }
 
-  Answer answer(String method, URI uri) {
+  JsonResponse respond(String method, URI uri) {
     if (!METHODS.contains(method)) {
-      return new Answer(NOT_ALLOWED, "{\"error\":\"only GET, HEAD and OPTIONS\"}\n");
+      return new JsonResponse(NOT_ALLOWED, "{\"error\":\"only GET, HEAD and OPTIONS\"}\n");
     }
     String path = String.valueOf(uri.getPath());
-    Optional<String> group = named(path);
+    Optional<String> group = groupInPath(path);
     if (group.isPresent()) {
       int end = path.indexOf('/', GROUPS.length());
       path = end < 0 ? "/role" : path.substring(end);
@@ -57,71 +57,71 @@ public final class RoleEndpoints {
     String page = path;
     return group
         .filter(groups::contains)
-        .map(name -> answer(page, draining, look.apply(name)))
-        .orElseGet(this::whichGroup);
+        .map(name -> respond(page, draining, snapshots.apply(name)))
+        .orElseGet(this::groupRequired);
   }
 
   /**
    * Returns the groups whose state the given page reveals.
    */
   Set<String> groupsOn(URI page) {
-    return named(String.valueOf(page.getPath()))
+    return groupInPath(String.valueOf(page.getPath()))
         .filter(groups::contains)
         .map(Set::of)
         .orElse(groups);
   }
 
-  private static Optional<String> named(String path) {
+  private static Optional<String> groupInPath(String path) {
     return path.startsWith(GROUPS)
         ? Optional.of(path.substring(GROUPS.length()).split("/", 2)[0])
         : Optional.empty();
   }
 
-  private Answer whichGroup() {
-    return new Answer(
+  private JsonResponse groupRequired() {
+    return new JsonResponse(
         NOT_FOUND, "{\"error\":\"name a group\",\"groups\":" + JsonStrings.strings(groups) + "}\n");
   }
 
-  private static Answer answer(String page, boolean draining, RoleSnapshot now) {
+  private static JsonResponse respond(String page, boolean draining, RoleSnapshot snapshot) {
     return switch (page) {
       case "/active", "/primary", "/leader" ->
-          now.stopping() && draining ? said(NOT_FOUND, now) : said(now.isActive(), now);
-      case "/passive", "/replica" -> said(now.isReady() && !now.isActive() && !now.stopping(), now);
-      case "/ready", "/readyz" -> said(now.isReady(), now);
-      case "/live", "/livez" -> said(!now.stuck(), now);
-      case "/role" -> said(OK, now);
-      default -> new Answer(NOT_FOUND, "{\"error\":\"no such page\"}\n");
+          snapshot.stopping() && draining ? response(NOT_FOUND, snapshot) : response(snapshot.isActive(), snapshot);
+      case "/passive", "/replica" -> response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
+      case "/ready", "/readyz" -> response(snapshot.isReady(), snapshot);
+      case "/live", "/livez" -> response(!snapshot.stuck(), snapshot);
+      case "/role" -> response(OK, snapshot);
+      default -> new JsonResponse(NOT_FOUND, "{\"error\":\"no such page\"}\n");
     };
   }
 
-  private static Answer said(boolean yes, RoleSnapshot now) {
-    return said(yes ? OK : UNAVAILABLE, now);
+  private static JsonResponse response(boolean passed, RoleSnapshot snapshot) {
+    return response(passed ? OK : UNAVAILABLE, snapshot);
   }
 
-  private static Answer said(int status, RoleSnapshot now) {
+  private static JsonResponse response(int status, RoleSnapshot snapshot) {
     String active =
-        now.present().stream()
+        snapshot.activeMembers().stream()
             .filter(ActiveMember::started)
             .map(RoleEndpoints::active)
             .collect(Collectors.joining(",", "[", "]"));
-    return new Answer(
+    return new JsonResponse(
         status,
         "{\"group\":"
-            + JsonStrings.string(now.group())
+            + JsonStrings.string(snapshot.group())
             + ",\"member\":"
-            + JsonStrings.string(now.member())
+            + JsonStrings.string(snapshot.member())
             + ",\"role\":"
-            + (now.isActive() ? "\"active\"" : "\"passive\"")
+            + (snapshot.isActive() ? "\"active\"" : "\"passive\"")
             + ",\"epoch\":"
-            + now.epoch()
+            + snapshot.epoch()
             + ",\"remaining_millis\":"
-            + now.remainingMillis()
+            + snapshot.remainingMillis()
             + ",\"ready\":"
-            + now.isReady()
+            + snapshot.isReady()
             + ",\"why\":"
-            + JsonStrings.string(now.why())
+            + JsonStrings.string(snapshot.reason())
             + ",\"connected\":"
-            + now.connected()
+            + snapshot.connected()
             + ",\"active\":"
             + active
             + "}\n");

@@ -11,8 +11,8 @@ import java.util.List;
  * @param stopping whether the member was active, and its {@code onPassive} has not returned yet
  * @param joined whether the member has joined since the agent started, even if it is disconnected now
  * @param stuck whether a callback is still running after it was interrupted, so that only a restart helps
- * @param why the reason for the readiness
- * @param present all active members of the group
+ * @param reason the reason for the readiness
+ * @param activeMembers all active members of the group
  */
 public record RoleSnapshot(
     String group,
@@ -24,8 +24,8 @@ public record RoleSnapshot(
     boolean connected,
     boolean stuck,
     Readiness readiness,
-    String why,
-    List<ActiveMember> present) {
+    String reason,
+    List<ActiveMember> activeMembers) {
   public boolean isActive() {
     return epoch != 0;
   }

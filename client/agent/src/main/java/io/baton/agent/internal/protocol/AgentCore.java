@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
  * The agent's side of the lease protocol, as a state machine without I/O, threads or a clock. It manages the session, the stream to the leader, and the member's state in each group. It implements protocol rules 11 to 18, which cover local deadlines, suspensions, stale messages, and the ending, granting and takeover of leases. <p>Not thread-safe: the caller holds a lock around each call. Each input takes an {@link AgentInstant} that was read inside that lock. The core handles the input, and then does everything else that is due. A {@link #tick} is therefore harmless at any time, and a tick at or soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
  */
 public final class AgentCore {
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_LISTED = 5;
 
-  private final CoreContext core;
+  private final CoreContext context;
   private final SessionState session;
-  private final StreamState link;
-  private final ShutdownTiming closing;
-  private final Map<String, GroupMemberState> seats = new LinkedHashMap<>();
+  private final StreamState stream;
+  private final ShutdownTiming shutdown;
+  private final Map<String, GroupMemberState> members = new LinkedHashMap<>();
   private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
   private final RevisionGate gate = new RevisionGate();
   private final JoinIds joinIds = new JoinIds();
-  private final InboundMessage.Handler handler = new Received();
+  private final InboundMessage.Handler handler = new MessageHandler();
   private int suspensions;
-  private int doubts;
+  private int unmeasuredSuspensions;
   private boolean running;
   private AgentInstant now = new AgentInstant(0, 0);
 
@@ -33,18 +33,18 @@ public final class AgentCore {
    * Creates a core, which does nothing until {@link #start}.
    */
   public AgentCore(CoreConfig config, RandomGenerator random, CoreEffects effects) {
-    core =
+    context =
         new CoreContext(
             effects,
             new LeaseDurations(config.marginNanos()),
             random,
             config.haltWhenStuck(),
-            config.comesBack());
+            config.expectsRestart());
     session = new SessionState(config.agentId(), gate);
-    link = new StreamState(core, session, new LeaderSelector(config.endpoints(), random));
-    closing = new ShutdownTiming(config.closeNanos());
+    stream = new StreamState(context, session, new LeaderSelector(config.endpoints(), random));
+    shutdown = new ShutdownTiming(config.closeNanos());
     for (MemberConfig member : config.members()) {
-      seats.put(member.group(), new GroupMemberState(member, core));
+      members.put(member.group(), new GroupMemberState(member, context));
     }
   }
 
@@ -53,10 +53,10 @@ public final class AgentCore {
   /** Opens the first stream. */
   public void start(AgentInstant at) {
     suspensions = at.suspensions();
-    doubts = at.doubts();
+    unmeasuredSuspensions = at.unmeasuredSuspensions();
     running = true;
-    seats.values().forEach(seat -> seat.begin(at.nanos()));
-    begin(at);
+    members.values().forEach(member -> member.onProcessStart(at.nanos()));
+    beginInput(at);
     evaluate();
   }
 
@@ -65,7 +65,7 @@ public final class AgentCore {
    */
   public void tick(AgentInstant at) {
     try {
-      begin(at);
+      beginInput(at);
     } finally {
       evaluate();
     }
@@ -74,9 +74,9 @@ public final class AgentCore {
   /**
    * Handles a message from a coordinator. It is ignored unless it arrived on the newest stream.
    */
-  public void received(AgentInstant at, long streamNumber, InboundMessage message) {
-    begin(at);
-    if (link.isNewest(streamNumber)) {
+  public void onMessage(AgentInstant at, long streamNumber, InboundMessage message) {
+    beginInput(at);
+    if (stream.isNewest(streamNumber)) {
       message.accept(handler);
     }
     evaluate();
@@ -85,14 +85,14 @@ public final class AgentCore {
   /**
    * Handles the closing of a stream by either side.
    */
-  public void streamClosed(AgentInstant at, long streamNumber, StreamCloseReason end) {
-    begin(at);
-    if (link.isNewest(streamNumber)) {
-      if (end instanceof StreamCloseReason.Refused refusal
-          && session.mayFollow(refusal.devClusterId())) {
+  public void onStreamClosed(AgentInstant at, long streamNumber, StreamCloseReason reason) {
+    beginInput(at);
+    if (stream.isNewest(streamNumber)) {
+      if (reason instanceof StreamCloseReason.Refused refusal
+          && session.maySwitchTo(refusal.devClusterId())) {
         followDevCluster(refusal.devClusterId());
       } else {
-        link.ended(end, at.nanos(), stake());
+        stream.onClosed(reason, at.nanos(), stake());
       }
     }
     evaluate();
@@ -102,54 +102,54 @@ public final class AgentCore {
    * Joins a restarted development server, which has lost the session and everything that it held.
    */
   private void followDevCluster(String clusterId) {
-    core.effects().log("the development server was restarted; joining cluster " + clusterId);
+    context.effects().log("the development server was restarted; joining cluster " + clusterId);
     loseSession();
-    session.follow(clusterId);
+    session.switchTo(clusterId);
     viewRevisions.clear();
-    link.changeCluster(now.nanos());
+    stream.changeCluster(now.nanos());
   }
 
   private void loseSession() {
-    session.gone();
-    seats.values().forEach(seat -> seat.sessionGone(now.nanos()));
+    session.clear();
+    members.values().forEach(member -> member.sessionGone(now.nanos()));
   }
 
   /**
    * Handles a leader hint, which may arrive on any connection.
    */
-  public void leaderHint(AgentInstant at, LeaderHint hint) {
-    begin(at);
-    link.follow(hint, at.nanos());
+  public void onLeaderHint(AgentInstant at, LeaderHint hint) {
+    beginInput(at);
+    stream.onLeaderHint(hint, at.nanos());
     evaluate();
   }
 
   /**
    * Handles another member's request for a promise not to become active. A promise in the response is binding.
    */
-  public PromiseResponse asked(AgentInstant at, PromiseRequest ask) {
-    begin(at);
-    GroupMemberState seat = seats.get(ask.group());
-    PromiseResponse answer;
-    if (seat == null) {
-      answer = PromiseResponse.refused("the peer does not belong to group " + ask.group());
-    } else if (!running || closing.over()) {
-      answer = PromiseResponse.refused("the peer's agent is not running");
-    } else if (!session.clusterId().equals(ask.clusterId())) {
-      answer = PromiseResponse.refused("the peer belongs to another cluster");
+  public PromiseResponse onPromiseRequest(AgentInstant at, PromiseRequest request) {
+    beginInput(at);
+    GroupMemberState member = members.get(request.group());
+    PromiseResponse response;
+    if (member == null) {
+      response = PromiseResponse.refused("the peer does not belong to group " + request.group());
+    } else if (!running || shutdown.finished()) {
+      response = PromiseResponse.refused("the peer's agent is not running");
+    } else if (!session.clusterId().equals(request.clusterId())) {
+      response = PromiseResponse.refused("the peer belongs to another cluster");
     } else {
-      answer = seat.asked(ask, at.nanos());
+      response = member.onPromiseRequest(request, at.nanos());
     }
     evaluate();
-    return answer;
+    return response;
   }
 
   /**
    * Handles another member's response to a promise request.
    * @param millis the duration of the promise, or 0 if the member refused
    */
-  public void answered(AgentInstant at, String group, long number, long millis) {
-    begin(at);
-    seat(group).answered(number, millis, at);
+  public void onPromiseResponse(AgentInstant at, String group, long number, long millis) {
+    beginInput(at);
+    member(group).onPromiseResponse(number, millis, at);
     evaluate();
   }
 
@@ -157,24 +157,24 @@ public final class AgentCore {
    * Handles the return of a callback.
    * @param error a description of the callback's exception, or null if it returned normally
    */
-  public void callbackReturned(
+  public void onCallbackReturned(
       AgentInstant at,
       String group,
       int slot,
       long epoch,
-      CallbackType which,
+      CallbackType callback,
       @Nullable String error) {
-    begin(at);
-    seat(group).returned(slot, epoch, which, error, at.nanos());
+    beginInput(at);
+    member(group).onCallbackReturned(slot, epoch, callback, error, at.nanos());
     evaluate();
   }
 
   /**
    * Handles the return of an {@code onPassive} that had to stop the service by force.
    */
-  public void stoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
-    begin(at);
-    seat(group).stoppedByForce(slot, epoch, reason, at.nanos());
+  public void onStoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
+    beginInput(at);
+    member(group).stoppedByForce(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
@@ -182,8 +182,8 @@ public final class AgentCore {
    * Records whether the service can take a lease, and the reason if it cannot.
    */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
-    begin(at);
-    seat(group).readiness(readiness, detail);
+    beginInput(at);
+    member(group).setReadiness(readiness, detail);
     evaluate();
   }
 
@@ -191,8 +191,8 @@ public final class AgentCore {
    * Records the service's position and resync progress, which are sent with the next keepalive.
    */
   public void setProgress(AgentInstant at, String group, MemberProgress progress) {
-    begin(at);
-    seat(group).progress(progress);
+    beginInput(at);
+    member(group).setProgress(progress);
     evaluate();
   }
 
@@ -201,8 +201,8 @@ public final class AgentCore {
    * @param failed whether the service failed, in which case the member's candidacy backs off exponentially
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
-    begin(at);
-    seat(group).resign(failed, detail, at.nanos());
+    beginInput(at);
+    member(group).resign(failed, detail, at.nanos());
     evaluate();
   }
 
@@ -210,8 +210,8 @@ public final class AgentCore {
    * Releases only the lease with the given epoch. Does nothing if that lease has ended.
    */
   public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
-    begin(at);
-    seat(group).resign(epoch, failed, detail, at.nanos());
+    beginInput(at);
+    member(group).resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
@@ -219,18 +219,18 @@ public final class AgentCore {
    * Ends the leases held in a group immediately, and reports that the service has failed.
    */
   public void fail(AgentInstant at, String group, String reason) {
-    begin(at);
-    seat(group).fail(reason, at.nanos());
+    beginInput(at);
+    member(group).fail(reason, at.nanos());
     evaluate();
   }
 
   /**
    * Requests one of a group's locks.
-   * @param changed called on each change of the claim; must not block or call the core
+   * @param onChange called on each change of the claim; must not block or call the core
    */
-  public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable changed) {
-    begin(at);
-    LockClaim claim = seat(group).claims().ask(terms, changed);
+  public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable onChange) {
+    beginInput(at);
+    LockClaim claim = member(group).claims().request(terms, onChange);
     evaluate();
     return claim;
   }
@@ -240,8 +240,8 @@ public final class AgentCore {
    */
   public boolean extend(
       AgentInstant at, String group, LockClaim claim, long atMostNanos, long atLeastNanos) {
-    begin(at);
-    boolean valid = seat(group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
+    beginInput(at);
+    boolean valid = member(group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
     evaluate();
     return valid;
   }
@@ -250,8 +250,8 @@ public final class AgentCore {
    * Releases a lock, or stops waiting for it.
    */
   public void release(AgentInstant at, String group, LockClaim claim) {
-    begin(at);
-    seat(group).claims().release(claim);
+    beginInput(at);
+    member(group).claims().release(claim);
     evaluate();
   }
 
@@ -259,11 +259,11 @@ public final class AgentCore {
    * Begins a graceful shutdown. {@link CoreEffects#closed} follows no later than the close timeout.
    */
   public void close(AgentInstant at) {
-    closing.begin(at.nanos(), longestDemoteNanos());
+    shutdown.begin(at.nanos(), longestDemoteNanos());
     try {
-      begin(at);
+      beginInput(at);
     } finally {
-      closeSeats();
+      closeMembers();
     }
   }
 
@@ -272,23 +272,23 @@ public final class AgentCore {
    * @param interruptAfterNanos the time after which running work is interrupted
    */
   public void closeWithoutTimeout(AgentInstant at, long interruptAfterNanos) {
-    closing.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
+    shutdown.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
     close(at);
   }
 
   private long longestDemoteNanos() {
     long longest = 0;
-    for (GroupMemberState seat : seats.values()) {
-      for (GroupMembership membership : seat.memberships()) {
+    for (GroupMemberState member : members.values()) {
+      for (GroupMembership membership : member.memberships()) {
         longest = Math.max(longest, membership.demoteNanos());
       }
     }
     return longest;
   }
 
-  private void closeSeats() {
+  private void closeMembers() {
     try {
-      forEachSeat((seat, at) -> seat.close(at, closing.interruptAt(), closing.neverGivesUp()));
+      forEachMember((member, at) -> member.close(at, shutdown.interruptAt(), shutdown.isUnbounded()));
     } finally {
       evaluate();
     }
@@ -303,11 +303,11 @@ public final class AgentCore {
     if (!running) {
       return NanoTimes.NEVER;
     }
-    boolean mayJoin = link.synced() && !closing.over();
+    boolean mayJoin = stream.isSynced() && !shutdown.finished();
     long wake =
-        closing.over() ? NanoTimes.NEVER : Math.min(link.nextWake(pace()), closing.nextWake());
-    for (GroupMemberState seat : seats.values()) {
-      wake = Math.min(wake, seat.nextWake(now.nanos(), mayJoin));
+        shutdown.finished() ? NanoTimes.NEVER : Math.min(stream.nextWake(timing()), shutdown.nextWake());
+    for (GroupMemberState member : members.values()) {
+      wake = Math.min(wake, member.nextWake(now.nanos(), mayJoin));
     }
     return wake;
   }
@@ -316,27 +316,27 @@ public final class AgentCore {
    * Returns the close timeout. Valid only after {@link #close}.
    */
   public long closeTimeoutNanos() {
-    return closing.timeout();
+    return shutdown.timeout();
   }
 
   /**
    * Describes the leases and locks that are still in use. Returns an empty string if there are none.
    */
-  public String unfinished() {
+  public String describeUnfinished() {
     List<String> all = new ArrayList<>();
-    seats.values().forEach(seat -> all.addAll(seat.unfinished()));
-    String first = String.join(", ", all.subList(0, Math.min(all.size(), MOST_NAMED)));
-    return all.size() > MOST_NAMED ? first + " and " + (all.size() - MOST_NAMED) + " more" : first;
+    members.values().forEach(member -> all.addAll(member.describeUnfinished()));
+    String first = String.join(", ", all.subList(0, Math.min(all.size(), MAX_LISTED)));
+    return all.size() > MAX_LISTED ? first + " and " + (all.size() - MAX_LISTED) + " more" : first;
   }
 
   /**
    * Returns every lease that the agent still tracks, ordered by group and epoch.
    */
-  public List<LeaseLifecycle> tenures() {
+  public List<LeaseLifecycle> leases() {
     List<LeaseLifecycle> all = new ArrayList<>();
-    for (GroupMemberState seat : seats.values()) {
-      for (GroupMembership membership : seat.memberships()) {
-        all.addAll(membership.tenures());
+    for (GroupMemberState member : members.values()) {
+      for (GroupMembership membership : member.memberships()) {
+        all.addAll(membership.leases());
       }
     }
     return all;
@@ -345,30 +345,30 @@ public final class AgentCore {
   /**
    * Returns what prevents the member from becoming active in the group.
    */
-  public ReadinessBlocker obstacle(String group) {
-    return seat(group).obstacle();
+  public ReadinessBlocker readinessBlocker(String group) {
+    return member(group).readinessBlocker();
   }
 
   /**
    * Returns whether the agent has a current membership in the group.
    */
   public boolean isJoined(String group) {
-    return seat(group).current() != null;
+    return member(group).current() != null;
   }
 
   /**
    * Returns how long the member has been disconnected or outside its group, or 0 if it is neither.
    */
   public long outageNanos(AgentInstant at, String group) {
-    return seat(group).outage().lengthAt(at.nanos());
+    return member(group).outage().lengthAt(at.nanos());
   }
 
   /**
    * Returns whether no callback is running or pending for any current lease.
    */
-  public boolean isQuiet() {
-    for (GroupMemberState seat : seats.values()) {
-      if (!seat.quiet()) {
+  public boolean isQuiescent() {
+    for (GroupMemberState member : members.values()) {
+      if (!member.isQuiescent()) {
         return false;
       }
     }
@@ -379,21 +379,21 @@ public final class AgentCore {
    * Returns whether a stream is open and has delivered its complete set of assignments.
    */
   public boolean isConnected() {
-    return link.synced();
+    return stream.isSynced();
   }
 
   /**
    * Returns the address of the newest stream's coordinator, or an empty string before the first stream.
    */
   public String streamAddress() {
-    return link.address();
+    return stream.address();
   }
 
   /**
    * Returns the addresses of all known coordinators, including the configured ones.
    */
   public Collection<String> coordinators() {
-    return link.coordinators();
+    return stream.coordinators();
   }
 
   /**
@@ -403,33 +403,33 @@ public final class AgentCore {
     return session.id();
   }
 
-  private GroupMemberState seat(String group) {
-    GroupMemberState seat = seats.get(group);
-    if (seat == null) {
+  private GroupMemberState member(String group) {
+    GroupMemberState member = members.get(group);
+    if (member == null) {
       throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
-    return seat;
+    return member;
   }
 
   private ReconnectPolicy.Stake stake() {
-    for (GroupMemberState seat : seats.values()) {
-      if (seat.holds() || seat.claims().holds()) {
+    for (GroupMemberState member : members.values()) {
+      if (member.holdsLease() || member.claims().holdsLock()) {
         return ReconnectPolicy.Stake.LEASE;
       }
     }
     return session.id() != 0 ? ReconnectPolicy.Stake.SESSION : ReconnectPolicy.Stake.NOTHING;
   }
 
-  private SessionTiming pace() {
-    @Nullable SessionTiming quickest = null;
-    for (GroupMemberState seat : seats.values()) {
-      GroupMembership membership = seat.current();
+  private SessionTiming timing() {
+    @Nullable SessionTiming fastest = null;
+    for (GroupMemberState member : members.values()) {
+      GroupMembership membership = member.current();
       if (membership != null) {
-        SessionTiming own = membership.pace(seat.claims().inUse());
-        quickest = quickest == null ? own : quickest.and(own);
+        SessionTiming own = membership.timing(member.claims().isInUse());
+        fastest = fastest == null ? own : fastest.min(own);
       }
     }
-    return quickest == null ? NanoTimes.pace(session.defaultTtlMillis(), false) : quickest;
+    return fastest == null ? NanoTimes.defaultTiming(session.defaultTtlMillis(), false) : fastest;
   }
 
   // ------------------------------------------------------------------ steps of every input
@@ -437,24 +437,24 @@ public final class AgentCore {
   /**
    * Applies deadlines before an input is handled, so that no message can revive an expired lease or lock.
    */
-  private void begin(AgentInstant at) {
+  private void beginInput(AgentInstant at) {
     long before = now.nanos();
     now = at;
     try {
-      forEachSeat(GroupMemberState::expire);
+      forEachMember(GroupMemberState::expire);
     } finally {
-      noticeSuspension(before, at);
+      handleSuspension(before, at);
     }
   }
 
-  private void noticeSuspension(long before, AgentInstant at) {
+  private void handleSuspension(long before, AgentInstant at) {
     if (at.suspensions() != suspensions) {
-      boolean unmeasured = at.doubts() != doubts;
+      boolean unmeasured = at.unmeasuredSuspensions() != unmeasuredSuspensions;
       suspensions = at.suspensions();
-      doubts = at.doubts();
-      link.suspended(at.nanos());
-      seats.values().forEach(seat -> seat.suspended(before, at.nanos(), unmeasured));
-      core.effects()
+      unmeasuredSuspensions = at.unmeasuredSuspensions();
+      stream.onSuspension(at.nanos());
+      members.values().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
+      context.effects()
           .log(
               unmeasured
                   ? "the machine may have been paused; leases are invalid until a coordinator confirms them"
@@ -467,45 +467,45 @@ public final class AgentCore {
       return;
     }
     long at = now.nanos();
-    forEachSeat(GroupMemberState::evaluate);
-    seats.values().forEach(seat -> seat.ask(now, session.clusterId()));
-    if (!closing.over()) {
-      link.evaluate(at, pace(), stake());
-      seats.values().forEach(seat -> trackOutage(seat, at));
-      speak(at);
-      finish(at);
+    forEachMember(GroupMemberState::evaluate);
+    members.values().forEach(member -> member.requestPromises(now, session.clusterId()));
+    if (!shutdown.finished()) {
+      stream.evaluate(at, timing(), stake());
+      members.values().forEach(member -> trackOutage(member, at));
+      sendPending(at);
+      advanceShutdown(at);
     }
-    if (closing.over()) {
-      forEachSeat(GroupMemberState::closed);
+    if (shutdown.finished()) {
+      forEachMember(GroupMemberState::closed);
     }
   }
 
-  private void trackOutage(GroupMemberState seat, long at) {
-    if (!link.synced()) {
-      seat.outage().begin(link.workedAt());
-    } else if (seat.current() == null) {
-      seat.outage().begin(at);
+  private void trackOutage(GroupMemberState member, long at) {
+    if (!stream.isSynced()) {
+      member.outage().begin(stream.lastWorkingAt());
+    } else if (member.current() == null) {
+      member.outage().begin(at);
     } else {
-      seat.outage().end();
+      member.outage().end();
     }
   }
 
   /**
    * An action on the member's state in one group.
    */
-  private interface Step {
-    void take(GroupMemberState seat, long now);
+  private interface MemberAction {
+    void run(GroupMemberState member, long now);
   }
 
   /**
    * Runs the action for every group, and only then rethrows a failure.
    */
-  private void forEachSeat(Step step) {
+  private void forEachMember(MemberAction action) {
     RuntimeException failure = null;
     Error error = null;
-    for (GroupMemberState seat : seats.values()) {
+    for (GroupMemberState member : members.values()) {
       try {
-        step.take(seat, now.nanos());
+        action.run(member, now.nanos());
       } catch (RuntimeException e) {
         failure = e;
       } catch (Error e) {
@@ -519,15 +519,15 @@ public final class AgentCore {
     }
   }
 
-  private void speak(long at) {
-    if (link.keepAliveDue(at, pace())) {
-      link.keepAlive(at, newProgress());
-      seats.values().forEach(GroupMemberState::repeatEndings);
-      closing.sayAgain();
+  private void sendPending(long at) {
+    if (stream.isKeepAliveDue(at, timing())) {
+      stream.sendKeepAlive(at, takeProgressUpdates());
+      members.values().forEach(GroupMemberState::repeatEndReports);
+      shutdown.repeatCloseRequest();
     }
-    if (link.synced()) {
-      for (GroupMemberState seat : seats.values()) {
-        speakFor(seat, at);
+    if (stream.isSynced()) {
+      for (GroupMemberState member : members.values()) {
+        sendPendingFor(member, at);
       }
     }
   }
@@ -535,39 +535,39 @@ public final class AgentCore {
   /**
    * Sends a group's pending messages. A message that failed to send is already marked as sent, so after a failure everything is resent, as on a new stream.
    */
-  private void speakFor(GroupMemberState seat, long at) {
+  private void sendPendingFor(GroupMemberState member, long at) {
     try {
-      seat.speak(now, joinIds, link::send);
+      member.sendPending(now, joinIds, stream::send);
     } catch (RuntimeException | Error e) {
-      seat.newStream(at);
+      member.onNewStream(at);
       throw e;
     }
   }
 
-  private Map<String, MemberProgress> newProgress() {
+  private Map<String, MemberProgress> takeProgressUpdates() {
     Map<String, MemberProgress> progress = new LinkedHashMap<>();
-    for (Map.Entry<String, GroupMemberState> seat : seats.entrySet()) {
-      seat.getValue().takeProgress().ifPresent(p -> progress.put(seat.getKey(), p));
+    for (Map.Entry<String, GroupMemberState> member : members.entrySet()) {
+      member.getValue().takeProgress().ifPresent(p -> progress.put(member.getKey(), p));
     }
     return progress;
   }
 
-  private void finish(long at) {
-    if (!closing.begun()) {
+  private void advanceShutdown(long at) {
+    if (!shutdown.begun()) {
       return;
     }
-    boolean quiet = isQuiet() && seats.values().stream().noneMatch(seat -> seat.claims().holds());
-    boolean said = seats.values().stream().allMatch(seat -> seat.claims().isSaid());
-    if (closing.endIfDue(at, quiet, session.id() != 0)) {
-      link.shutDown();
-      if (!quiet) {
-        core.effects().gaveUp(unfinished());
+    boolean quiescent = isQuiescent() && members.values().stream().noneMatch(member -> member.claims().holdsLock());
+    boolean allSent = members.values().stream().allMatch(member -> member.claims().isAllSent());
+    if (shutdown.endIfDue(at, quiescent, session.id() != 0)) {
+      stream.shutDown();
+      if (!quiescent) {
+        context.effects().closeTimedOut(describeUnfinished());
       }
-      seats.values().forEach(seat -> seat.claims().closed());
-      core.effects().closed();
-    } else if (quiet && said && link.synced() && closing.takeGoodbye()) {
-      seats.values().forEach(seat -> seat.leave(link::send));
-      link.send(new OutboundMessage.CloseSession());
+      members.values().forEach(member -> member.claims().closed());
+      context.effects().closed();
+    } else if (quiescent && allSent && stream.isSynced() && shutdown.takeCloseRequest()) {
+      members.values().forEach(member -> member.leave(stream::send));
+      stream.send(new OutboundMessage.CloseSession());
     }
   }
 
@@ -576,19 +576,19 @@ public final class AgentCore {
   /**
    * Handles the messages of the newest stream, at the time in {@link #now}.
    */
-  private final class Received implements InboundMessage.Handler {
+  private final class MessageHandler implements InboundMessage.Handler {
     @Override
     public void welcome(InboundMessage.Welcome message) {
-      if (!session.fits(message.clusterId())) {
-        link.closeStrange("the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
+      if (!session.acceptsCluster(message.clusterId())) {
+        stream.closeForeign("the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
         return;
       }
       if (session.id() != 0 && session.id() != message.session()) {
         loseSession();
       }
       session.welcome(message);
-      core.leaseLength().drift(message.driftPermille());
-      link.welcomed(message.leader(), now.nanos());
+      context.durations().setDriftPermille(message.driftPermille());
+      stream.onWelcome(message.leader(), now.nanos());
     }
 
     @Override
@@ -596,24 +596,24 @@ public final class AgentCore {
       if (message.session() != session.id()) {
         return;
       }
-      boolean current = gate.admits(message.revision());
+      boolean current = gate.admit(message.revision());
       if (current) {
-        for (GroupMemberState seat : seats.values()) {
-          seat.completeSet(of(message.assignments(), seat.config().group()), now.nanos());
+        for (GroupMemberState member : members.values()) {
+          member.completeSet(assignmentsFor(message.assignments(), member.config().group()), now.nanos());
         }
       }
       List<InboundMessage.ClaimState> claims = current ? message.claims() : List.of();
-      seats.values().forEach(seat -> seat.claims().completeSet(claims));
-      link.completed();
-      seats.values().forEach(seat -> seat.newStream(now.nanos()));
+      members.values().forEach(member -> member.claims().completeSet(claims));
+      stream.onCompleteSet();
+      members.values().forEach(member -> member.onNewStream(now.nanos()));
     }
 
     @Override
     public void assignment(InboundMessage.Assignment message) {
-      GroupMemberState seat = seats.get(message.group());
-      if (seat != null && message.session() == session.id() && gate.admits(message.revision())) {
-        link.ordered(now.nanos());
-        seat.assignment(message);
+      GroupMemberState member = members.get(message.group());
+      if (member != null && message.session() == session.id() && gate.admit(message.revision())) {
+        stream.onAssignment(now.nanos());
+        member.assignment(message);
       }
     }
 
@@ -622,65 +622,65 @@ public final class AgentCore {
       if (message.session() != session.id()) {
         return;
       }
-      gate.note(message.revision());
-      long sentAt = link.acknowledged(message.number(), now.nanos());
-      if (sentAt == NanoTimes.NEVER_YET) {
+      gate.observe(message.revision());
+      long sentAt = stream.onAck(message.number(), now.nanos());
+      if (sentAt == NanoTimes.DISTANT_PAST) {
         return;
       }
       for (InboundMessage.Coverage coverage : message.covered()) {
-        GroupMemberState seat = seats.get(coverage.group());
-        if (seat != null) {
-          seat.covered(coverage, sentAt);
+        GroupMemberState member = members.get(coverage.group());
+        if (member != null) {
+          member.onRenewed(coverage, sentAt);
         }
       }
-      core.effects().renewed(now.nanos() - sentAt);
+      context.effects().keepAliveAcknowledged(now.nanos() - sentAt);
     }
 
     @Override
     public void joinAnswer(InboundMessage.JoinAnswer message) {
-      GroupMemberState seat = seats.get(message.group());
-      if (seat != null && message.session() == session.id()) {
-        gate.note(message.revision());
-        seat.joinAnswer(message, now);
+      GroupMemberState member = members.get(message.group());
+      if (member != null && message.session() == session.id()) {
+        gate.observe(message.revision());
+        member.joinAnswer(message, now);
       }
     }
 
     @Override
     public void groupView(InboundMessage.GroupView message) {
-      boolean news =
+      boolean fresh =
           message.session() == session.id()
               && message.revision() >= viewRevisions.getOrDefault(message.group(), 0L);
-      if (news) {
+      if (fresh) {
         viewRevisions.put(message.group(), message.revision());
-        core.effects().viewChanged(message.group(), message.slots(), message.active());
+        context.effects().viewChanged(message.group(), message.slots(), message.active());
       }
     }
 
     @Override
     public void claimState(InboundMessage.ClaimState message) {
-      GroupMemberState seat = seats.get(message.group());
-      if (seat != null && message.session() == session.id()) {
-        seat.claims().told(message);
+      GroupMemberState member = members.get(message.group());
+      if (member != null && message.session() == session.id()) {
+        member.claims().onClaimState(message);
       }
     }
 
     @Override
     public void sessionGone(InboundMessage.SessionGone message) {
       if (message.session() == session.id()) {
-        core.effects().log("session " + session.id() + " has ended: " + message.cause());
-        gate.note(message.revision());
+        context.effects().log("session " + session.id() + " has ended: " + message.cause());
+        gate.observe(message.revision());
         loseSession();
-        link.startOver(now.nanos());
+        stream.restartSession(now.nanos());
       }
     }
 
     @Override
     public void leader(InboundMessage.Leader message) {
-      link.follow(message.hint(), now.nanos());
+      stream.onLeaderHint(message.hint(), now.nanos());
     }
   }
 
-  private static List<InboundMessage.Assignment> of(
+  private static List<InboundMessage.Assignment> assignmentsFor(
       List<InboundMessage.Assignment> all, String group) {
     List<InboundMessage.Assignment> chosen = new ArrayList<>();
     for (InboundMessage.Assignment assignment : all) {

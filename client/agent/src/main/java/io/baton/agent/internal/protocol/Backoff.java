@@ -7,24 +7,24 @@ import java.util.random.RandomGenerator;
  */
 public final class Backoff {
   private final RandomGenerator random;
-  private final long shortest;
-  private final long longest;
+  private final long minDelay;
+  private final long maxDelay;
   private long limit;
 
-  public Backoff(RandomGenerator random, long shortestNanos, long longestNanos) {
+  public Backoff(RandomGenerator random, long minNanos, long maxNanos) {
     this.random = random;
-    this.shortest = shortestNanos;
-    this.longest = longestNanos;
-    this.limit = shortestNanos * 2;
+    this.minDelay = minNanos;
+    this.maxDelay = maxNanos;
+    this.limit = minNanos * 2;
   }
 
   public long next() {
-    long delay = shortest + (long) (random.nextDouble() * (limit - shortest));
-    limit = Math.min(longest, limit * 2);
+    long delay = minDelay + (long) (random.nextDouble() * (limit - minDelay));
+    limit = Math.min(maxDelay, limit * 2);
     return delay;
   }
 
   public void reset() {
-    limit = shortest * 2;
+    limit = minDelay * 2;
   }
 }

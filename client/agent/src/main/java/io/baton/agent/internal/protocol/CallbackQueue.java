@@ -19,17 +19,17 @@ final class CallbackQueue {
       Comparator.comparingLong(LeaseLifecycle::epoch);
 
   private final CoreEffects effects;
-  private final boolean together;
+  private final boolean batched;
   private List<LeaseLifecycle> running = List.of();
-  private CallbackType which = CallbackType.ON_ACTIVE;
+  private CallbackType runningType = CallbackType.ON_ACTIVE;
   private boolean interrupted;
 
-  CallbackQueue(CoreEffects effects, boolean together) {
+  CallbackQueue(CoreEffects effects, boolean batched) {
     this.effects = effects;
-    this.together = together;
+    this.batched = batched;
   }
 
-  boolean idle() {
+  boolean isIdle() {
     return running.isEmpty();
   }
 
@@ -38,30 +38,30 @@ final class CallbackQueue {
    */
   void interrupted(String reason) {
     interrupted = true;
-    if (which == CallbackType.ON_PASSIVE) {
-      running.forEach(tenure -> tenure.forced(reason));
+    if (runningType == CallbackType.ON_PASSIVE) {
+      running.forEach(lease -> lease.markForced(reason));
     }
   }
 
   /**
    * Returns whether the running call covers the lease.
    */
-  boolean isRunning(LeaseLifecycle tenure) {
-    return Collections.binarySearch(running, tenure, BY_EPOCH) >= 0;
+  boolean isRunning(LeaseLifecycle lease) {
+    return Collections.binarySearch(running, lease, BY_EPOCH) >= 0;
   }
 
   /**
    * Returns whether {@code onActive} is running for the lease.
    */
-  boolean isStarting(LeaseLifecycle tenure) {
-    return which == CallbackType.ON_ACTIVE && isRunning(tenure);
+  boolean isStarting(LeaseLifecycle lease) {
+    return runningType == CallbackType.ON_ACTIVE && isRunning(lease);
   }
 
   /**
    * Returns whether the running call is the {@code onPassive} of a graceful release, which may take a long time.
    */
   boolean isReleasing() {
-    return which == CallbackType.ON_PASSIVE && !idle() && running.get(0).isReleaseRequested();
+    return runningType == CallbackType.ON_PASSIVE && !isIdle() && running.get(0).isReleaseRequested();
   }
 
   /**
@@ -74,59 +74,59 @@ final class CallbackQueue {
   /**
    * Starts the next call if none is running. Only leases of the current membership are activated, and not before {@code startFrom}.
    */
-  void next(
+  void dispatchNext(
       List<GroupMembership> past, @Nullable GroupMembership current, long now, long startFrom) {
-    if (!idle() || stopSome(past)) {
+    if (!isIdle() || stopNext(past)) {
       return;
     }
-    if (current != null && !stopSomeOf(current) && now >= startFrom) {
-      startSomeOf(current, now);
+    if (current != null && !stopNextOf(current) && now >= startFrom) {
+      startNextOf(current, now);
     }
   }
 
-  private boolean stopSome(List<GroupMembership> past) {
+  private boolean stopNext(List<GroupMembership> past) {
     for (GroupMembership each : past) {
-      if (stopSomeOf(each)) {
+      if (stopNextOf(each)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean stopSomeOf(GroupMembership from) {
-    List<LeaseLifecycle> stopping = waiting(from, Phase.STOPPING, false);
+  private boolean stopNextOf(GroupMembership membership) {
+    List<LeaseLifecycle> stopping = waiting(membership, Phase.STOPPING, false);
     if (stopping.isEmpty()) {
-      stopping = waiting(from, Phase.STOPPING, true);
+      stopping = waiting(membership, Phase.STOPPING, true);
     }
     if (stopping.isEmpty()) {
       return false;
     }
-    Cause cause = stopping.get(0).causeOfEnd();
-    stopping.removeIf(tenure -> tenure.cause() != cause);
-    begin(stopping, CallbackType.ON_PASSIVE);
-    call(() -> effects.runOnPassive(running, cause));
+    Cause cause = stopping.get(0).requireCause();
+    stopping.removeIf(lease -> lease.cause() != cause);
+    markRunning(stopping, CallbackType.ON_PASSIVE);
+    dispatch(() -> effects.runOnPassive(running, cause));
     return true;
   }
 
-  private void startSomeOf(GroupMembership from, long now) {
-    if (now >= from.deadline()) {
+  private void startNextOf(GroupMembership membership, long now) {
+    if (now >= membership.deadline()) {
       return;
     }
-    List<LeaseLifecycle> starting = waiting(from, Phase.WAITING, false);
+    List<LeaseLifecycle> starting = waiting(membership, Phase.WAITING, false);
     if (starting.isEmpty()) {
       return;
     }
-    begin(starting, CallbackType.ON_ACTIVE);
-    call(() -> effects.runOnActive(running));
-    for (LeaseLifecycle tenure : running) {
-      from.start(tenure, now);
+    markRunning(starting, CallbackType.ON_ACTIVE);
+    dispatch(() -> effects.runOnActive(running));
+    for (LeaseLifecycle lease : running) {
+      membership.start(lease, now);
     }
   }
 
   /**
    * Dispatches a call. If dispatching fails, the listener was not called and no return will arrive, so the queue becomes idle and the next evaluation retries.
    */
-  private void call(Runnable effect) {
+  private void dispatch(Runnable effect) {
     try {
       effect.run();
     } catch (RuntimeException | Error e) {
@@ -135,21 +135,21 @@ final class CallbackQueue {
     }
   }
 
-  private void begin(List<LeaseLifecycle> tenures, CallbackType callback) {
-    running = List.copyOf(tenures);
-    which = callback;
+  private void markRunning(List<LeaseLifecycle> leases, CallbackType callback) {
+    running = List.copyOf(leases);
+    runningType = callback;
     interrupted = false;
   }
 
   /**
    * Returns the leases that the next call covers, given their phase and whether they are still renewed.
    */
-  private List<LeaseLifecycle> waiting(GroupMembership from, Phase phase, boolean renewed) {
+  private List<LeaseLifecycle> waiting(GroupMembership membership, Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
-    for (LeaseLifecycle tenure : from.tenures()) {
-      if (tenure.phase() == phase && tenure.isRenewed() == renewed) {
-        waiting.add(tenure);
-        if (!together) {
+    for (LeaseLifecycle lease : membership.leases()) {
+      if (lease.phase() == phase && lease.isRenewed() == renewed) {
+        waiting.add(lease);
+        if (!batched) {
           break;
         }
       }
@@ -160,8 +160,8 @@ final class CallbackQueue {
   /**
    * Marks the running call as finished, and returns its leases. A call is identified by its first lease. Returns an empty list if the given call is not the running one.
    */
-  List<LeaseLifecycle> returned(int slot, long epoch, CallbackType callback) {
-    if (idle() || which != callback) {
+  List<LeaseLifecycle> finishCall(int slot, long epoch, CallbackType callback) {
+    if (isIdle() || runningType != callback) {
       return List.of();
     }
     LeaseLifecycle first = running.get(0);

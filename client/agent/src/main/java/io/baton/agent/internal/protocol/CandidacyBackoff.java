@@ -6,50 +6,50 @@ import io.baton.agent.Readiness;
  * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each time, and 1 s after it resigns. The member always becomes a candidate again afterwards.
  */
 final class CandidacyBackoff {
-  private static final long SHORTEST = NanoTimes.SECOND;
-  private static final long LONGEST = 30 * NanoTimes.SECOND;
+  private static final long MIN_DELAY = NanoTimes.SECOND;
+  private static final long MAX_DELAY = 30 * NanoTimes.SECOND;
 
   /**
    * A lease that was active for this long resets the backoff.
    */
-  private static final long PROVEN = 60 * NanoTimes.SECOND;
+  private static final long RESET_AFTER = 60 * NanoTimes.SECOND;
 
-  private long until = NanoTimes.NEVER_YET;
-  private long failedAt = NanoTimes.NEVER_YET;
-  private long delay = SHORTEST;
-  private Readiness shown = Readiness.SYNCING;
+  private long until = NanoTimes.DISTANT_PAST;
+  private long failedAt = NanoTimes.DISTANT_PAST;
+  private long delay = MIN_DELAY;
+  private Readiness override = Readiness.SYNCING;
 
   /**
    * Records a failure. Leases that fail at the same instant count as one failure.
    */
-  void failed(long now, long activeFor) {
+  void recordFailure(long now, long activeFor) {
     if (now == failedAt) {
       return;
     }
     failedAt = now;
-    if (activeFor >= PROVEN) {
-      delay = SHORTEST;
+    if (activeFor >= RESET_AFTER) {
+      delay = MIN_DELAY;
     }
     until = Math.max(until, now + delay);
-    delay = Math.min(LONGEST, delay * 2);
-    shown = Readiness.UNHEALTHY;
+    delay = Math.min(MAX_DELAY, delay * 2);
+    override = Readiness.UNHEALTHY;
   }
 
   /**
    * Records a resignation. If the backoff of a failure is still running, the member continues to report UNHEALTHY.
    */
-  void resigned(long now) {
+  void recordResignation(long now) {
     if (now >= until) {
-      shown = Readiness.SYNCING;
+      override = Readiness.SYNCING;
     }
-    until = Math.max(until, now + SHORTEST);
+    until = Math.max(until, now + MIN_DELAY);
   }
 
   /**
    * Returns the readiness to report, which replaces READY during the backoff.
    */
-  Readiness apply(Readiness own, long now) {
-    return own == Readiness.READY && now < until ? shown : own;
+  Readiness apply(Readiness readiness, long now) {
+    return readiness == Readiness.READY && now < until ? override : readiness;
   }
 
   long nextWake(long now) {

@@ -11,8 +11,8 @@ import java.util.Set;
  * @param members the member's configuration for each group; no group may appear twice
  * @param marginNanos how much earlier than the coordinator's deadline the agent stops, or 0 for max(250 ms, TTL / 10)
  * @param haltWhenStuck whether to halt the process as the last resort against a callback that overruns its lease
- * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE}
- * @param comesBack whether the process is expected to restart after the agent is closed
+ * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE_TIMEOUT}
+ * @param expectsRestart whether the process is expected to restart after the agent is closed
  */
 public record CoreConfig(
     String agentId,
@@ -21,16 +21,16 @@ public record CoreConfig(
     long marginNanos,
     boolean haltWhenStuck,
     long closeNanos,
-    boolean comesBack) {
+    boolean expectsRestart) {
   /**
    * The minimum margin. Thread scheduling delays reach tens of milliseconds under load.
    */
-  public static final long LEAST_MARGIN_NANOS = 50 * NanoTimes.MILLI;
+  public static final long MIN_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
   /**
    * Selects a close timeout of max(15 s, the longest demote deadline + 5 s).
    */
-  public static final long DEFAULT_CLOSE = -1;
+  public static final long DEFAULT_CLOSE_TIMEOUT = -1;
 
   /**
    * Creates the configuration of an agent that is not expected to restart.
@@ -51,7 +51,7 @@ public record CoreConfig(
     if (endpoints.isEmpty()) {
       throw new IllegalArgumentException("endpoints: at least one is required");
     }
-    if (marginNanos != 0 && marginNanos < LEAST_MARGIN_NANOS) {
+    if (marginNanos != 0 && marginNanos < MIN_MARGIN_NANOS) {
       throw new IllegalArgumentException("margin: must be at least 50 ms");
     }
     Set<String> groups = new HashSet<>();

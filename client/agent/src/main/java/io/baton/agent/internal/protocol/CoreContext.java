@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
  */
 record CoreContext(
     CoreEffects effects,
-    LeaseDurations leaseLength,
+    LeaseDurations durations,
     RandomGenerator random,
     boolean haltWhenStuck,
-    boolean comesBack) {}
+    boolean expectsRestart) {}

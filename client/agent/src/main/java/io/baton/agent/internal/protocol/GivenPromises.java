@@ -7,49 +7,49 @@ final class GivenPromises {
   /**
    * The duration of a promise. It is shorter than any realistic failover, and spans four request intervals.
    */
-  static final long MILLIS = 2_000;
+  static final long PROMISE_MILLIS = 2_000;
 
-  private final LeaseDurations length;
-  private long until = NanoTimes.NEVER_YET;
-  private long predecessorsUntil = NanoTimes.NEVER_YET;
-  private boolean afterPredecessors;
+  private final LeaseDurations durations;
+  private long until = NanoTimes.DISTANT_PAST;
+  private long predecessorsUntil = NanoTimes.DISTANT_PAST;
+  private boolean honorPredecessors;
 
-  GivenPromises(LeaseDurations length) {
-    this.length = length;
+  GivenPromises(LeaseDurations durations) {
+    this.durations = durations;
   }
 
   /**
    * Records the start of the process. Its predecessors are dead, so their promises expire within one promise duration.
    */
-  void begin(long now) {
-    predecessorsUntil = now + length.longest(MILLIS);
+  void onProcessStart(long now) {
+    predecessorsUntil = now + durations.maxLocalNanos(PROMISE_MILLIS);
   }
 
   PromiseResponse give(long now) {
-    until = Math.max(until, now + length.longest(MILLIS));
-    return PromiseResponse.of(MILLIS);
+    until = Math.max(until, now + durations.maxLocalNanos(PROMISE_MILLIS));
+    return PromiseResponse.of(PROMISE_MILLIS);
   }
 
   /**
    * Sets whether the promises of this member's earlier processes must be honored too.
    */
-  void afterPredecessors(boolean count) {
-    afterPredecessors = count;
+  void honorPredecessors(boolean honor) {
+    honorPredecessors = honor;
   }
 
   /**
    * Returns the earliest time at which a lease may be started.
    */
-  long over() {
-    return afterPredecessors ? Math.max(until, predecessorsUntil) : until;
+  long expiresAt() {
+    return honorPredecessors ? Math.max(until, predecessorsUntil) : until;
   }
 
   /**
    * Restarts the promises that had not expired before the clock jumped forward. The jump may have been a real suspension of the machine, or may only have looked like one.
    */
-  void suspended(long before, long now) {
-    until = before < until ? now + length.longest(MILLIS) : until;
+  void onSuspension(long before, long now) {
+    until = before < until ? now + durations.maxLocalNanos(PROMISE_MILLIS) : until;
     predecessorsUntil =
-        before < predecessorsUntil ? now + length.longest(MILLIS) : predecessorsUntil;
+        before < predecessorsUntil ? now + durations.maxLocalNanos(PROMISE_MILLIS) : predecessorsUntil;
   }
 }

@@ -16,62 +16,62 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupMemberState {
   private final MemberConfig config;
-  private final CoreContext core;
-  private final JoinAttempts joining;
+  private final CoreContext context;
+  private final JoinAttempts joinAttempts;
   private final CallbackQueue callbacks;
   private final ReleaseDriver releases;
-  private final UsedEpochs burnt = new UsedEpochs();
+  private final UsedEpochs usedEpochs = new UsedEpochs();
   private final GivenPromises promises;
   private final GroupMemberships memberships = new GroupMemberships();
-  private final ReportedState own;
+  private final ReportedState reportedState;
   private final LockClaims claims;
   private final OutageTracker outage = new OutageTracker();
-  private @Nullable Assignment early;
+  private @Nullable Assignment earlyAssignment;
   private boolean closing;
-  private long asks;
+  private long lastRequestNumber;
 
-  GroupMemberState(MemberConfig config, CoreContext core) {
+  GroupMemberState(MemberConfig config, CoreContext context) {
     this.config = config;
-    this.core = core;
-    this.joining = new JoinAttempts(config, core);
-    this.callbacks = new CallbackQueue(core.effects(), config.together());
-    this.releases = new ReleaseDriver(core.effects(), callbacks);
-    this.promises = new GivenPromises(core.leaseLength());
-    this.own = new ReportedState(config.readiness());
+    this.context = context;
+    this.joinAttempts = new JoinAttempts(config, context);
+    this.callbacks = new CallbackQueue(context.effects(), config.batched());
+    this.releases = new ReleaseDriver(context.effects(), callbacks);
+    this.promises = new GivenPromises(context.durations());
+    this.reportedState = new ReportedState(config.readiness());
     this.claims = new LockClaims(config.group());
   }
 
   /**
    * Records the start of the process.
    */
-  void begin(long now) {
-    promises.begin(now);
+  void onProcessStart(long now) {
+    promises.onProcessStart(now);
   }
 
   // ------------------------------------------------------------------ inputs from the cluster
 
-  void completeSet(List<Assignment> present, long now) {
+  void completeSet(List<Assignment> assignments, long now) {
     for (GroupMembership membership : memberships.all()) {
-      if (find(present, membership.joinRevision()) == null) {
-        membership.lose(now);
+      if (find(assignments, membership.joinRevision()) == null) {
+        membership.markLost(now);
       }
     }
-    retire(now);
-    for (Assignment assignment : present) {
-      promises.afterPredecessors(assignment.peers().afterPromises());
-      GroupMembership membership = memberships.of(assignment.joinRevision());
+    retireEndedMembership(now);
+    for (Assignment assignment : assignments) {
+      promises.honorPredecessors(assignment.peers().afterPromises());
+      GroupMembership membership = memberships.find(assignment.joinRevision());
       if (membership != null) {
-        follow(membership, assignment);
+        applyAssignment(membership, assignment);
       } else if (assignment.ended() == null) {
-        follow(admit(assignment.joinRevision(), assignment.ttlMillis(), now), assignment);
+        applyAssignment(beginMembership(assignment.joinRevision(), assignment.ttlMillis(), now), assignment);
       } else {
-        recall(assignment);
+        trackEndedMembership(assignment);
       }
     }
   }
 
-  private static @Nullable Assignment find(List<Assignment> present, long joinRevision) {
-    for (Assignment assignment : present) {
+  private static @Nullable Assignment find(List<Assignment> assignments, long joinRevision) {
+    for (Assignment assignment : assignments) {
       if (assignment.joinRevision() == joinRevision) {
         return assignment;
       }
@@ -83,47 +83,47 @@ final class GroupMemberState {
    * Handles an assignment. One that arrives before the response to its join is kept until the membership is known.
    */
   void assignment(Assignment assignment) {
-    promises.afterPredecessors(assignment.peers().afterPromises());
-    GroupMembership membership = memberships.of(assignment.joinRevision());
+    promises.honorPredecessors(assignment.peers().afterPromises());
+    GroupMembership membership = memberships.find(assignment.joinRevision());
     if (membership != null) {
-      follow(membership, assignment);
-    } else if (assignment.ended() != null && !assignment.orders().isEmpty()) {
-      recall(assignment);
+      applyAssignment(membership, assignment);
+    } else if (assignment.ended() != null && !assignment.leases().isEmpty()) {
+      trackEndedMembership(assignment);
     } else {
-      early = assignment;
+      earlyAssignment = assignment;
     }
   }
 
-  private void follow(GroupMembership membership, Assignment assignment) {
-    membership.follow(assignment);
+  private void applyAssignment(GroupMembership membership, Assignment assignment) {
+    membership.applyAssignment(assignment);
     if (membership == memberships.current()
         && assignment.ended() == null
-        && own.checks(assignment.checks())) {
-      core.effects().checksChanged(config.group(), assignment.checks());
+        && reportedState.checks(assignment.checks())) {
+      context.effects().checksChanged(config.group(), assignment.checks());
     }
   }
 
   /**
    * Tracks a membership that ended before the agent learned of it, because the cluster still waits for its leases to be reported as stopped.
    */
-  private void recall(Assignment assignment) {
+  private void trackEndedMembership(Assignment assignment) {
     GroupMembership membership =
         new GroupMembership(
-            config.group(), assignment.joinRevision(), assignment.ttlMillis(), core, burnt);
-    membership.follow(assignment);
-    memberships.recall(membership);
+            config.group(), assignment.joinRevision(), assignment.ttlMillis(), context, usedEpochs);
+    membership.applyAssignment(assignment);
+    memberships.addEnded(membership);
   }
 
-  void covered(Coverage coverage, long sentAt) {
+  void onRenewed(Coverage coverage, long sentAt) {
     GroupMembership current = memberships.current();
     if (current != null && current.joinRevision() == coverage.joinRevision()) {
       current.renew(sentAt, coverage.ttlMillis());
-      own.drained(coverage.drained());
+      reportedState.drained(coverage.drained());
     }
   }
 
   void joinAnswer(InboundMessage.JoinAnswer answer, AgentInstant now) {
-    JoinAttempts.Sent sent = joining.answered(answer.joinId());
+    JoinAttempts.PendingJoin sent = joinAttempts.completePending(answer.joinId());
     if (sent == null) {
       return;
     }
@@ -131,44 +131,44 @@ final class GroupMemberState {
     if (joined != null) {
       joined(joined, sent, now);
     } else if (answer.refused() != null) {
-      joining.refused(answer.refused(), now.nanos());
+      joinAttempts.refused(answer.refused(), now.nanos());
     }
   }
 
-  private void joined(Coverage joined, JoinAttempts.Sent sent, AgentInstant now) {
-    GroupMembership membership = memberships.of(joined.joinRevision());
+  private void joined(Coverage joined, JoinAttempts.PendingJoin sent, AgentInstant now) {
+    GroupMembership membership = memberships.find(joined.joinRevision());
     if (membership == null) {
-      membership = admit(joined.joinRevision(), joined.ttlMillis(), now.nanos());
+      membership = beginMembership(joined.joinRevision(), joined.ttlMillis(), now.nanos());
     }
-    own.drained(joined.drained());
+    reportedState.drained(joined.drained());
     if (sent.suspensions() == now.suspensions()) {
       membership.renew(sent.at(), joined.ttlMillis());
     }
-    if (early != null && early.joinRevision() == membership.joinRevision()) {
-      follow(membership, early);
-      early = null;
+    if (earlyAssignment != null && earlyAssignment.joinRevision() == membership.joinRevision()) {
+      applyAssignment(membership, earlyAssignment);
+      earlyAssignment = null;
     }
-    if (own.exceeds(sent.readiness())) {
+    if (reportedState.needsReportAfterJoin(sent.readiness())) {
       membership.reportAgain();
     }
   }
 
-  private GroupMembership admit(long joinRevision, long ttlMillis, long now) {
+  private GroupMembership beginMembership(long joinRevision, long ttlMillis, long now) {
     GroupMembership admitted =
-        new GroupMembership(config.group(), joinRevision, ttlMillis, core, burnt);
+        new GroupMembership(config.group(), joinRevision, ttlMillis, context, usedEpochs);
     memberships.begin(admitted, now);
-    own.joined();
-    joining.succeeded();
+    reportedState.onJoined();
+    joinAttempts.onSucceeded();
     return admitted;
   }
 
   void sessionGone(long now) {
     for (GroupMembership membership : memberships.all()) {
-      membership.lose(now);
+      membership.markLost(now);
     }
     claims.sessionGone();
-    early = null;
-    joining.again(now);
+    earlyAssignment = null;
+    joinAttempts.scheduleRejoin(now);
   }
 
   // ------------------------------------------------------------------ inputs from peers
@@ -176,38 +176,38 @@ final class GroupMemberState {
   /**
    * Handles an active member's request for a promise not to start any lease for a while.
    */
-  PromiseResponse asked(PromiseRequest ask, long now) {
-    String refusal = refusal(ask);
-    return refusal == null ? promises.give(now) : PromiseResponse.refused(refusal);
+  PromiseResponse onPromiseRequest(PromiseRequest request, long now) {
+    String refusalReason = refusalReason(request);
+    return refusalReason == null ? promises.give(now) : PromiseResponse.refused(refusalReason);
   }
 
-  private @Nullable String refusal(PromiseRequest ask) {
-    if (!ask.peer().equals(config.member()) || !ask.incarnation().equals(config.incarnation())) {
+  private @Nullable String refusalReason(PromiseRequest request) {
+    if (!request.peer().equals(config.member()) || !request.incarnation().equals(config.incarnation())) {
       return "the request is for another member or incarnation";
     }
     if (closing) {
       return "closing";
     }
-    if (!quiet()) {
+    if (!isQuiescent()) {
       return "the peer is active, starting or still stopping";
     }
-    return burnt.highest() > ask.epoch() ? "the peer has been granted a later epoch: " + burnt.highest() : null;
+    return usedEpochs.highest() > request.epoch() ? "the peer has been granted a later epoch: " + usedEpochs.highest() : null;
   }
 
   /**
    * Requests promises from the peers if the lease is about to depend on them.
    */
-  void ask(AgentInstant now, String clusterId) {
+  void requestPromises(AgentInstant now, String clusterId) {
     GroupMembership current = memberships.current();
     if (current != null) {
-      current.ask(now, clusterId, config.member(), () -> ++asks);
+      current.requestPromises(now, clusterId, config.member(), () -> ++lastRequestNumber);
     }
   }
 
-  void answered(long number, long millis, AgentInstant now) {
+  void onPromiseResponse(long number, long millis, AgentInstant now) {
     GroupMembership current = memberships.current();
     if (current != null) {
-      current.answered(number, millis, now);
+      current.onPromiseResponse(number, millis, now);
     }
   }
 
@@ -215,26 +215,26 @@ final class GroupMemberState {
    * Handles a suspension of the machine.
    * @param unmeasured whether the length of the suspension is unknown
    */
-  void suspended(long before, long now, boolean unmeasured) {
-    promises.suspended(before, now);
+  void onSuspension(long before, long now, boolean unmeasured) {
+    promises.onSuspension(before, now);
     if (unmeasured) {
-      memberships.all().forEach(membership -> membership.doubt(now));
+      memberships.all().forEach(membership -> membership.requireReconfirmation(now));
       GroupMembership current = memberships.current();
-      claims.doubt(now, current == null ? 0 : current.margin());
+      claims.requireReconfirmation(now, current == null ? 0 : current.margin());
     }
   }
 
   // ------------------------------------------------------------------ inputs from the service
 
-  void readiness(Readiness next, String why) {
+  void setReadiness(Readiness next, String reason) {
     GroupMembership current = memberships.current();
-    if (own.readiness(next, why) && current != null) {
+    if (reportedState.readiness(next, reason) && current != null) {
       current.reportAgain();
     }
   }
 
-  void progress(MemberProgress next) {
-    own.progress(next);
+  void setProgress(MemberProgress next) {
+    reportedState.progress(next);
   }
 
   /**
@@ -243,8 +243,8 @@ final class GroupMemberState {
   void resign(boolean failed, String detail, long now) {
     GroupMembership membership = memberships.current();
     if (membership != null) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        resign(membership, tenure, failed, detail, now);
+      for (LeaseLifecycle lease : membership.leases()) {
+        resign(membership, lease, failed, detail, now);
       }
     }
   }
@@ -254,25 +254,25 @@ final class GroupMemberState {
    */
   void resign(long epoch, boolean failed, String detail, long now) {
     for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        if (tenure.epoch() == epoch) {
-          resign(membership, tenure, failed, detail, now);
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.epoch() == epoch) {
+          resign(membership, lease, failed, detail, now);
         }
       }
     }
   }
 
   private void resign(
-      GroupMembership membership, LeaseLifecycle tenure, boolean failed, String detail, long now) {
-    if (!tenure.counts()) {
+      GroupMembership membership, LeaseLifecycle lease, boolean failed, String detail, long now) {
+    if (!lease.isStartingOrActive()) {
       return;
     }
     if (failed) {
-      failed(tenure, "its task failed: " + detail, now);
+      failed(lease, "its task failed: " + detail, now);
     } else {
-      own.resigned(now);
+      reportedState.recordResignation(now);
     }
-    membership.giveUp(tenure, Cause.RESIGNED, detail, now, false);
+    membership.relinquish(lease, Cause.RESIGNED, detail, now, false);
   }
 
   /**
@@ -280,18 +280,18 @@ final class GroupMemberState {
    */
   void fail(String reason, long now) {
     for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        if (tenure.counts()) {
-          failed(tenure, "the service failed: " + reason, now);
-          membership.end(tenure, Cause.FAILED, reason, now);
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.isStartingOrActive()) {
+          failed(lease, "the service failed: " + reason, now);
+          membership.end(lease, Cause.FAILED, reason, now);
         }
       }
     }
   }
 
-  void returned(int slot, long epoch, CallbackType which, @Nullable String error, long now) {
-    for (LeaseLifecycle tenure : callbacks.returned(slot, epoch, which)) {
-      returned(tenure, which, error, now);
+  void onCallbackReturned(int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
+    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, callback)) {
+      onCallbackReturned(lease, callback, error, now);
     }
   }
 
@@ -299,58 +299,58 @@ final class GroupMemberState {
    * Handles the return of an {@code onPassive} that stopped the service by force.
    */
   void stoppedByForce(int slot, long epoch, String reason, long now) {
-    for (LeaseLifecycle tenure : callbacks.returned(slot, epoch, CallbackType.ON_PASSIVE)) {
-      tenure.forcedByService(reason);
-      returned(tenure, CallbackType.ON_PASSIVE, null, now);
+    for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, CallbackType.ON_PASSIVE)) {
+      lease.markForcedByService(reason);
+      onCallbackReturned(lease, CallbackType.ON_PASSIVE, null, now);
     }
   }
 
-  private void returned(
-      LeaseLifecycle tenure, CallbackType which, @Nullable String error, long now) {
-    GroupMembership holder = memberships.holderOf(tenure);
+  private void onCallbackReturned(
+      LeaseLifecycle lease, CallbackType callback, @Nullable String error, long now) {
+    GroupMembership holder = memberships.holderOf(lease);
     if (holder == null) {
       return;
     }
-    if (which == CallbackType.ON_PASSIVE) {
+    if (callback == CallbackType.ON_PASSIVE) {
       if (error != null) {
-        tenure.forced("onPassive failed: " + error);
+        lease.markForced("onPassive failed: " + error);
       }
-      if (tenure.isReleaseRequested() && tenure.cause() == Cause.RESIGNED) {
-        own.resigned(now); // back off from now, or the lease could come right back
+      if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
+        reportedState.recordResignation(now); // back off from now, or the lease could come right back
       }
-      holder.stopped(tenure);
+      holder.onStopped(lease);
       if (error != null) {
-        own.failedToStop(core.effects().failed(tenure, "onPassive failed: " + error));
+        reportedState.recordStopFailure(context.effects().leaseFailed(lease, "onPassive failed: " + error));
       }
-    } else if (tenure.phase() == Phase.STARTING) {
+    } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
-        own.started();
-        holder.started(tenure, now);
+        reportedState.clearFailure();
+        holder.onStarted(lease, now);
       } else {
-        notStarted(holder, tenure, error, now);
+        onActivationFailed(holder, lease, error, now);
       }
     }
     if (error != null) {
-      core.effects().log(tenure + ": " + which + " failed: " + error);
+      context.effects().log(lease + ": " + callback + " failed: " + error);
     }
   }
 
   /**
    * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop does not count as a failure of the member.
    */
-  private void notStarted(GroupMembership holder, LeaseLifecycle tenure, String error, long now) {
+  private void onActivationFailed(GroupMembership holder, LeaseLifecycle lease, String error, long now) {
     if (callbacks.wasInterrupted()) {
-      own.resigned(now);
-      holder.end(tenure, Cause.RESIGNED, error, now);
+      reportedState.recordResignation(now);
+      holder.end(lease, Cause.RESIGNED, error, now);
     } else {
-      failed(tenure, "could not be started: " + error, now);
-      holder.end(tenure, Cause.PROMOTION_FAILED, error, now);
+      failed(lease, "could not be started: " + error, now);
+      holder.end(lease, Cause.PROMOTION_FAILED, error, now);
     }
   }
 
-  private void failed(LeaseLifecycle tenure, String what, long now) {
-    long activeFor = tenure.phase() == Phase.ACTIVE ? now - tenure.activeSince() : 0;
-    own.failed(core.effects().failed(tenure, what), now, activeFor);
+  private void failed(LeaseLifecycle lease, String reason, long now) {
+    long activeFor = lease.phase() == Phase.ACTIVE ? now - lease.activeSince() : 0;
+    reportedState.recordFailure(context.effects().leaseFailed(lease, reason), now, activeFor);
   }
 
   /**
@@ -363,8 +363,8 @@ final class GroupMemberState {
     claims.close();
     releases.close(interruptAt);
     for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        membership.giveUp(tenure, Cause.CLOSING, "", now, alwaysGraceful);
+      for (LeaseLifecycle lease : membership.leases()) {
+        membership.relinquish(lease, Cause.CLOSING, "", now, alwaysGraceful);
       }
     }
   }
@@ -379,12 +379,12 @@ final class GroupMemberState {
   /**
    * Describes each lease and lock that is still in use.
    */
-  List<String> unfinished() {
+  List<String> describeUnfinished() {
     List<String> all = new ArrayList<>();
     for (GroupMembership membership : memberships.all()) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        if (tenure.phase() != Phase.STOPPED) {
-          all.add("slot " + tenure.slot() + " of group " + config.group());
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.phase() != Phase.STOPPED) {
+          all.add("slot " + lease.slot() + " of group " + config.group());
         }
       }
     }
@@ -395,8 +395,8 @@ final class GroupMemberState {
   /**
    * Returns whether no callback is running or pending.
    */
-  boolean quiet() {
-    return callbacks.idle() && memberships.stopped();
+  boolean isQuiescent() {
+    return callbacks.isIdle() && memberships.areAllLeasesStopped();
   }
 
   // ------------------------------------------------------------------ reconciliation
@@ -408,86 +408,86 @@ final class GroupMemberState {
 
   void evaluate(long now) {
     for (GroupMembership membership : memberships.all()) {
-      membership.reconcile(now, promises.over(), closing, memberships.past());
-      overdue(membership, now);
+      membership.reconcile(now, promises.expiresAt(), closing, memberships.past());
+      enforceCallbackDeadlines(membership, now);
     }
     releases.evaluate(memberships.all(), now);
-    retire(now);
-    claims.follow(memberships.current(), now);
-    callbacks.next(memberships.past(), memberships.current(), now, promises.over());
-    show(now);
+    retireEndedMembership(now);
+    claims.syncWithMembership(memberships.current(), now);
+    callbacks.dispatchNext(memberships.past(), memberships.current(), now, promises.expiresAt());
+    updateReadiness(now);
   }
 
   /**
    * Abandons promotions that take too long, and escalates against callbacks that overrun an ended lease (protocol rule 15).
    */
-  private void overdue(GroupMembership membership, long now) {
-    for (LeaseLifecycle tenure : membership.tenures()) {
-      OverrunEscalation escalation = tenure.escalation();
+  private void enforceCallbackDeadlines(GroupMembership membership, long now) {
+    for (LeaseLifecycle lease : membership.leases()) {
+      OverrunEscalation escalation = lease.escalation();
       if (escalation != null) {
-        if (escalation.run(tenure, now, core.effects(), core.haltWhenStuck())) {
-          interrupted(tenure);
+        if (escalation.run(lease, now, context.effects(), context.haltWhenStuck())) {
+          onInterrupted(lease);
         }
-      } else if (isPromotion(tenure) && now >= tenure.promoteBy()) {
-        promotionTimedOut(membership, tenure, now);
+      } else if (isPromotion(lease) && now >= lease.promoteBy()) {
+        promotionTimedOut(membership, lease, now);
       }
     }
   }
 
-  private void interrupted(LeaseLifecycle tenure) {
-    callbacks.interrupted(OverrunEscalation.OVERRAN);
-    if (!callbacks.isRunning(tenure)) {
-      core.effects().interruptTasks(tenure);
+  private void onInterrupted(LeaseLifecycle lease) {
+    callbacks.interrupted(OverrunEscalation.OVERRUN_REASON);
+    if (!callbacks.isRunning(lease)) {
+      context.effects().interruptTasks(lease);
     }
   }
 
   /**
    * Ends a lease that missed its promote deadline. If it was only waiting for another lease's graceful stop, it is released without counting as a failure.
    */
-  private void promotionTimedOut(GroupMembership membership, LeaseLifecycle tenure, long now) {
-    if (tenure.phase() == Phase.WAITING && callbacks.isReleasing()) {
-      own.resigned(now);
-      membership.end(tenure, Cause.RESIGNED, "the member is still stopping another lease", now);
+  private void promotionTimedOut(GroupMembership membership, LeaseLifecycle lease, long now) {
+    if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
+      reportedState.recordResignation(now);
+      membership.end(lease, Cause.RESIGNED, "the member is still stopping another lease", now);
       return;
     }
-    if (tenure.hasBegun()) {
-      tenure.forced("onActive was interrupted at promote-deadline");
-      core.effects().interrupt(tenure);
+    if (lease.hasBegun()) {
+      lease.markForced("onActive was interrupted at promote-deadline");
+      context.effects().interrupt(lease);
     }
-    failed(tenure, "could not be started: onActive did not return in time", now);
-    membership.end(tenure, Cause.PROMOTION_TIMEOUT, "", now);
+    failed(lease, "could not be started: onActive did not return in time", now);
+    membership.end(lease, Cause.PROMOTION_TIMEOUT, "", now);
   }
 
   /**
    * Returns whether the promote deadline applies. A release does not lift it for an {@code onActive} that is still running.
    */
-  private boolean isPromotion(LeaseLifecycle tenure) {
-    return tenure.phase() == Phase.WAITING
-        || tenure.phase() == Phase.STARTING
-        || callbacks.isStarting(tenure);
+  private boolean isPromotion(LeaseLifecycle lease) {
+    return lease.phase() == Phase.WAITING
+        || lease.phase() == Phase.STARTING
+        || callbacks.isStarting(lease);
   }
 
   /**
    * Moves an ended membership to the past ones, and schedules a new join.
    */
-  private void retire(long now) {
+  private void retireEndedMembership(long now) {
     if (memberships.retire()) {
-      joining.again(now);
-      left();
+      joinAttempts.scheduleRejoin(now);
+      onMembershipEnded();
     }
   }
 
-  private void left() {
+  private void onMembershipEnded() {
     if (config.resyncs()) {
-      own.outdated();
+      reportedState.markOutdated();
     }
-    core.effects().left(config.group());
+    context.effects().membershipEnded(config.group());
   }
 
-  private void show(long now) {
+  private void updateReadiness(long now) {
     GroupMembership current = memberships.current();
-    own.misconfigured(current == null ? "" : current.marginProblem());
-    if (own.show(now, closing, holds()) && current != null) {
+    reportedState.setMisconfiguration(current == null ? "" : current.marginProblem());
+    if (reportedState.updateReadiness(now, closing, holdsLease()) && current != null) {
       current.reportAgain();
     }
   }
@@ -497,9 +497,9 @@ final class GroupMemberState {
   /**
    * Prepares for a new stream, on which a pending join and all reports are sent again.
    */
-  void newStream(long now) {
-    joining.forget(now);
-    own.newStream();
+  void onNewStream(long now) {
+    joinAttempts.abandonPending(now);
+    reportedState.onNewStream();
     memberships.all().forEach(GroupMembership::reportAgain);
   }
 
@@ -507,23 +507,23 @@ final class GroupMemberState {
    * Returns the progress for the next keepalive, unless it was already sent on this stream under this membership.
    */
   Optional<MemberProgress> takeProgress() {
-    return memberships.current() == null ? Optional.empty() : own.takeProgress();
+    return memberships.current() == null ? Optional.empty() : reportedState.takeProgress();
   }
 
-  void repeatEndings() {
-    memberships.all().forEach(GroupMembership::repeatEndings);
+  void repeatEndReports() {
+    memberships.all().forEach(GroupMembership::repeatEndReports);
   }
 
-  void speak(AgentInstant now, JoinIds joinIds, Consumer<OutboundMessage> out) {
+  void sendPending(AgentInstant now, JoinIds joinIds, Consumer<OutboundMessage> out) {
     for (GroupMembership membership : memberships.all()) {
       membership
           .takeReport(
-              now.nanos(), own.shown(), own.why(), stoppedEpoch(), closing && core.comesBack())
+              now.nanos(), reportedState.reportedReadiness(), reportedState.reason(), stoppedEpoch(), closing && context.expectsRestart())
           .forEach(out);
     }
-    claims.speak(memberships.current(), now.nanos(), out);
+    claims.sendPending(memberships.current(), now.nanos(), out);
     if (mayJoin()) {
-      OutboundMessage.Join join = joining.speak(now, joinIds, own.shown(), stoppedEpoch());
+      OutboundMessage.Join join = joinAttempts.takeDueJoin(now, joinIds, reportedState.reportedReadiness(), stoppedEpoch());
       if (join != null) {
         out.accept(join);
       }
@@ -534,11 +534,11 @@ final class GroupMemberState {
    * Returns whether a join may be sent. A join implies that all work that relied on peers' promises has stopped, so it must wait for that.
    */
   private boolean mayJoin() {
-    return memberships.current() == null && !closing && !memberships.mayStillRely();
+    return memberships.current() == null && !closing && !memberships.mayStillRelyOnPeers();
   }
 
   private long stoppedEpoch() {
-    return quiet() ? burnt.highest() : 0;
+    return isQuiescent() ? usedEpochs.highest() : 0;
   }
 
   void leave(Consumer<OutboundMessage> out) {
@@ -565,8 +565,8 @@ final class GroupMemberState {
   /**
    * Returns what prevents the member from becoming active. A member that is closing reports nothing.
    */
-  ReadinessBlocker obstacle() {
-    return closing ? ReadinessBlocker.NONE : own.obstacle();
+  ReadinessBlocker readinessBlocker() {
+    return closing ? ReadinessBlocker.NONE : reportedState.readinessBlocker();
   }
 
   @Nullable GroupMembership current() {
@@ -583,48 +583,48 @@ final class GroupMemberState {
   /**
    * Returns whether the member holds a lease that a late reconnection would cost it.
    */
-  boolean holds() {
-    return memberships.holds();
+  boolean holdsLease() {
+    return memberships.holdsLease();
   }
 
   /**
    * Returns the next time at which something is due without a message. Outgoing messages count only if they can be sent.
    */
-  long nextWake(long now, boolean canTell) {
-    long wake = Math.min(own.nextWake(now), claims.nextWake());
+  long nextWake(long now, boolean canSend) {
+    long wake = Math.min(reportedState.nextWake(now), claims.nextWake());
     GroupMembership current = memberships.current();
-    if (canTell && mayJoin()) {
-      wake = Math.min(wake, joining.nextWake());
+    if (canSend && mayJoin()) {
+      wake = Math.min(wake, joinAttempts.nextWake());
     }
     if (current != null) {
-      wake = Math.min(wake, current.nextAsk());
+      wake = Math.min(wake, current.nextPromiseRequestAt());
     }
     for (GroupMembership membership : memberships.all()) {
-      if (canTell && membership.nextReport() > now) {
+      if (canSend && membership.nextReport() > now) {
         wake = Math.min(wake, membership.nextReport());
       }
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        wake = Math.min(wake, nextWake(membership, tenure, now));
-        wake = Math.min(wake, releases.nextWake(tenure));
+      for (LeaseLifecycle lease : membership.leases()) {
+        wake = Math.min(wake, nextWake(membership, lease, now));
+        wake = Math.min(wake, releases.nextWake(lease));
       }
     }
     return wake;
   }
 
-  private long nextWake(GroupMembership membership, LeaseLifecycle tenure, long now) {
-    OverrunEscalation escalation = tenure.escalation();
+  private long nextWake(GroupMembership membership, LeaseLifecycle lease, long now) {
+    OverrunEscalation escalation = lease.escalation();
     if (escalation != null) {
       return escalation.nextWake();
     }
-    return switch (tenure.phase()) {
+    return switch (lease.phase()) {
       case WAITING ->
-          now < promises.over()
-              ? Math.min(promises.over(), tenure.promoteBy())
-              : tenure.promoteBy();
+          now < promises.expiresAt()
+              ? Math.min(promises.expiresAt(), lease.promoteBy())
+              : lease.promoteBy();
       case STARTING, ACTIVE, STOPPING ->
           Math.min(
-              isPromotion(tenure) ? tenure.promoteBy() : NanoTimes.NEVER,
-              membership.nextDeadline(tenure));
+              isPromotion(lease) ? lease.promoteBy() : NanoTimes.NEVER,
+              membership.nextDeadline(lease));
       case STOPPED -> NanoTimes.NEVER;
     };
   }

@@ -3,7 +3,7 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
-import io.baton.agent.internal.protocol.InboundMessage.Order;
+import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,37 +20,37 @@ final class GroupMembership {
   /**
    * How long the report of a release is delayed. A service that stops within this time needs one report and one round instead of two.
    */
-  static final long TOGETHER = 10 * NanoTimes.MILLI;
+  static final long REPORT_DELAY = 10 * NanoTimes.MILLI;
 
   private final String group;
   private final long joinRevision;
-  private final CoreContext core;
-  private final UsedEpochs burnt;
+  private final CoreContext context;
+  private final UsedEpochs usedEpochs;
   private final PeerAgreementState agreement;
-  private final TreeMap<Long, LeaseLifecycle> tenures = new TreeMap<>();
+  private final TreeMap<Long, LeaseLifecycle> leases = new TreeMap<>();
   private long ttlMillis;
   private long keepaliveMillis;
-  private boolean outlastsDeadline;
+  private boolean holdIfFenced;
   private boolean acceptsReleasing;
   private boolean unconfirmed;
-  private boolean relying;
-  private long deadline = NanoTimes.NEVER_YET;
+  private boolean relyingOnPeers;
+  private long deadline = NanoTimes.DISTANT_PAST;
   private long promoteNanos = 30 * NanoTimes.SECOND;
   private long demoteNanos = 10 * NanoTimes.SECOND;
-  private @Nullable Assignment orders;
+  private @Nullable Assignment latestAssignment;
   private boolean ended;
   private boolean lost;
   private boolean reportDue;
-  private long reportFrom = NanoTimes.NEVER_YET;
+  private long reportFrom = NanoTimes.DISTANT_PAST;
 
   GroupMembership(
-      String group, long joinRevision, long ttlMillis, CoreContext core, UsedEpochs burnt) {
+      String group, long joinRevision, long ttlMillis, CoreContext context, UsedEpochs usedEpochs) {
     this.group = group;
     this.joinRevision = joinRevision;
     this.ttlMillis = ttlMillis;
-    this.core = core;
-    this.burnt = burnt;
-    this.agreement = new PeerAgreementState(core.leaseLength());
+    this.context = context;
+    this.usedEpochs = usedEpochs;
+    this.agreement = new PeerAgreementState(context.durations());
   }
 
   long joinRevision() {
@@ -60,12 +60,12 @@ final class GroupMembership {
   /**
    * Returns the keepalive interval and connect timeout that this membership needs.
    */
-  SessionTiming pace(boolean usesLocks) {
+  SessionTiming timing(boolean usesLocks) {
     if (keepaliveMillis != 0) {
       return new SessionTiming(
           keepaliveMillis * NanoTimes.MILLI, 2 * keepaliveMillis * NanoTimes.MILLI);
     }
-    return NanoTimes.pace(ttlMillis, usesLocks || !tenures.isEmpty());
+    return NanoTimes.defaultTiming(ttlMillis, usesLocks || !leases.isEmpty());
   }
 
   long deadline() {
@@ -76,22 +76,22 @@ final class GroupMembership {
    * Returns the safety margin, which is also how long a lease waits for confirmation after a suspension of unknown length.
    */
   long margin() {
-    return core.leaseLength().margin(ttlMillis);
+    return context.durations().margin(ttlMillis);
   }
 
   /**
    * Returns why the configured margin cannot work with the group's TTL, or an empty string if it can.
    */
   String marginProblem() {
-    return core.leaseLength().marginProblem(ttlMillis, pace(true).keepAlive());
+    return context.durations().marginProblem(ttlMillis, timing(true).keepAlive());
   }
 
   long demoteNanos() {
     return demoteNanos;
   }
 
-  Collection<LeaseLifecycle> tenures() {
-    return tenures.values();
+  Collection<LeaseLifecycle> leases() {
+    return leases.values();
   }
 
   /**
@@ -104,8 +104,8 @@ final class GroupMembership {
   /**
    * Returns whether the membership has ended and has no leases left to track.
    */
-  boolean over() {
-    return ended && tenures.isEmpty();
+  boolean isFinished() {
+    return ended && leases.isEmpty();
   }
 
   // ------------------------------------------------------------------ the deadline
@@ -113,8 +113,8 @@ final class GroupMembership {
   /**
    * Returns when the lease's deadline next needs handling.
    */
-  long nextDeadline(LeaseLifecycle tenure) {
-    return unconfirmed ? NanoTimes.NEVER : tenure.until();
+  long nextDeadline(LeaseLifecycle lease) {
+    return unconfirmed ? NanoTimes.NEVER : lease.expiryTime();
   }
 
   /**
@@ -125,22 +125,22 @@ final class GroupMembership {
       return;
     }
     ttlMillis = grantedTtlMillis;
-    deadline = Math.max(deadline, core.leaseLength().deadline(sentAt, grantedTtlMillis));
+    deadline = Math.max(deadline, context.durations().deadline(sentAt, grantedTtlMillis));
     unconfirmed = false;
-    relying = false;
-    for (LeaseLifecycle tenure : tenures.values()) {
-      tenure.raise(deadline);
+    relyingOnPeers = false;
+    for (LeaseLifecycle lease : leases.values()) {
+      lease.extendTo(deadline);
     }
   }
 
   /**
    * Handles a suspension of unknown length. No lease is valid until it is confirmed again, and a lease ends if that does not happen within the margin.
    */
-  void doubt(long now) {
+  void requireReconfirmation(long now) {
     deadline = Math.min(deadline, now);
-    agreement.doubt();
-    for (LeaseLifecycle tenure : tenures.values()) {
-      tenure.doubt(now, margin());
+    agreement.discardPromises();
+    for (LeaseLifecycle lease : leases.values()) {
+      lease.requireReconfirmation(now, margin());
     }
   }
 
@@ -149,14 +149,14 @@ final class GroupMembership {
   /**
    * Returns when to start requesting promises: half a TTL before the deadline, so that the responses arrive in time.
    */
-  private long reliesFrom() {
+  private long promiseRequestsFrom() {
     return deadline - ttlMillis * NanoTimes.MILLI / 2;
   }
 
-  private @Nullable LeaseLifecycle whatPeersMayCarry() {
-    for (LeaseLifecycle tenure : tenures.values()) {
-      if (tenure.wasActive() && tenure.isRenewed() && agreement.mayRely() && !ended) {
-        return tenure;
+  private @Nullable LeaseLifecycle leaseEligibleForPromises() {
+    for (LeaseLifecycle lease : leases.values()) {
+      if (lease.wasActive() && lease.isRenewed() && agreement.mayRely() && !ended) {
+        return lease;
       }
     }
     return null;
@@ -165,28 +165,28 @@ final class GroupMembership {
   /**
    * Returns when the next promise requests are due.
    */
-  long nextAsk() {
-    return whatPeersMayCarry() == null
+  long nextPromiseRequestAt() {
+    return leaseEligibleForPromises() == null
         ? NanoTimes.NEVER
-        : Math.max(reliesFrom(), agreement.nextAsk());
+        : Math.max(promiseRequestsFrom(), agreement.nextRequestAt());
   }
 
-  void ask(AgentInstant now, String clusterId, String member, LongSupplier numbers) {
-    LeaseLifecycle carried = whatPeersMayCarry();
-    if (carried != null && now.nanos() >= reliesFrom()) {
-      agreement.ask(
+  void requestPromises(AgentInstant now, String clusterId, String member, LongSupplier numbers) {
+    LeaseLifecycle eligible = leaseEligibleForPromises();
+    if (eligible != null && now.nanos() >= promiseRequestsFrom()) {
+      agreement.requestPromises(
           now,
           numbers,
           (number, peer) ->
-              core.effects()
-                  .ask(
+              context.effects()
+                  .requestPromise(
                       number,
                       peer,
                       new PromiseRequest(
                           clusterId,
                           group,
                           member,
-                          carried.epoch(),
+                          eligible.epoch(),
                           peer.member(),
                           peer.incarnation())));
     }
@@ -195,30 +195,30 @@ final class GroupMembership {
   /**
    * Records a peer's response. Once all peers have promised, their promises extend the one lease that they are for, as a renewal would.
    */
-  void answered(long number, long millis, AgentInstant now) {
-    agreement.answered(number, millis, now);
-    LeaseLifecycle carried = whatPeersMayCarry();
-    if (carried != null) {
-      carried.raise(agreement.until());
+  void onPromiseResponse(long number, long millis, AgentInstant now) {
+    agreement.onResponse(number, millis, now);
+    LeaseLifecycle eligible = leaseEligibleForPromises();
+    if (eligible != null) {
+      eligible.extendTo(agreement.allPromisedUntil());
     }
   }
 
   private void acknowledgePeers() {
-    long countedOn = NanoTimes.NEVER_YET;
-    for (LeaseLifecycle tenure : tenures.values()) {
-      if (tenure.isRenewed() && tenure.until() > deadline) {
-        countedOn = Math.max(countedOn, tenure.until());
+    long reliedUntil = NanoTimes.DISTANT_PAST;
+    for (LeaseLifecycle lease : leases.values()) {
+      if (lease.isRenewed() && lease.expiryTime() > deadline) {
+        reliedUntil = Math.max(reliedUntil, lease.expiryTime());
       }
     }
-    reportDue |= agreement.acknowledge(countedOn);
+    reportDue |= agreement.acknowledge(reliedUntil);
   }
 
   /**
    * Returns whether work that relied on peers' promises may still be running.
    */
-  boolean mayStillRely() {
-    return agreement.everRelied()
-        && tenures.values().stream().anyMatch(tenure -> tenure.phase() != Phase.STOPPED);
+  boolean mayStillRelyOnPeers() {
+    return agreement.hasEverRelied()
+        && leases.values().stream().anyMatch(lease -> lease.phase() != Phase.STOPPED);
   }
 
   /**
@@ -228,66 +228,66 @@ final class GroupMembership {
     if (now < deadline) {
       return;
     }
-    for (LeaseLifecycle tenure : tenures.values()) {
-      if (tenure.isRenewed()) {
-        expire(tenure, now);
+    for (LeaseLifecycle lease : leases.values()) {
+      if (lease.isRenewed()) {
+        expire(lease, now);
       }
     }
-    unconfirmed = outlastsDeadline;
+    unconfirmed = holdIfFenced;
   }
 
-  private void expire(LeaseLifecycle tenure, long now) {
-    if (tenure.isInDoubt(now)) {
+  private void expire(LeaseLifecycle lease, long now) {
+    if (lease.isAwaitingReconfirmation(now)) {
       return;
     }
-    if (now < tenure.until()) {
-      if (!relying) {
-        relying = true;
-        core.effects().log(tenure + ": no coordinator has confirmed the lease; continuing on the peers' promises");
+    if (now < lease.expiryTime()) {
+      if (!relyingOnPeers) {
+        relyingOnPeers = true;
+        context.effects().log(lease + ": no coordinator has confirmed the lease; continuing on the peers' promises");
       }
-    } else if (!outlastsDeadline) {
-      end(tenure, Cause.DEADLINE, "", now);
+    } else if (!holdIfFenced) {
+      end(lease, Cause.DEADLINE, "", now);
     } else if (!unconfirmed) {
-      core.effects().log(tenure + ": no coordinator has confirmed the lease in time; continuing under hold-if-fenced");
+      context.effects().log(lease + ": no coordinator has confirmed the lease in time; continuing under hold-if-fenced");
     }
   }
 
   // ------------------------------------------------------------------ assignments
 
-  void follow(Assignment assignment) {
-    orders = assignment;
+  void applyAssignment(Assignment assignment) {
+    latestAssignment = assignment;
     ttlMillis = assignment.ttlMillis();
     promoteNanos = assignment.promoteMillis() * NanoTimes.MILLI;
     demoteNanos = assignment.demoteMillis() * NanoTimes.MILLI;
     keepaliveMillis = assignment.keepaliveMillis();
-    outlastsDeadline = assignment.onCoordinatorLoss() == CoordinatorLossPolicy.HOLD_IF_FENCED;
-    unconfirmed &= outlastsDeadline;
+    holdIfFenced = assignment.onCoordinatorLoss() == CoordinatorLossPolicy.HOLD_IF_FENCED;
+    unconfirmed &= holdIfFenced;
     LeaseTerms terms = terms();
-    tenures.values().forEach(tenure -> tenure.terms(terms));
+    leases.values().forEach(lease -> lease.terms(terms));
     reportDue |= assignment.acceptsReleasing() && !acceptsReleasing;
     acceptsReleasing = assignment.acceptsReleasing();
     ended |= assignment.ended() != null;
-    agreement.follow(assignment.peers());
+    agreement.applyPeerLists(assignment.peers());
   }
 
   private LeaseTerms terms() {
-    return new LeaseTerms(ttlMillis * NanoTimes.MILLI, demoteNanos, outlastsDeadline);
+    return new LeaseTerms(ttlMillis * NanoTimes.MILLI, demoteNanos, holdIfFenced);
   }
 
   /**
    * Ends the membership because it is missing from a complete set (protocol rule 13), or because the session is gone. The cluster expects no more reports about it.
    */
-  void lose(long now) {
+  void markLost(long now) {
     ended = true;
     lost = true;
-    orders = null;
+    latestAssignment = null;
     endAll(Cause.LOST, now);
-    tenures.values().removeIf(tenure -> tenure.phase() == Phase.STOPPED);
+    leases.values().removeIf(lease -> lease.phase() == Phase.STOPPED);
   }
 
   void endAll(Cause cause, long now) {
-    for (LeaseLifecycle tenure : tenures.values()) {
-      end(tenure, cause, "", now);
+    for (LeaseLifecycle lease : leases.values()) {
+      end(lease, cause, "", now);
     }
   }
 
@@ -296,106 +296,106 @@ final class GroupMembership {
    */
   void reconcile(long now, long startFrom, boolean closing, List<GroupMembership> past) {
     acknowledgePeers();
-    Assignment present = orders;
-    if (present == null) {
+    Assignment assignment = latestAssignment;
+    if (assignment == null) {
       return;
     }
-    for (Order order : present.orders()) {
-      LeaseLifecycle tenure = tenures.get(order.epoch());
-      if (tenure == null) {
-        tenure = takeOver(order.epoch(), past, now);
+    for (AssignedLease assigned : assignment.leases()) {
+      LeaseLifecycle lease = leases.get(assigned.epoch());
+      if (lease == null) {
+        lease = adoptFromPast(assigned.epoch(), past, now);
       }
-      if (tenure == null) {
-        take(order, now, startFrom, closing);
-      } else if (order.revoked() != null) {
-        revoke(tenure, order.revoked(), order.release() != null, now);
+      if (lease == null) {
+        acceptGrant(assigned, now, startFrom, closing);
+      } else if (assigned.revoked() != null) {
+        revoke(lease, assigned.revoked(), assigned.release() != null, now);
       } else {
-        followRequest(tenure, order.release(), now);
+        applyReleaseRequest(lease, assigned.release(), now);
       }
     }
-    if (tenures.size() > present.orders().size()) {
-      dropWhatLeft(present, now);
+    if (leases.size() > assignment.leases().size()) {
+      dropUnlisted(assignment, now);
     }
   }
 
   /**
    * Ends a revoked lease. If the lease was being released, the revocation means that its time is up, so its work is interrupted.
    */
-  private void revoke(LeaseLifecycle tenure, Cause cause, boolean requested, long now) {
-    if (requested || tenure.isReleaseRequested()) {
-      tenure.interrupt("the lease was revoked before the work had stopped");
+  private void revoke(LeaseLifecycle lease, Cause cause, boolean requested, long now) {
+    if (requested || lease.isReleaseRequested()) {
+      lease.requestInterrupt("the lease was revoked before the work had stopped");
     }
-    end(tenure, cause, "", now);
+    end(lease, cause, "", now);
   }
 
   /**
    * Begins or withdraws a requested release. A lease that is stopping is never revived.
    */
-  private void followRequest(LeaseLifecycle tenure, @Nullable Cause request, long now) {
-    LeaseRelease release = tenure.release();
+  private void applyReleaseRequest(LeaseLifecycle lease, @Nullable Cause request, long now) {
+    LeaseRelease release = lease.release();
     if (release == null && request != null) {
-      release(tenure, LeaseRelease.requested(request, now), now);
+      release(lease, LeaseRelease.requested(request, now), now);
     }
     if (release == null || release.byHolder()) {
       return;
     }
-    if (!tenure.counts()) {
-      reportDue |= tenure.withdrawn(request == null);
+    if (!lease.isStartingOrActive()) {
+      reportDue |= lease.withdrawn(request == null);
     } else if (request == null) {
-      tenure.releaseFor(null);
-      core.effects().admissionChanged(tenure);
+      lease.setRelease(null);
+      context.effects().admissionChanged(lease);
     }
   }
 
-  private @Nullable LeaseLifecycle takeOver(long epoch, List<GroupMembership> past, long now) {
+  private @Nullable LeaseLifecycle adoptFromPast(long epoch, List<GroupMembership> past, long now) {
     for (GroupMembership earlier : past) {
-      LeaseLifecycle tenure = earlier == this ? null : earlier.tenures.get(epoch);
-      if (tenure != null) {
-        earlier.end(tenure, Cause.LOST, "", now);
-        earlier.tenures.remove(epoch);
-        tenures.put(epoch, tenure);
+      LeaseLifecycle lease = earlier == this ? null : earlier.leases.get(epoch);
+      if (lease != null) {
+        earlier.end(lease, Cause.LOST, "", now);
+        earlier.leases.remove(epoch);
+        leases.put(epoch, lease);
         reportDue = true;
-        return tenure;
+        return lease;
       }
     }
     return null;
   }
 
-  boolean holds(LeaseLifecycle tenure) {
-    return tenures.get(tenure.epoch()) == tenure;
+  boolean holds(LeaseLifecycle lease) {
+    return leases.get(lease.epoch()) == lease;
   }
 
-  private void take(Order order, long now, long startFrom, boolean closing) {
-    LeaseLifecycle tenure =
+  private void acceptGrant(AssignedLease assigned, long now, long startFrom, boolean closing) {
+    LeaseLifecycle lease =
         new LeaseLifecycle(
-            group, order.slot(), order.epoch(), Math.max(now, startFrom) + promoteNanos, terms());
-    tenures.put(order.epoch(), tenure);
-    if (order.revoked() != null) {
-      end(tenure, order.revoked(), "", now);
+            group, assigned.slot(), assigned.epoch(), Math.max(now, startFrom) + promoteNanos, terms());
+    leases.put(assigned.epoch(), lease);
+    if (assigned.revoked() != null) {
+      end(lease, assigned.revoked(), "", now);
     } else if (closing) {
-      end(tenure, Cause.CLOSING, "", now);
-    } else if (ended || burnt.isBurnt(order.slot(), order.epoch())) {
-      end(tenure, Cause.LOST, "the lease can no longer be started", now);
-    } else if (order.release() != null) {
-      end(tenure, order.release(), "", now);
+      end(lease, Cause.CLOSING, "", now);
+    } else if (ended || usedEpochs.isUsed(assigned.slot(), assigned.epoch())) {
+      end(lease, Cause.LOST, "the lease can no longer be started", now);
+    } else if (assigned.release() != null) {
+      end(lease, assigned.release(), "", now);
     }
   }
 
-  private void dropWhatLeft(Assignment present, long now) {
-    for (Iterator<LeaseLifecycle> all = tenures.values().iterator(); all.hasNext(); ) {
-      LeaseLifecycle tenure = all.next();
-      if (!listed(present, tenure.epoch())) {
-        end(tenure, Cause.LOST, "", now);
-        if (tenure.phase() == Phase.STOPPED) {
+  private void dropUnlisted(Assignment assignment, long now) {
+    for (Iterator<LeaseLifecycle> all = leases.values().iterator(); all.hasNext(); ) {
+      LeaseLifecycle lease = all.next();
+      if (!isListed(assignment, lease.epoch())) {
+        end(lease, Cause.LOST, "", now);
+        if (lease.phase() == Phase.STOPPED) {
           all.remove();
         }
       }
     }
   }
 
-  private static boolean listed(Assignment present, long epoch) {
-    for (Order order : present.orders()) {
-      if (order.epoch() == epoch) {
+  private static boolean isListed(Assignment assignment, long epoch) {
+    for (AssignedLease assigned : assignment.leases()) {
+      if (assigned.epoch() == epoch) {
         return true;
       }
     }
@@ -404,75 +404,75 @@ final class GroupMembership {
 
   // ------------------------------------------------------------------ lease transitions
 
-  void start(LeaseLifecycle tenure, long now) {
-    burnt.burn(tenure.slot(), tenure.epoch());
-    tenure.start(deadline, now + promoteNanos);
-    moved(tenure);
+  void start(LeaseLifecycle lease, long now) {
+    usedEpochs.markUsed(lease.slot(), lease.epoch());
+    lease.start(deadline, now + promoteNanos);
+    onPhaseChanged(lease);
   }
 
-  void started(LeaseLifecycle tenure, long now) {
-    tenure.started(now);
-    moved(tenure);
+  void onStarted(LeaseLifecycle lease, long now) {
+    lease.markActive(now);
+    onPhaseChanged(lease);
   }
 
   /**
    * Releases a lease on the agent's own initiative: gracefully if the cluster supports that, and immediately otherwise. Does nothing if the lease has already ended.
    * @param alwaysGraceful whether to release gracefully even if the cluster does not support that. The cluster then learns of the release only when the work has stopped
    */
-  void giveUp(LeaseLifecycle tenure, Cause cause, String detail, long now, boolean alwaysGraceful) {
-    LeaseRelease present = tenure.release();
-    if (!tenure.lives() || (present != null && present.byHolder())) {
+  void relinquish(LeaseLifecycle lease, Cause cause, String detail, long now, boolean alwaysGraceful) {
+    LeaseRelease existing = lease.release();
+    if (!lease.isLive() || (existing != null && existing.byHolder())) {
       return;
     }
-    if ((acceptsReleasing || alwaysGraceful) && tenure.counts()) {
+    if ((acceptsReleasing || alwaysGraceful) && lease.isStartingOrActive()) {
       reportDue = true;
       delayReport(now);
-      release(tenure, LeaseRelease.byHolder(cause, detail, now), now);
+      release(lease, LeaseRelease.byHolder(cause, detail, now), now);
     } else {
-      end(tenure, cause, detail, now);
+      end(lease, cause, detail, now);
     }
   }
 
-  private void release(LeaseLifecycle tenure, LeaseRelease release, long now) {
-    if (tenure.counts()) {
-      tenure.releaseFor(release);
-      core.effects().admissionChanged(tenure);
-    } else if (tenure.phase() == Phase.WAITING) {
-      end(tenure, release.cause(), release.detail(), now);
+  private void release(LeaseLifecycle lease, LeaseRelease release, long now) {
+    if (lease.isStartingOrActive()) {
+      lease.setRelease(release);
+      context.effects().admissionChanged(lease);
+    } else if (lease.phase() == Phase.WAITING) {
+      end(lease, release.cause(), release.detail(), now);
     }
   }
 
   /**
    * Performs the second step of a release: the lease becomes invalid, and {@code onPassive} may begin.
    */
-  void stopGracefully(LeaseLifecycle tenure) {
-    tenure.stopGracefully();
-    moved(tenure);
+  void stopGracefully(LeaseLifecycle lease) {
+    lease.stopGracefully();
+    onPhaseChanged(lease);
   }
 
   /**
    * Invalidates a lease and freezes its deadline. The end is reported until the cluster takes the lease back (protocol rule 14), and the lease moves once it has stopped or expired (protocol rule 16). Does nothing if the deadline is already frozen.
    */
-  void end(LeaseLifecycle tenure, Cause cause, String detail, long now) {
-    if (tenure.phase() == Phase.WAITING) {
-      burnt.burn(tenure.slot(), tenure.epoch());
-      tenure.cancel(cause, detail);
-      moved(tenure);
-    } else if (tenure.isRenewed()) {
-      boolean wasStopping = tenure.phase() == Phase.STOPPING;
+  void end(LeaseLifecycle lease, Cause cause, String detail, long now) {
+    if (lease.phase() == Phase.WAITING) {
+      usedEpochs.markUsed(lease.slot(), lease.epoch());
+      lease.cancel(cause, detail);
+      onPhaseChanged(lease);
+    } else if (lease.isRenewed()) {
+      boolean wasStopping = lease.phase() == Phase.STOPPING;
       long demoteBy = now + demoteNanos;
-      long frozen = frozenDeadline(tenure, cause, now, demoteBy);
-      long stopBy = cause == Cause.LOST || tenure.isInDoubt(now) ? NanoTimes.NEVER_YET : frozen;
+      long frozen = frozenDeadline(lease, cause, now, demoteBy);
+      long stopBy = cause == Cause.LOST || lease.isAwaitingReconfirmation(now) ? NanoTimes.DISTANT_PAST : frozen;
       long margin =
-          core.leaseLength().margin(tenure.until() > deadline ? GivenPromises.MILLIS : ttlMillis);
-      tenure.end(cause, detail, new OverrunEscalation(frozen, now, margin, demoteBy), stopBy);
+          context.durations().margin(lease.expiryTime() > deadline ? GivenPromises.PROMISE_MILLIS : ttlMillis);
+      lease.end(cause, detail, new OverrunEscalation(frozen, now, margin, demoteBy), stopBy);
       if (wasStopping) {
         reportDue = true;
-        core.effects().log(tenure + ": the lease is no longer renewed (" + cause + ")");
+        context.effects().log(lease + ": the lease is no longer renewed (" + cause + ")");
       } else {
-        moved(tenure);
+        onPhaseChanged(lease);
       }
-      if (!tenure.isReleaseRequested() && (cause == Cause.CLOSING || cause == Cause.RESIGNED)) {
+      if (!lease.isReleaseRequested() && (cause == Cause.CLOSING || cause == Cause.RESIGNED)) {
         delayReport(now);
       }
     }
@@ -480,34 +480,34 @@ final class GroupMembership {
 
   private void delayReport(long now) {
     if (reportFrom <= now) {
-      reportFrom = now + TOGETHER;
+      reportFrom = now + REPORT_DELAY;
     }
   }
 
   /**
    * Returns the deadline for stopping. A lease that continued past its deadline under {@code hold-if-fenced} does not delay a successor, so it gets the full demote deadline.
    */
-  private long frozenDeadline(LeaseLifecycle tenure, Cause cause, long now, long demoteBy) {
-    if (outlastsDeadline && now >= deadline) {
+  private long frozenDeadline(LeaseLifecycle lease, Cause cause, long now, long demoteBy) {
+    if (holdIfFenced && now >= deadline) {
       return demoteBy;
     }
-    return cause == Cause.LOST ? Math.min(tenure.until(), now) : tenure.until();
+    return cause == Cause.LOST ? Math.min(lease.expiryTime(), now) : lease.expiryTime();
   }
 
-  void stopped(LeaseLifecycle tenure) {
-    tenure.stopped();
-    moved(tenure);
-    if (tenures.values().stream().noneMatch(each -> each.phase() == Phase.STOPPING)) {
-      reportFrom = NanoTimes.NEVER_YET;
+  void onStopped(LeaseLifecycle lease) {
+    lease.markStopped();
+    onPhaseChanged(lease);
+    if (leases.values().stream().noneMatch(each -> each.phase() == Phase.STOPPING)) {
+      reportFrom = NanoTimes.DISTANT_PAST;
     }
     if (lost) {
-      tenures.remove(tenure.epoch());
+      leases.remove(lease.epoch());
     }
   }
 
-  private void moved(LeaseLifecycle tenure) {
+  private void onPhaseChanged(LeaseLifecycle lease) {
     reportDue = true;
-    core.effects().moved(tenure);
+    context.effects().phaseChanged(lease);
   }
 
   // ------------------------------------------------------------------ reports
@@ -519,10 +519,10 @@ final class GroupMembership {
   /**
    * Schedules the reports that are repeated with every keepalive. An ended lease is reported until the cluster removes it from the assignment (protocol rule 14). The stopped epoch is reported for as long as some member may still be working on its peers' promises.
    */
-  void repeatEndings() {
-    reportDue |= orders != null && orders.peers().afterPromises();
-    for (LeaseLifecycle tenure : tenures.values()) {
-      reportDue |= !tenure.lives() || tenure.isReleaseRequested();
+  void repeatEndReports() {
+    reportDue |= latestAssignment != null && latestAssignment.peers().afterPromises();
+    for (LeaseLifecycle lease : leases.values()) {
+      reportDue |= !lease.isLive() || lease.isReleaseRequested();
     }
   }
 
@@ -537,13 +537,13 @@ final class GroupMembership {
    * Returns the report, split into parts if necessary, and marks it as sent. Returns an empty list if no report is due.
    */
   List<OutboundMessage.Report> takeReport(
-      long now, Readiness readiness, String detail, long stoppedEpoch, boolean returns) {
+      long now, Readiness readiness, String detail, long stoppedEpoch, boolean expectsRestart) {
     if (now < nextReport()) {
       return List.of();
     }
     reportDue = false;
     List<OutboundMessage.Report> reports = new ArrayList<>();
-    for (ReportSplitter.Part part : ReportSplitter.of(tenures.values())) {
+    for (ReportSplitter.Part part : ReportSplitter.split(leases.values())) {
       if (!acceptsReleasing) {
         part.replaceReleasesWithLapses();
       }
@@ -556,9 +556,9 @@ final class GroupMembership {
               part.started,
               part.lapsed,
               part.stopped,
-              agreement.said(),
+              agreement.acknowledgedRevision(),
               stoppedEpoch,
-              returns,
+              expectsRestart,
               part.releasing,
               part.demoting,
               // Sent at every feature level, because the level may rise before the report arrives.

@@ -20,7 +20,7 @@ final class GroupMemberships {
   void begin(GroupMembership next, long now) {
     GroupMembership before = current;
     if (before != null) {
-      before.lose(now);
+      before.markLost(now);
       past.add(before);
     }
     current = next;
@@ -29,7 +29,7 @@ final class GroupMemberships {
   /**
    * Adds a membership that ended before the agent learned of it.
    */
-  void recall(GroupMembership ended) {
+  void addEnded(GroupMembership ended) {
     past.add(ended);
   }
 
@@ -37,13 +37,13 @@ final class GroupMemberships {
    * Moves the current membership to the past ones if it has ended, and drops finished ones. Returns whether the current membership had ended.
    */
   boolean retire() {
-    GroupMembership present = current;
-    boolean ended = present != null && present.ended();
-    if (present != null && ended) {
-      past.add(present);
+    GroupMembership latest = current;
+    boolean ended = latest != null && latest.ended();
+    if (latest != null && ended) {
+      past.add(latest);
       current = null;
     }
-    past.removeIf(GroupMembership::over);
+    past.removeIf(GroupMembership::isFinished);
     return ended;
   }
 
@@ -51,9 +51,9 @@ final class GroupMemberships {
     for (GroupMembership membership : past) {
       membership.expire(now);
     }
-    GroupMembership present = current;
-    if (present != null) {
-      present.expire(now);
+    GroupMembership latest = current;
+    if (latest != null) {
+      latest.expire(now);
     }
   }
 
@@ -71,18 +71,18 @@ final class GroupMemberships {
    * Returns all memberships, past ones first. The list is copied only if there are past ones.
    */
   List<GroupMembership> all() {
-    GroupMembership present = current;
+    GroupMembership latest = current;
     if (past.isEmpty()) {
-      return present == null ? List.of() : List.of(present);
+      return latest == null ? List.of() : List.of(latest);
     }
     List<GroupMembership> all = new ArrayList<>(past);
-    if (present != null) {
-      all.add(present);
+    if (latest != null) {
+      all.add(latest);
     }
     return all;
   }
 
-  @Nullable GroupMembership of(long joinRevision) {
+  @Nullable GroupMembership find(long joinRevision) {
     for (GroupMembership membership : all()) {
       if (membership.joinRevision() == joinRevision) {
         return membership;
@@ -91,9 +91,9 @@ final class GroupMemberships {
     return null;
   }
 
-  @Nullable GroupMembership holderOf(LeaseLifecycle tenure) {
+  @Nullable GroupMembership holderOf(LeaseLifecycle lease) {
     for (GroupMembership membership : all()) {
-      if (membership.holds(tenure)) {
+      if (membership.holds(lease)) {
         return membership;
       }
     }
@@ -103,10 +103,10 @@ final class GroupMemberships {
   /**
    * Returns whether every lease has stopped.
    */
-  boolean stopped() {
+  boolean areAllLeasesStopped() {
     for (GroupMembership membership : all()) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        if (tenure.phase() != Phase.STOPPED) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        if (lease.phase() != Phase.STOPPED) {
           return false;
         }
       }
@@ -117,11 +117,11 @@ final class GroupMemberships {
   /**
    * Returns whether the current membership has a lease that a late reconnection would cost.
    */
-  boolean holds() {
-    GroupMembership present = current;
-    if (present != null) {
-      for (LeaseLifecycle tenure : present.tenures()) {
-        if (tenure.lives() || tenure.isRenewed()) {
+  boolean holdsLease() {
+    GroupMembership latest = current;
+    if (latest != null) {
+      for (LeaseLifecycle lease : latest.leases()) {
+        if (lease.isLive() || lease.isRenewed()) {
           return true;
         }
       }
@@ -132,7 +132,7 @@ final class GroupMemberships {
   /**
    * Returns whether work of a past membership may still rely on peers' promises.
    */
-  boolean mayStillRely() {
-    return past.stream().anyMatch(GroupMembership::mayStillRely);
+  boolean mayStillRelyOnPeers() {
+    return past.stream().anyMatch(GroupMembership::mayStillRelyOnPeers);
   }
 }

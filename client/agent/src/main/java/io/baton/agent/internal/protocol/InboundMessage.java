@@ -72,7 +72,7 @@ public sealed interface InboundMessage {
    * The complete current state of one membership, as assigned by the cluster.
    * @param keepaliveMillis the group's keepalive interval, or 0 if the group does not set one
    * @param peers the peers on whose promises the holder may rely
-   * @param orders the membership's leases. If the membership has ended, these are the leases that have yet to stop
+   * @param leases the membership's leases. If the membership has ended, these are the leases that have yet to stop
    * @param ended why the membership has ended, or null if it has not
    * @param checks the health checks in the group's spec
    * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
@@ -88,13 +88,13 @@ public sealed interface InboundMessage {
       long keepaliveMillis,
       CoordinatorLossPolicy onCoordinatorLoss,
       Peers peers,
-      List<Order> orders,
+      List<AssignedLease> leases,
       @Nullable Cause ended,
       List<GroupCheck> checks,
       boolean acceptsReleasing)
       implements InboundMessage {
     public Assignment {
-      orders = List.copyOf(orders);
+      leases = List.copyOf(leases);
       checks = List.copyOf(checks);
     }
 
@@ -122,11 +122,11 @@ public sealed interface InboundMessage {
    * @param revoked if not null, the holder must stop for this cause, and report that it has stopped
    * @param release if not null, the holder is requested to finish its work and then to stop
    */
-  record Order(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
+  record AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
     /**
      * Creates an entry without a release request.
      */
-    public Order(int slot, long epoch, @Nullable Cause revoked) {
+    public AssignedLease(int slot, long epoch, @Nullable Cause revoked) {
       this(slot, epoch, revoked, null);
     }
   }

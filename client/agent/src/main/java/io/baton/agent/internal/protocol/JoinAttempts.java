@@ -11,90 +11,90 @@ final class JoinAttempts {
   /**
    * The time after which a join is considered lost. A coordinator may delay a join while it waits for the member's predecessor to go silent (protocol rule 18).
    */
-  private static final long PATIENCE = 10 * NanoTimes.SECOND;
+  private static final long JOIN_TIMEOUT = 10 * NanoTimes.SECOND;
 
   private final MemberConfig config;
-  private final CoreContext core;
-  private final Backoff returning;
-  private final Backoff refusing;
-  private final Backoff absent;
-  private @Nullable Sent sent;
-  private long nextAt = NanoTimes.NEVER_YET;
+  private final CoreContext context;
+  private final Backoff rejoinBackoff;
+  private final Backoff rejectedBackoff;
+  private final Backoff missingGroupBackoff;
+  private @Nullable PendingJoin pending;
+  private long nextAt = NanoTimes.DISTANT_PAST;
   private String problem = "";
 
   /** The join in flight. */
-  record Sent(long id, long at, int suspensions, Readiness readiness) {}
+  record PendingJoin(long id, long at, int suspensions, Readiness readiness) {}
 
-  JoinAttempts(MemberConfig config, CoreContext core) {
+  JoinAttempts(MemberConfig config, CoreContext context) {
     this.config = config;
-    this.core = core;
-    this.returning = new Backoff(core.random(), 20 * NanoTimes.MILLI, 5 * NanoTimes.SECOND);
-    this.refusing = new Backoff(core.random(), NanoTimes.SECOND / 2, 10 * NanoTimes.SECOND);
-    this.absent = new Backoff(core.random(), NanoTimes.SECOND, 2 * NanoTimes.SECOND);
+    this.context = context;
+    this.rejoinBackoff = new Backoff(context.random(), 20 * NanoTimes.MILLI, 5 * NanoTimes.SECOND);
+    this.rejectedBackoff = new Backoff(context.random(), NanoTimes.SECOND / 2, 10 * NanoTimes.SECOND);
+    this.missingGroupBackoff = new Backoff(context.random(), NanoTimes.SECOND, 2 * NanoTimes.SECOND);
   }
 
-  OutboundMessage.@Nullable Join speak(
+  OutboundMessage.@Nullable Join takeDueJoin(
       AgentInstant now, JoinIds ids, Readiness readiness, long stoppedEpoch) {
     if (now.nanos() < nextAt) {
       return null;
     }
     long id = ids.next();
-    sent = new Sent(id, now.nanos(), now.suspensions(), readiness);
-    nextAt = now.nanos() + PATIENCE;
+    pending = new PendingJoin(id, now.nanos(), now.suspensions(), readiness);
+    nextAt = now.nanos() + JOIN_TIMEOUT;
     return new OutboundMessage.Join(id, config, readiness, stoppedEpoch);
   }
 
   /**
    * Completes and returns the join in flight, or returns null if the response is for another join.
    */
-  @Nullable Sent answered(long joinId) {
-    Sent join = sent;
+  @Nullable PendingJoin completePending(long joinId) {
+    PendingJoin join = pending;
     if (join == null || join.id() != joinId) {
       return null;
     }
-    sent = null;
+    pending = null;
     return join;
   }
 
-  void succeeded() {
-    sent = null;
-    returning.reset();
-    refusing.reset();
+  void onSucceeded() {
+    pending = null;
+    rejoinBackoff.reset();
+    rejectedBackoff.reset();
     problem = "";
-    core.effects().problem(config.group(), null);
-    core.effects().joined(config.group());
+    context.effects().reportProblem(config.group(), null);
+    context.effects().groupJoined(config.group());
   }
 
   void refused(JoinRefused refused, long now) {
-    nextAt = now + pace(refused.reason()).next();
+    nextAt = now + backoffFor(refused.reason()).next();
     if (!problem.equals(refused.message())) {
       problem = refused.message();
-      core.effects().problem(config.group(), problem);
+      context.effects().reportProblem(config.group(), problem);
     }
   }
 
-  private Backoff pace(JoinRefused.Reason reason) {
+  private Backoff backoffFor(JoinRefused.Reason reason) {
     return switch (reason) {
-      case NOT_FOUND -> absent;
-      case TRANSIENT -> returning;
-      case ALREADY_EXISTS, INVALID -> refusing;
+      case NOT_FOUND -> missingGroupBackoff;
+      case TRANSIENT -> rejoinBackoff;
+      case ALREADY_EXISTS, INVALID -> rejectedBackoff;
     };
   }
 
   /**
    * Schedules a new join after a short backoff, because the membership has ended.
    */
-  void again(long now) {
-    sent = null;
-    nextAt = now + returning.next();
+  void scheduleRejoin(long now) {
+    pending = null;
+    nextAt = now + rejoinBackoff.next();
   }
 
   /**
    * Abandons the join in flight, because its stream was closed. The join is resent immediately.
    */
-  void forget(long now) {
-    if (sent != null) {
-      sent = null;
+  void abandonPending(long now) {
+    if (pending != null) {
+      pending = null;
       nextAt = now;
     }
   }

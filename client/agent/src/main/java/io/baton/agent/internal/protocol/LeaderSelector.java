@@ -13,22 +13,22 @@ final class LeaderSelector {
   /**
    * The number of attempts during which an unresponsive coordinator is skipped. Detecting that it is still unresponsive takes two keepalive intervals, which could cost a lease.
    */
-  private static final int LEFT_OUT = 10;
+  private static final int SKIP_ATTEMPTS = 10;
 
   private final List<String> configured;
   private List<String> endpoints;
-  private int turn;
+  private int index;
   private long term;
   private long listRevision;
   private String leader = "";
-  private boolean usable;
+  private boolean leaderUsable;
   private String silent = "";
-  private int leftOut;
+  private int skipsLeft;
 
   LeaderSelector(List<String> configured, RandomGenerator random) {
     this.configured = configured;
     this.endpoints = configured;
-    this.turn = random.nextInt(configured.size());
+    this.index = random.nextInt(configured.size());
   }
 
   /**
@@ -42,11 +42,11 @@ final class LeaderSelector {
     }
     term = hint.term();
     leader = hint.address();
-    usable = !leader.isEmpty();
+    leaderUsable = !leader.isEmpty();
     if (leader.equals(silent)) {
-      leftOut = 0; // it has been elected since, so it is responsive again
+      skipsLeft = 0; // it has been elected since, so it is responsive again
     }
-    return usable;
+    return leaderUsable;
   }
 
   /**
@@ -58,7 +58,7 @@ final class LeaderSelector {
       Set<String> all = new LinkedHashSet<>(hint.coordinators());
       all.addAll(configured);
       endpoints = new ArrayList<>(all);
-      turn = turn % endpoints.size();
+      index = index % endpoints.size();
     }
   }
 
@@ -68,65 +68,65 @@ final class LeaderSelector {
   void adopt(LeaderHint hint) {
     term = hint.term();
     leader = "";
-    usable = false;
+    leaderUsable = false;
     boolean unused = learn(hint);
   }
 
   /**
    * Discards everything learned, because a coordinator of another cluster responded and earlier hints may have come from that cluster.
    */
-  void forget() {
+  void reset() {
     term = 0;
     leader = "";
-    usable = false;
+    leaderUsable = false;
     endpoints = configured;
     listRevision = 0;
-    turn = turn % endpoints.size();
+    index = index % endpoints.size();
   }
 
   /**
    * Records that a stream to the address was closed. The address is no longer preferred, unless a hint with a higher term names it again.
    */
-  void failed(String address) {
+  void markFailed(String address) {
     if (address.equals(leader)) {
-      usable = false;
+      leaderUsable = false;
     }
   }
 
   /**
-   * Records that the coordinator has stopped responding. It counts as {@linkplain #failed failed}, and is also skipped for a while.
+   * Records that the coordinator has stopped responding. It counts as {@linkplain #markFailed failed}, and is also skipped for a while.
    */
   void silent(String address) {
-    failed(address);
+    markFailed(address);
     silent = address;
-    leftOut = LEFT_OUT;
+    skipsLeft = SKIP_ATTEMPTS;
   }
 
   /**
    * Records that a coordinator has been elected, but does not serve requests yet. It stays preferred, because no other coordinator will serve sooner.
    */
-  void electedOnly(LeaderHint hint) {
+  void onLeaderNotReady(LeaderHint hint) {
     learn(hint);
-    usable = usable || hint.address().equals(leader);
+    leaderUsable = leaderUsable || hint.address().equals(leader);
   }
 
   /**
    * Returns whether {@link #next} would return the leader according to the newest hint.
    */
-  boolean knowsLeader() {
-    return usable;
+  boolean hasUsableLeader() {
+    return leaderUsable;
   }
 
   String next() {
-    if (usable) {
+    if (leaderUsable) {
       return leader;
     }
-    turn = (turn + 1) % endpoints.size();
-    if (leftOut > 0 && endpoints.get(turn).equals(silent)) {
-      turn = (turn + 1) % endpoints.size();
+    index = (index + 1) % endpoints.size();
+    if (skipsLeft > 0 && endpoints.get(index).equals(silent)) {
+      index = (index + 1) % endpoints.size();
     }
-    leftOut = Math.max(0, leftOut - 1);
-    return endpoints.get(turn);
+    skipsLeft = Math.max(0, skipsLeft - 1);
+    return endpoints.get(index);
   }
 
   /**

@@ -4,7 +4,7 @@ package io.baton.agent.internal.protocol;
  * Computes how long a lease lasts on the agent's side: the TTL minus the clock drift bound and the margin (protocol rule 11).
  */
 final class LeaseDurations {
-  private static final long LEAST_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
+  private static final long MIN_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
 
   private final long configuredMargin;
   private int driftPermille = 10;
@@ -16,7 +16,7 @@ final class LeaseDurations {
     this.configuredMargin = configuredMarginNanos;
   }
 
-  void drift(int permille) {
+  void setDriftPermille(int permille) {
     driftPermille = permille;
   }
 
@@ -28,7 +28,7 @@ final class LeaseDurations {
   /**
    * Returns the longest time, in local nanoseconds, that the given milliseconds on another machine's clock can take.
    */
-  long longest(long millis) {
+  long maxLocalNanos(long millis) {
     long nanos = millis * NanoTimes.MILLI;
     return nanos + nanos / 1000 * driftPermille;
   }
@@ -51,6 +51,6 @@ final class LeaseDurations {
   long margin(long ttlMillis) {
     return configuredMargin != 0
         ? configuredMargin
-        : Math.max(LEAST_DEFAULT_MARGIN, ttlMillis * NanoTimes.MILLI / 10);
+        : Math.max(MIN_DEFAULT_MARGIN, ttlMillis * NanoTimes.MILLI / 10);
   }
 }

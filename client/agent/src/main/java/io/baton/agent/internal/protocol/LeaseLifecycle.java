@@ -39,30 +39,30 @@ public final class LeaseLifecycle {
     STOPPED
   }
 
-  private static final Map<Phase, Set<Phase>> MOVES = new EnumMap<>(Phase.class);
+  private static final Map<Phase, Set<Phase>> TRANSITIONS = new EnumMap<>(Phase.class);
 
   static {
-    MOVES.put(Phase.WAITING, EnumSet.of(Phase.STARTING, Phase.STOPPED));
-    MOVES.put(Phase.STARTING, EnumSet.of(Phase.ACTIVE, Phase.STOPPING));
-    MOVES.put(Phase.ACTIVE, EnumSet.of(Phase.STOPPING));
-    MOVES.put(Phase.STOPPING, EnumSet.of(Phase.STOPPED));
-    MOVES.put(Phase.STOPPED, EnumSet.noneOf(Phase.class));
+    TRANSITIONS.put(Phase.WAITING, EnumSet.of(Phase.STARTING, Phase.STOPPED));
+    TRANSITIONS.put(Phase.STARTING, EnumSet.of(Phase.ACTIVE, Phase.STOPPING));
+    TRANSITIONS.put(Phase.ACTIVE, EnumSet.of(Phase.STOPPING));
+    TRANSITIONS.put(Phase.STOPPING, EnumSet.of(Phase.STOPPED));
+    TRANSITIONS.put(Phase.STOPPED, EnumSet.noneOf(Phase.class));
   }
 
   private final String group;
   private final int slot;
   private final long epoch;
-  private volatile long validUntil = NanoTimes.NEVER_YET;
-  private volatile long stopBy = NanoTimes.NEVER_YET;
+  private volatile long validUntil = NanoTimes.DISTANT_PAST;
+  private volatile long stopBy = NanoTimes.DISTANT_PAST;
   private volatile boolean renewed;
   private volatile LeaseTerms terms;
   private volatile @Nullable LeaseRelease release;
-  private long askedUntil = NanoTimes.NEVER_YET;
+  private long reconfirmBy = NanoTimes.DISTANT_PAST;
   private Phase phase = Phase.WAITING;
   private @Nullable Cause cause;
   private @Nullable Cause lapse;
   private String detail = "";
-  private @Nullable String forcedBy;
+  private @Nullable String forcedReason;
   private boolean interruptDue;
   private boolean withdrawn;
   private boolean begun;
@@ -108,7 +108,7 @@ public final class LeaseLifecycle {
   /**
    * Returns why the lease ended. The lease must have ended.
    */
-  Cause causeOfEnd() {
+  Cause requireCause() {
     return Objects.requireNonNull(cause);
   }
 
@@ -123,33 +123,33 @@ public final class LeaseLifecycle {
    * Returns whether the lease is valid, or has passed its deadline under {@code hold-if-fenced} and has not ended yet.
    */
   public boolean isHeldAt(long agentNanos) {
-    long until = validUntil;
-    return agentNanos < until || (terms.outlastsDeadline() && until != NanoTimes.NEVER_YET);
+    long expiry = validUntil;
+    return agentNanos < expiry || (terms.holdIfFenced() && expiry != NanoTimes.DISTANT_PAST);
   }
 
   /**
    * Returns whether the lease has ended permanently. Meaningful only after the lease was started. Thread-safe.
    */
   public boolean hasEnded() {
-    return validUntil == NanoTimes.NEVER_YET;
+    return validUntil == NanoTimes.DISTANT_PAST;
   }
 
   /**
    * Returns the nanoseconds of validity that remain at the given agent time, or 0 if the lease is not valid.
    */
   public long remainingAt(long agentNanos) {
-    long until = validUntil;
-    return agentNanos < until ? until - agentNanos : 0;
+    long expiry = validUntil;
+    return agentNanos < expiry ? expiry - agentNanos : 0;
   }
 
   /**
    * Returns the nanoseconds for which the lease's work may still run if the agent receives nothing more.
    */
   public long remainingToStopAt(long agentNanos) {
-    long until = stopBy;
-    long left = agentNanos < until ? until - agentNanos : 0;
-    LeaseTerms present = terms;
-    return renewed && present.outlastsDeadline() ? Math.max(left, present.ttlNanos()) : left;
+    long expiry = stopBy;
+    long left = agentNanos < expiry ? expiry - agentNanos : 0;
+    LeaseTerms currentTerms = terms;
+    return renewed && currentTerms.holdIfFenced() ? Math.max(left, currentTerms.ttlNanos()) : left;
   }
 
   /**
@@ -176,8 +176,8 @@ public final class LeaseLifecycle {
   /**
    * Returns why the stop was forced, or null if it has not been forced so far.
    */
-  public @Nullable String forcedBy() {
-    return forcedBy;
+  public @Nullable String forcedReason() {
+    return forcedReason;
   }
 
   /**
@@ -190,15 +190,15 @@ public final class LeaseLifecycle {
   /**
    * Returns when the lease expires unless it is extended. Meaningful only while the lease is renewed.
    */
-  long until() {
-    return Math.max(stopBy, askedUntil);
+  long expiryTime() {
+    return Math.max(stopBy, reconfirmBy);
   }
 
   /**
    * Returns whether the lease is invalid after a suspension of unknown length, and expires unless it is confirmed soon.
    */
-  boolean isInDoubt(long now) {
-    return now >= stopBy && now < askedUntil;
+  boolean isAwaitingReconfirmation(long now) {
+    return now >= stopBy && now < reconfirmBy;
   }
 
   String detail() {
@@ -249,35 +249,35 @@ public final class LeaseLifecycle {
   /**
    * Returns whether the lease has not ended: it is WAITING, STARTING or ACTIVE.
    */
-  boolean lives() {
-    return phase == Phase.WAITING || counts();
+  boolean isLive() {
+    return phase == Phase.WAITING || isStartingOrActive();
   }
 
   /**
    * Returns whether the lease is STARTING or ACTIVE.
    */
-  boolean counts() {
+  boolean isStartingOrActive() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
 
-  void start(long deadline, long callBackBy) {
-    move(Phase.STARTING);
+  void start(long deadline, long promoteDeadline) {
+    transitionTo(Phase.STARTING);
     begun = true;
     renewed = true;
     stopBy = deadline;
     validUntil = deadline;
-    promoteBy = callBackBy;
+    promoteBy = promoteDeadline;
   }
 
   void terms(LeaseTerms next) {
     terms = next;
   }
 
-  void raise(long deadline) {
+  void extendTo(long deadline) {
     if (renewed && deadline > stopBy) {
       stopBy = deadline;
-      askedUntil = NanoTimes.NEVER_YET;
-      if (counts()) {
+      reconfirmBy = NanoTimes.DISTANT_PAST;
+      if (isStartingOrActive()) {
         validUntil = deadline;
       }
     }
@@ -286,16 +286,16 @@ public final class LeaseLifecycle {
   /**
    * Invalidates the lease until it is extended again. It expires no later than it otherwise would have.
    */
-  void doubt(long now, long patienceNanos) {
+  void requireReconfirmation(long now, long timeoutNanos) {
     if (renewed) {
-      askedUntil = Math.min(until(), now + patienceNanos);
+      reconfirmBy = Math.min(expiryTime(), now + timeoutNanos);
     }
     validUntil = Math.min(validUntil, now);
     stopBy = Math.min(stopBy, now);
   }
 
-  void started(long now) {
-    move(Phase.ACTIVE);
+  void markActive(long now) {
+    transitionTo(Phase.ACTIVE);
     wasActive = true;
     activeSince = now;
   }
@@ -303,63 +303,63 @@ public final class LeaseLifecycle {
   /**
    * Begins a graceful release, or withdraws it if the argument is null. The lease must be STARTING or ACTIVE.
    */
-  void releaseFor(@Nullable LeaseRelease next) {
+  void setRelease(@Nullable LeaseRelease next) {
     release = next;
   }
 
   /**
    * Records whether the release request that the lease is stopping for has been withdrawn, and returns whether that changed.
    */
-  boolean withdrawn(boolean is) {
-    boolean news = is != withdrawn;
-    withdrawn = is;
-    return news;
+  boolean withdrawn(boolean value) {
+    boolean changed = value != withdrawn;
+    withdrawn = value;
+    return changed;
   }
 
   /**
    * Invalidates the lease. Renewals still extend the time that its work has to stop.
    */
   void stopGracefully() {
-    LeaseRelease why = Objects.requireNonNull(release);
-    move(Phase.STOPPING);
-    validUntil = NanoTimes.NEVER_YET;
-    cause = why.cause();
+    LeaseRelease pending = Objects.requireNonNull(release);
+    transitionTo(Phase.STOPPING);
+    validUntil = NanoTimes.DISTANT_PAST;
+    cause = pending.cause();
   }
 
   /**
    * Invalidates a lease that is still renewed, and freezes its deadline in the escalation. The cluster may move the lease after that deadline (protocol rule 16). A lease that was already stopping gracefully keeps its cause.
    */
-  void end(Cause why, String text, OverrunEscalation from, long frozenStopBy) {
+  void end(Cause endCause, String endDetail, OverrunEscalation overrun, long frozenStopBy) {
     if (phase != Phase.STOPPING) {
-      move(Phase.STOPPING);
-      cause = why;
+      transitionTo(Phase.STOPPING);
+      cause = endCause;
     }
-    validUntil = NanoTimes.NEVER_YET;
-    askedUntil = NanoTimes.NEVER_YET;
+    validUntil = NanoTimes.DISTANT_PAST;
+    reconfirmBy = NanoTimes.DISTANT_PAST;
     renewed = false;
     stopBy = frozenStopBy;
-    lapse = Lapse.hasCause(why) ? why : null;
-    detail = text;
-    escalation = from;
+    lapse = Lapse.isLapseCause(endCause) ? endCause : null;
+    detail = endDetail;
+    escalation = overrun;
   }
 
   /**
    * Ends a lease for which {@code onActive} was never called.
    */
-  void cancel(Cause why, String text) {
-    move(Phase.STOPPED);
-    cause = why;
-    lapse = Lapse.hasCause(why) ? why : null;
-    detail = text;
+  void cancel(Cause endCause, String endDetail) {
+    transitionTo(Phase.STOPPED);
+    cause = endCause;
+    lapse = Lapse.isLapseCause(endCause) ? endCause : null;
+    detail = endDetail;
   }
 
   /**
    * Requests an interrupt of the lease's work, which makes the stop forced. Does nothing unless the lease is still renewed.
    */
-  void interrupt(String reason) {
+  void requestInterrupt(String reason) {
     if (renewed) {
       interruptDue = true;
-      forced(reason);
+      markForced(reason);
     }
   }
 
@@ -368,28 +368,28 @@ public final class LeaseLifecycle {
   }
 
   /** Marks the stop as forced. The first reason is kept. */
-  void forced(String reason) {
-    if (forcedBy == null) {
-      forcedBy = reason;
+  void markForced(String reason) {
+    if (forcedReason == null) {
+      forcedReason = reason;
     }
   }
 
   /**
    * Marks the stop as forced. The service's reason goes first, because it is more specific than the agent's.
    */
-  void forcedByService(String reason) {
-    forcedBy = forcedBy == null ? reason : reason + " (" + forcedBy + ")";
+  void markForcedByService(String reason) {
+    forcedReason = forcedReason == null ? reason : reason + " (" + forcedReason + ")";
   }
 
-  void stopped() {
-    move(Phase.STOPPED);
+  void markStopped() {
+    transitionTo(Phase.STOPPED);
     renewed = false;
-    stopBy = NanoTimes.NEVER_YET;
+    stopBy = NanoTimes.DISTANT_PAST;
     escalation = null;
   }
 
-  private void move(Phase to) {
-    Set<Phase> allowed = MOVES.get(phase);
+  private void transitionTo(Phase to) {
+    Set<Phase> allowed = TRANSITIONS.get(phase);
     if (allowed == null || !allowed.contains(to)) {
       throw new IllegalStateException(this + ": illegal transition to " + to);
     }

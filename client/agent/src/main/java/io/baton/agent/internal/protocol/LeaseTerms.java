@@ -2,6 +2,6 @@ package io.baton.agent.internal.protocol;
 
 /**
  * The current group settings that a lease exposes to the running service.
- * @param outlastsDeadline whether the group's policy is {@code hold-if-fenced}
+ * @param holdIfFenced whether the group's policy is {@code hold-if-fenced}
  */
-record LeaseTerms(long ttlNanos, long demoteNanos, boolean outlastsDeadline) {}
+record LeaseTerms(long ttlNanos, long demoteNanos, boolean holdIfFenced) {}

@@ -41,28 +41,28 @@ public final class LockClaim {
    * The reason why a claim was not granted.
    * @param taken whether the cluster reported that the lock is unavailable. If false, the lock's state is unknown
    */
-  public record Refusal(boolean taken, String why) {}
+  public record Refusal(boolean taken, String reason) {}
 
   private final long number;
   private final Terms terms;
-  private final Runnable changed;
+  private final Runnable onChange;
   private volatile Phase phase = Phase.OPEN;
   private volatile boolean queued;
   private volatile long epoch;
-  private volatile @Nullable LockValidityWindow cover;
-  private volatile long endsAt = NanoTimes.NEVER_YET;
+  private volatile @Nullable LockValidityWindow validity;
+  private volatile long endsAt = NanoTimes.DISTANT_PAST;
   private volatile @Nullable Refusal refusal;
-  private long restsUntil = NanoTimes.NEVER_YET;
+  private long minHoldUntil = NanoTimes.DISTANT_PAST;
   private long joinRevision;
 
   /**
    * Creates an open claim.
-   * @param changed called on each change, under the core's lock
+   * @param onChange called on each change, under the core's lock
    */
-  LockClaim(long number, Terms terms, Runnable changed) {
+  LockClaim(long number, Terms terms, Runnable onChange) {
     this.number = number;
     this.terms = terms;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
   public Terms terms() {
@@ -91,7 +91,7 @@ public final class LockClaim {
    * Returns whether the claim was ever held.
    */
   public boolean wasHeld() {
-    return cover != null;
+    return validity != null;
   }
 
   /**
@@ -105,8 +105,8 @@ public final class LockClaim {
    * Returns whether the lock is valid at the given agent time. Every call compares that time with the deadline, and nothing is cached (protocol rule 11).
    */
   public boolean isValidAt(long now) {
-    LockValidityWindow under = cover;
-    return under != null && now < endsAt && under.coversAt(now);
+    LockValidityWindow window = validity;
+    return window != null && now < endsAt && window.coversAt(now);
   }
 
   long number() {
@@ -124,61 +124,61 @@ public final class LockClaim {
     return endsAt;
   }
 
-  OutboundMessage.Acquire acquire(String group, long underMembership) {
-    joinRevision = joinRevision == 0 ? underMembership : joinRevision;
+  OutboundMessage.Acquire acquireMessage(String group, long currentJoinRevision) {
+    joinRevision = joinRevision == 0 ? currentJoinRevision : joinRevision;
     return new OutboundMessage.Acquire(
         group,
         joinRevision,
         number,
         terms.name(),
         terms.permits(),
-        millis(terms.atLeastNanos()),
+        ceilMillis(terms.atLeastNanos()),
         terms.waits());
   }
 
-  OutboundMessage.Release release(String group, long now) {
+  OutboundMessage.Release releaseMessage(String group, long now) {
     return new OutboundMessage.Release(
-        group, number, restsUntil > now ? millis(restsUntil - now) : 0);
+        group, number, minHoldUntil > now ? ceilMillis(minHoldUntil - now) : 0);
   }
 
-  private static long millis(long nanos) {
+  private static long ceilMillis(long nanos) {
     return -Math.floorDiv(-nanos, NanoTimes.MILLI);
   }
 
-  void waiting() {
+  void markQueued() {
     queued = true;
-    changed.run();
+    onChange.run();
   }
 
-  void granted(long grantedEpoch) {
+  void markGranted(long grantedEpoch) {
     epoch = grantedEpoch;
   }
 
-  void hold(LockValidityWindow under, long now) {
-    time(terms.atMostNanos(), terms.atLeastNanos(), now);
-    cover = under;
-    move(Phase.HELD);
+  void markHeld(LockValidityWindow window, long now) {
+    setHoldTimes(terms.atMostNanos(), terms.atLeastNanos(), now);
+    validity = window;
+    transitionTo(Phase.HELD);
   }
 
-  void time(long atMostNanos, long atLeastNanos, long now) {
+  void setHoldTimes(long atMostNanos, long atLeastNanos, long now) {
     long end = now + atMostNanos;
     endsAt = atMostNanos == Long.MAX_VALUE || end < now ? NanoTimes.NEVER : end;
-    restsUntil = now + atLeastNanos;
+    minHoldUntil = now + atLeastNanos;
   }
 
-  void releasing() {
-    endsAt = NanoTimes.NEVER_YET;
-    move(Phase.RELEASING);
+  void markReleasing() {
+    endsAt = NanoTimes.DISTANT_PAST;
+    transitionTo(Phase.RELEASING);
   }
 
-  void over(@Nullable Refusal why) {
-    endsAt = NanoTimes.NEVER_YET;
-    refusal = why;
-    move(Phase.OVER);
+  void markOver(@Nullable Refusal rejection) {
+    endsAt = NanoTimes.DISTANT_PAST;
+    refusal = rejection;
+    transitionTo(Phase.OVER);
   }
 
-  private void move(Phase to) {
+  private void transitionTo(Phase to) {
     phase = to;
-    changed.run();
+    onChange.run();
   }
 }

@@ -21,25 +21,25 @@ final class LockClaims {
   /**
    * The limit of requests in flight. It is below a coordinator's limit per stream, so that keepalives never wait behind claims.
    */
-  private static final int MOST_UNANSWERED = 48;
+  private static final int MAX_IN_FLIGHT = 48;
 
   private static final LockClaim.Refusal CLOSED =
       new LockClaim.Refusal(false, "the agent is closed");
-  private static final LockClaim.Refusal UNKNOWN =
+  private static final LockClaim.Refusal UNSUPPORTED =
       new LockClaim.Refusal(false, "the leader runs a version that does not support locks");
-  private static final LockClaim.Terms NOBODYS = new LockClaim.Terms("", 1, 0, 0, false);
+  private static final LockClaim.Terms STRAY_TERMS = new LockClaim.Terms("", 1, 0, 0, false);
 
   private final String group;
   private final Map<Long, LockClaim> byNumber = new LinkedHashMap<>();
   private final Set<LockClaim> unsent = new LinkedHashSet<>();
-  private final Set<LockClaim> unanswered = new HashSet<>();
+  private final Set<LockClaim> inFlight = new HashSet<>();
   private final Set<LockClaim> unconfirmed = new LinkedHashSet<>();
   private final TreeSet<LockClaim> heldByEnd =
       new TreeSet<>(
           Comparator.comparingLong(LockClaim::endsAt).thenComparingLong(LockClaim::number));
-  private @Nullable LockValidityWindow cover;
+  private @Nullable LockValidityWindow validity;
   private long lastNumber;
-  private boolean coordinatorKnowsLocks;
+  private boolean locksSupported;
   private boolean closing;
 
   LockClaims(String group) {
@@ -48,10 +48,10 @@ final class LockClaims {
 
   // ------------------------------------------------------------------ inputs from the service
 
-  LockClaim ask(LockClaim.Terms terms, Runnable changed) {
-    LockClaim claim = new LockClaim(++lastNumber, terms, changed);
+  LockClaim request(LockClaim.Terms terms, Runnable onChange) {
+    LockClaim claim = new LockClaim(++lastNumber, terms, onChange);
     if (closing) {
-      claim.over(CLOSED);
+      claim.markOver(CLOSED);
     } else {
       byNumber.put(claim.number(), claim);
       unsent.add(claim);
@@ -64,7 +64,7 @@ final class LockClaims {
       return false;
     }
     heldByEnd.remove(claim);
-    claim.time(atMostNanos, atLeastNanos, now);
+    claim.setHoldTimes(atMostNanos, atLeastNanos, now);
     heldByEnd.add(claim);
     return true;
   }
@@ -74,26 +74,26 @@ final class LockClaims {
    */
   void release(LockClaim claim) {
     if (claim.phase() == Phase.OPEN && claim.joinRevision() == 0) {
-      forget(claim, null);
+      discard(claim, null);
     } else if (claim.phase() == Phase.OPEN || claim.phase() == Phase.HELD) {
-      giveBack(claim);
+      beginRelease(claim);
     }
   }
 
-  private void giveBack(LockClaim claim) {
+  private void beginRelease(LockClaim claim) {
     heldByEnd.remove(claim);
     unconfirmed.remove(claim);
-    claim.releasing();
+    claim.markReleasing();
     unsent.add(claim);
   }
 
-  private void forget(LockClaim claim, LockClaim.@Nullable Refusal why) {
+  private void discard(LockClaim claim, LockClaim.@Nullable Refusal refusal) {
     heldByEnd.remove(claim);
     byNumber.remove(claim.number());
     unsent.remove(claim);
-    unanswered.remove(claim);
+    inFlight.remove(claim);
     unconfirmed.remove(claim);
-    claim.over(why);
+    claim.markOver(refusal);
   }
 
   /**
@@ -110,8 +110,8 @@ final class LockClaims {
    * Ends all claims without notifying the cluster, because the agent has shut down.
    */
   void closed() {
-    endCover();
-    all().forEach(claim -> forget(claim, CLOSED));
+    endValidity();
+    all().forEach(claim -> discard(claim, CLOSED));
   }
 
   // ------------------------------------------------------------------ inputs from the cluster
@@ -121,12 +121,12 @@ final class LockClaims {
    * @param listed the session's claims, or null if the coordinator does not support locks
    */
   void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
-    coordinatorKnowsLocks = listed != null;
+    locksSupported = listed != null;
     Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
     if (listed != null) {
       listed.stream().filter(s -> s.group().equals(group)).forEach(s -> present.put(s.number(), s));
     }
-    unanswered.clear();
+    inFlight.clear();
     for (LockClaim claim : all()) {
       if (claim.phase() == Phase.RELEASING) {
         unsent.add(claim);
@@ -135,44 +135,44 @@ final class LockClaims {
       } else if (claim.epoch() == 0) {
         unsent.add(claim);
       } else {
-        forget(claim, null);
+        discard(claim, null);
       }
     }
     present.values().stream()
         .sorted(Comparator.comparingLong(InboundMessage.ClaimState::number))
-        .forEach(this::told);
+        .forEach(this::onClaimState);
   }
 
-  void told(InboundMessage.ClaimState state) {
+  void onClaimState(InboundMessage.ClaimState state) {
     LockClaim claim = byNumber.get(state.number());
     if (claim == null) {
       if (state.exists()) {
-        LockClaim stray = new LockClaim(state.number(), NOBODYS, () -> {});
+        LockClaim stray = new LockClaim(state.number(), STRAY_TERMS, () -> {});
         byNumber.put(stray.number(), stray);
-        giveBack(stray);
+        beginRelease(stray);
       }
     } else if (!state.exists()) {
-      forget(claim, state.refused());
+      discard(claim, state.refused());
     } else if (claim.phase() == Phase.OPEN) {
-      unanswered.remove(claim);
+      inFlight.remove(claim);
       if (state.epoch() == 0) {
-        claim.waiting();
+        claim.markQueued();
       } else {
-        claim.granted(state.epoch());
+        claim.markGranted(state.epoch());
         unconfirmed.add(claim);
       }
     } else if (unsent.contains(claim)) {
       // The claim was withdrawn meanwhile. Free its in-flight slot, so that its release can be
       // sent.
-      unanswered.remove(claim);
+      inFlight.remove(claim);
     }
   }
 
   void sessionGone() {
-    endCover();
+    endValidity();
     all().stream()
         .filter(claim -> claim.phase() != Phase.OPEN || claim.joinRevision() != 0)
-        .forEach(claim -> forget(claim, null));
+        .forEach(claim -> discard(claim, null));
   }
 
   // ------------------------------------------------------------------ time
@@ -181,38 +181,38 @@ final class LockClaims {
    * Applies deadlines. This runs before anything else that the core does, so that no message revives an expired lock.
    */
   void expire(long now) {
-    if (cover != null && cover.hasRunOut(now)) {
-      endCover();
+    if (validity != null && validity.hasExpired(now)) {
+      endValidity();
     }
     while (!heldByEnd.isEmpty() && now >= heldByEnd.first().endsAt()) {
-      giveBack(heldByEnd.first());
+      beginRelease(heldByEnd.first());
     }
   }
 
-  void doubt(long now, long patienceNanos) {
-    if (cover != null) {
-      cover.doubt(now, patienceNanos);
+  void requireReconfirmation(long now, long timeoutNanos) {
+    if (validity != null) {
+      validity.requireReconfirmation(now, timeoutNanos);
     }
   }
 
-  private void endCover() {
-    if (cover != null) {
-      cover.end();
-      cover = null;
+  private void endValidity() {
+    if (validity != null) {
+      validity.end();
+      validity = null;
     }
   }
 
   /**
    * Ties the locks to the deadline of the current membership, and of no other. Level-triggered.
    */
-  void follow(@Nullable GroupMembership current, long now) {
+  void syncWithMembership(@Nullable GroupMembership current, long now) {
     long joinRevision = current == null ? 0 : current.joinRevision();
-    if (cover != null && cover.joinRevision() != joinRevision) {
-      endCover();
+    if (validity != null && validity.joinRevision() != joinRevision) {
+      endValidity();
     }
     if (current != null && now < current.deadline()) {
-      cover = cover == null ? new LockValidityWindow(joinRevision, current.deadline()) : cover;
-      cover.raise(current.deadline());
+      validity = validity == null ? new LockValidityWindow(joinRevision, current.deadline()) : validity;
+      validity.extendTo(current.deadline());
     }
     if (!unconfirmed.isEmpty()) {
       List.copyOf(unconfirmed).forEach(claim -> confirm(claim, joinRevision, now));
@@ -221,32 +221,32 @@ final class LockClaims {
 
   private void confirm(LockClaim claim, long joinRevision, long now) {
     if (claim.joinRevision() != joinRevision) {
-      giveBack(claim);
-    } else if (cover != null && cover.coversAt(now)) {
+      beginRelease(claim);
+    } else if (validity != null && validity.coversAt(now)) {
       unconfirmed.remove(claim);
-      claim.hold(cover, now);
+      claim.markHeld(validity, now);
       heldByEnd.add(claim);
     }
   }
 
   // ------------------------------------------------------------------ outgoing messages
 
-  void speak(@Nullable GroupMembership current, long now, Consumer<OutboundMessage> out) {
-    if (!coordinatorKnowsLocks && !unsent.isEmpty()) {
-      List.copyOf(unsent).forEach(claim -> forget(claim, UNKNOWN));
+  void sendPending(@Nullable GroupMembership current, long now, Consumer<OutboundMessage> out) {
+    if (!locksSupported && !unsent.isEmpty()) {
+      List.copyOf(unsent).forEach(claim -> discard(claim, UNSUPPORTED));
     }
     for (Iterator<LockClaim> next = unsent.iterator();
-        next.hasNext() && unanswered.size() < MOST_UNANSWERED; ) {
+        next.hasNext() && inFlight.size() < MAX_IN_FLIGHT; ) {
       LockClaim claim = next.next();
       if (claim.phase() == Phase.RELEASING) {
-        out.accept(claim.release(group, now));
+        out.accept(claim.releaseMessage(group, now));
       } else if (current != null) {
-        out.accept(claim.acquire(group, current.joinRevision()));
+        out.accept(claim.acquireMessage(group, current.joinRevision()));
       } else {
         continue;
       }
       next.remove();
-      unanswered.add(claim);
+      inFlight.add(claim);
     }
   }
 
@@ -255,14 +255,14 @@ final class LockClaims {
   /**
    * Returns whether the service has ever requested a lock. From then on the agent renews as often as a lease holder.
    */
-  boolean inUse() {
+  boolean isInUse() {
     return lastNumber > 0;
   }
 
   /**
    * Returns whether the service holds a lock that it has yet to release.
    */
-  boolean holds() {
+  boolean holdsLock() {
     return !heldByEnd.isEmpty();
   }
 
@@ -276,7 +276,7 @@ final class LockClaims {
   /**
    * Returns whether every pending request has been sent.
    */
-  boolean isSaid() {
+  boolean isAllSent() {
     return unsent.isEmpty();
   }
 

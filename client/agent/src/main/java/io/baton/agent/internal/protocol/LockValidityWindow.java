@@ -6,7 +6,7 @@ package io.baton.agent.internal.protocol;
 final class LockValidityWindow {
   private final long joinRevision;
   private volatile long validUntil;
-  private long askedUntil = NanoTimes.NEVER_YET;
+  private long reconfirmBy = NanoTimes.DISTANT_PAST;
 
   LockValidityWindow(long joinRevision, long deadline) {
     this.joinRevision = joinRevision;
@@ -24,22 +24,22 @@ final class LockValidityWindow {
   /**
    * Returns whether the local deadline (protocol rule 11) has passed, so that any confirmation would come too late.
    */
-  boolean hasRunOut(long now) {
-    return now >= Math.max(validUntil, askedUntil);
+  boolean hasExpired(long now) {
+    return now >= Math.max(validUntil, reconfirmBy);
   }
 
-  void raise(long deadline) {
+  void extendTo(long deadline) {
     if (deadline > validUntil) {
       validUntil = deadline;
-      askedUntil = NanoTimes.NEVER_YET;
+      reconfirmBy = NanoTimes.DISTANT_PAST;
     }
   }
 
   /**
    * Invalidates the window after a suspension of unknown length, until it is extended again (protocol rule 12). It expires no later than it otherwise would have.
    */
-  void doubt(long now, long patienceNanos) {
-    askedUntil = Math.min(Math.max(validUntil, askedUntil), now + patienceNanos);
+  void requireReconfirmation(long now, long timeoutNanos) {
+    reconfirmBy = Math.min(Math.max(validUntil, reconfirmBy), now + timeoutNanos);
     validUntil = Math.min(validUntil, now);
   }
 
@@ -47,6 +47,6 @@ final class LockValidityWindow {
    * Invalidates the window permanently. The caller must not extend it afterwards.
    */
   void end() {
-    validUntil = NanoTimes.NEVER_YET;
+    validUntil = NanoTimes.DISTANT_PAST;
   }
 }

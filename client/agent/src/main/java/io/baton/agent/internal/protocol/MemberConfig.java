@@ -13,7 +13,7 @@ import java.util.Map;
  * @param deadIncarnations the earlier incarnations that used this same directory. They are dead, because this process holds its lock
  * @param address the address advertised to clients of the service; may be empty
  * @param readiness the initial readiness
- * @param together whether one callback covers all leases that start, or all that end for the same cause, instead of one lease at a time
+ * @param batched whether one callback covers all leases that start, or all that end for the same cause, instead of one lease at a time
  * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness is set again
  */
 public record MemberConfig(
@@ -26,7 +26,7 @@ public record MemberConfig(
     Map<String, String> metadata,
     ReportedLocation site,
     Readiness readiness,
-    boolean together,
+    boolean batched,
     boolean resyncs) {
   public MemberConfig {
     deadIncarnations = List.copyOf(deadIncarnations);

@@ -7,7 +7,7 @@ final class NanoTimes {
   /**
    * An instant before every clock reading. As a deadline, it has always passed.
    */
-  static final long NEVER_YET = Long.MIN_VALUE;
+  static final long DISTANT_PAST = Long.MIN_VALUE;
 
   /**
    * An instant after every clock reading. As a wake-up time, it means that nothing is due.
@@ -22,7 +22,7 @@ final class NanoTimes {
   /**
    * Returns the default timing for a TTL, which applies if the group sets no keepalive interval.
    */
-  static SessionTiming pace(long ttlMillis, boolean holdsLeases) {
+  static SessionTiming defaultTiming(long ttlMillis, boolean holdsLeases) {
     long keepAlive = keepAlive(ttlMillis);
     return new SessionTiming(holdsLeases ? keepAlive : idleKeepAlive(ttlMillis), 2 * keepAlive);
   }

@@ -69,7 +69,7 @@ public sealed interface OutboundMessage {
    * @param detail a human-readable reason why the member is not READY; may be empty
    * @param peersRevision the revision of the peer list that the member uses, or 0 if there is none
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
-   * @param returns whether the agent is closing and is expected to restart
+   * @param expectsRestart whether the agent is closing and is expected to restart
    * @param releasing the leases that the agent releases gracefully on its own initiative
    * @param demoting the leases that are still stopping for a request that was withdrawn
    * @param forced the entries of {@code stopped} whose work did not finish by itself
@@ -84,7 +84,7 @@ public sealed interface OutboundMessage {
       List<SlotEpoch> stopped,
       long peersRevision,
       long stoppedEpoch,
-      boolean returns,
+      boolean expectsRestart,
       List<Lapse> releasing,
       List<SlotEpoch> demoting,
       List<ForcedStop> forced)
@@ -131,14 +131,14 @@ public sealed interface OutboundMessage {
     /**
      * Returns whether this is a cause for which the agent itself ends a lease, and so must report the end (protocol rule 14).
      */
-    static boolean hasCause(Cause cause) {
+    static boolean isLapseCause(Cause cause) {
       return CAUSES.contains(cause);
     }
   }
 
   /**
    * Requests a lock.
-   * @param restMillis the minimum hold time, during which no other claim is granted if the session ends while the lock is held
+   * @param minHoldMillis the minimum hold time, during which no other claim is granted if the session ends while the lock is held
    */
   record Acquire(
       String group,
@@ -146,7 +146,7 @@ public sealed interface OutboundMessage {
       long number,
       String name,
       int permits,
-      long restMillis,
+      long minHoldMillis,
       boolean waits)
       implements OutboundMessage {
     @Override
@@ -158,7 +158,7 @@ public sealed interface OutboundMessage {
   /**
    * Releases a lock, or stops waiting for it.
    */
-  record Release(String group, long number, long restMillis) implements OutboundMessage {
+  record Release(String group, long number, long minHoldMillis) implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.release(this);

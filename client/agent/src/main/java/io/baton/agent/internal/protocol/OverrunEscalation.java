@@ -4,12 +4,12 @@ package io.baton.agent.internal.protocol;
  * Escalates against callbacks that overrun an ended lease (protocol rule 15). <p>The callback is interrupted when the demote deadline passes. After the lease's frozen deadline there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook and, if configured, a halt of the process. The leader may grant the slot again only after the whole margin. If a step runs late, the next one still waits for a fifth of the margin.
  */
 final class OverrunEscalation {
-  static final String OVERRAN = "the work was interrupted because it did not stop in time";
+  static final String OVERRUN_REASON = "the work was interrupted because it did not stop in time";
 
   private static final int INTERRUPT = 0;
   private static final int EMERGENCY = 1;
   private static final int HALT = 2;
-  private static final int OVER = 3;
+  private static final int DONE = 3;
 
   private final long margin;
   private final long halfway;
@@ -31,35 +31,35 @@ final class OverrunEscalation {
   /**
    * Takes the steps that are due, and returns whether the group's callback was interrupted.
    */
-  boolean run(LeaseLifecycle tenure, long now, CoreEffects effects, boolean haltWhenStuck) {
+  boolean run(LeaseLifecycle lease, long now, CoreEffects effects, boolean haltWhenStuck) {
     boolean interrupted = false;
     if (now >= demoteBy) {
       demoteBy = NanoTimes.NEVER;
-      interrupt(tenure, effects);
+      interrupt(lease, effects);
       interrupted = true;
     }
-    if (step != OVER && now >= nextAt) {
+    if (step != DONE && now >= nextAt) {
       int due = step++; // advance first, so that a failing step does not block the next one
-      nextAt = step == OVER ? NanoTimes.NEVER : Math.max(nextAt, now) + margin / 5;
-      take(due, tenure, effects, haltWhenStuck);
+      nextAt = step == DONE ? NanoTimes.NEVER : Math.max(nextAt, now) + margin / 5;
+      runStep(due, lease, effects, haltWhenStuck);
       interrupted |= due == INTERRUPT;
     }
     return interrupted;
   }
 
-  private static void interrupt(LeaseLifecycle tenure, CoreEffects effects) {
-    tenure.forced(OVERRAN);
-    effects.interrupt(tenure);
+  private static void interrupt(LeaseLifecycle lease, CoreEffects effects) {
+    lease.markForced(OVERRUN_REASON);
+    effects.interrupt(lease);
   }
 
-  private static void take(
-      int step, LeaseLifecycle tenure, CoreEffects effects, boolean haltWhenStuck) {
+  private static void runStep(
+      int step, LeaseLifecycle lease, CoreEffects effects, boolean haltWhenStuck) {
     switch (step) {
-      case INTERRUPT -> interrupt(tenure, effects);
-      case EMERGENCY -> effects.emergency(tenure);
+      case INTERRUPT -> interrupt(lease, effects);
+      case EMERGENCY -> effects.runEmergencyHook(lease);
       case HALT -> {
         if (haltWhenStuck) {
-          effects.halt(tenure);
+          effects.halt(lease);
         }
       }
       default -> throw new IllegalStateException("unknown escalation step " + step);

@@ -14,42 +14,42 @@ final class PeerAgreementState {
   /**
    * The interval between requests. A promise lasts long enough for three requests to be lost.
    */
-  private static final long EVERY = NanoTimes.SECOND / 2;
+  private static final long REQUEST_INTERVAL = NanoTimes.SECOND / 2;
 
-  private final LeaseDurations length;
-  private final TreeMap<Long, PeerList> later = new TreeMap<>();
-  private final Map<Peer, Long> promised = new HashMap<>();
-  private final Map<Long, SentQuestion> asked = new HashMap<>();
+  private final LeaseDurations durations;
+  private final TreeMap<Long, PeerList> laterLists = new TreeMap<>();
+  private final Map<Peer, Long> promisedUntil = new HashMap<>();
+  private final Map<Long, PendingRequest> pendingRequests = new HashMap<>();
   private PeerList acknowledged = PeerList.NONE;
-  private long said;
-  private boolean everRelied;
-  private long askAt = NanoTimes.NEVER_YET;
+  private long acknowledgedRevision;
+  private boolean hasEverRelied;
+  private long nextRequestTime = NanoTimes.DISTANT_PAST;
 
-  private record SentQuestion(Peer peer, long at, int suspensions) {}
+  private record PendingRequest(Peer peer, long at, int suspensions) {}
 
   /**
    * Sends a numbered promise request to a peer.
    */
-  interface Out {
-    void ask(long number, Peer peer);
+  interface RequestSender {
+    void send(long number, Peer peer);
   }
 
-  PeerAgreementState(LeaseDurations length) {
-    this.length = length;
+  PeerAgreementState(LeaseDurations durations) {
+    this.durations = durations;
   }
 
   /**
    * Applies the peer lists of the latest assignment.
    */
-  void follow(InboundMessage.Peers peers) {
+  void applyPeerLists(InboundMessage.Peers peers) {
     acknowledged = peers.acknowledged();
-    everRelied |= mayRely();
+    hasEverRelied |= mayRely();
     if (peers.offered().revision() == 0) {
-      forget();
+      reset();
     } else {
-      later.headMap(acknowledged.revision(), true).clear();
+      laterLists.headMap(acknowledged.revision(), true).clear();
       if (peers.offered().revision() > acknowledged.revision()) {
-        later.put(peers.offered().revision(), peers.offered());
+        laterLists.put(peers.offered().revision(), peers.offered());
       }
     }
   }
@@ -57,34 +57,34 @@ final class PeerAgreementState {
   /**
    * Discards the state of a previous lease, because promises for one lease must not extend another.
    */
-  private void forget() {
-    later.clear();
-    promised.clear();
-    asked.clear();
-    said = 0;
+  private void reset() {
+    laterLists.clear();
+    promisedUntil.clear();
+    pendingRequests.clear();
+    acknowledgedRevision = 0;
   }
 
   private PeerList newest() {
-    return later.isEmpty() ? acknowledged : later.lastEntry().getValue();
+    return laterLists.isEmpty() ? acknowledged : laterLists.lastEntry().getValue();
   }
 
   /**
    * Acknowledges the newest list if that is safe, and returns whether there is a new acknowledgement to send. After the acknowledgement, the slot may be granted to any member on that list, or to any member at all if the list is empty. All of those members must therefore have promised for as long as the active member already relies on promises.
-   * @param countedOn the time until which promises extend the lease, or {@link NanoTimes#NEVER_YET} if they do not
+   * @param reliedUntil the time until which promises extend the lease, or {@link NanoTimes#DISTANT_PAST} if they do not
    */
-  boolean acknowledge(long countedOn) {
-    if (said == newest().revision() || (countedOn != NanoTimes.NEVER_YET && countedOn > until())) {
+  boolean acknowledge(long reliedUntil) {
+    if (acknowledgedRevision == newest().revision() || (reliedUntil != NanoTimes.DISTANT_PAST && reliedUntil > allPromisedUntil())) {
       return false;
     }
-    said = newest().revision();
+    acknowledgedRevision = newest().revision();
     return true;
   }
 
   /**
    * Returns the revision of the newest list that this member has acknowledged, or 0 if there is none.
    */
-  long said() {
-    return said;
+  long acknowledgedRevision() {
+    return acknowledgedRevision;
   }
 
   /**
@@ -97,71 +97,71 @@ final class PeerAgreementState {
   /**
    * Returns whether the member has ever been able to rely on promises.
    */
-  boolean everRelied() {
-    return everRelied;
+  boolean hasEverRelied() {
+    return hasEverRelied;
   }
 
   /**
    * Returns when the next promise requests are due.
    */
-  long nextAsk() {
-    return mayRely() ? askAt : NanoTimes.NEVER;
+  long nextRequestAt() {
+    return mayRely() ? nextRequestTime : NanoTimes.NEVER;
   }
 
   /**
    * Sends a request to every peer if requests are due. Pending requests that are older than a promise's duration are considered lost.
    */
-  void ask(AgentInstant now, LongSupplier numbers, Out out) {
-    if (now.nanos() < askAt) {
+  void requestPromises(AgentInstant now, LongSupplier numbers, RequestSender sender) {
+    if (now.nanos() < nextRequestTime) {
       return;
     }
-    askAt = now.nanos() + EVERY;
-    asked
+    nextRequestTime = now.nanos() + REQUEST_INTERVAL;
+    pendingRequests
         .values()
-        .removeIf(sent -> now.nanos() - sent.at() > GivenPromises.MILLIS * NanoTimes.MILLI);
-    for (Peer peer : relied()) {
+        .removeIf(sent -> now.nanos() - sent.at() > GivenPromises.PROMISE_MILLIS * NanoTimes.MILLI);
+    for (Peer peer : requiredPeers()) {
       long number = numbers.getAsLong();
-      asked.put(number, new SentQuestion(peer, now.nanos(), now.suspensions()));
-      out.ask(number, peer);
+      pendingRequests.put(number, new PendingRequest(peer, now.nanos(), now.suspensions()));
+      sender.send(number, peer);
     }
   }
 
-  private Set<Peer> relied() {
+  private Set<Peer> requiredPeers() {
     Set<Peer> all = new LinkedHashSet<>(acknowledged.peers());
-    later.values().forEach(list -> all.addAll(list.peers()));
+    laterLists.values().forEach(list -> all.addAll(list.peers()));
     return all;
   }
 
   /**
    * Records a response. A promise counts from the time at which its request was sent, and is ignored if the machine was suspended in between.
    */
-  void answered(long number, long millis, AgentInstant now) {
-    SentQuestion sent = asked.remove(number);
+  void onResponse(long number, long millis, AgentInstant now) {
+    PendingRequest sent = pendingRequests.remove(number);
     if (sent != null && millis > 0 && sent.suspensions() == now.suspensions()) {
-      long counted = Math.min(millis, GivenPromises.MILLIS);
-      promised.merge(sent.peer(), length.deadline(sent.at(), counted), Math::max);
+      long counted = Math.min(millis, GivenPromises.PROMISE_MILLIS);
+      promisedUntil.merge(sent.peer(), durations.deadline(sent.at(), counted), Math::max);
     }
   }
 
   /**
    * Discards all promises, because their remaining time is unknown, and requests new ones immediately.
    */
-  void doubt() {
-    promised.clear();
-    askAt = NanoTimes.NEVER_YET;
+  void discardPromises() {
+    promisedUntil.clear();
+    nextRequestTime = NanoTimes.DISTANT_PAST;
   }
 
   /**
    * Returns the time until which all peers have promised. The result is in the past if a peer has not promised.
    */
-  long until() {
+  long allPromisedUntil() {
     if (!mayRely()) {
-      return NanoTimes.NEVER_YET;
+      return NanoTimes.DISTANT_PAST;
     }
-    long until = NanoTimes.NEVER;
-    for (Peer peer : relied()) {
-      until = Math.min(until, promised.getOrDefault(peer, NanoTimes.NEVER_YET));
+    long earliest = NanoTimes.NEVER;
+    for (Peer peer : requiredPeers()) {
+      earliest = Math.min(earliest, promisedUntil.getOrDefault(peer, NanoTimes.DISTANT_PAST));
     }
-    return until;
+    return earliest;
   }
 }

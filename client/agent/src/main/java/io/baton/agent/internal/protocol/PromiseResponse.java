@@ -10,7 +10,7 @@ public record PromiseResponse(long millis, String refusal) {
     return new PromiseResponse(millis, "");
   }
 
-  static PromiseResponse refused(String why) {
-    return new PromiseResponse(0, why);
+  static PromiseResponse refused(String reason) {
+    return new PromiseResponse(0, reason);
   }
 }

@@ -37,70 +37,70 @@ final class ReleaseDriver {
    */
   void evaluate(List<GroupMembership> memberships, long now) {
     if (now >= closeInterruptAt) {
-      memberships.forEach(each -> each.tenures().forEach(t -> t.interrupt(CLOSE_TIMED_OUT)));
+      memberships.forEach(each -> each.leases().forEach(t -> t.requestInterrupt(CLOSE_TIMED_OUT)));
       closeInterruptAt = NanoTimes.NEVER;
     }
     for (GroupMembership membership : memberships) {
-      for (LeaseLifecycle tenure : membership.tenures()) {
-        advance(membership, tenure, now);
-        deliverInterrupt(tenure);
-        if (now >= unblockAt(tenure)) {
+      for (LeaseLifecycle lease : membership.leases()) {
+        advance(membership, lease, now);
+        deliverInterrupt(lease);
+        if (now >= unblockAt(lease)) {
           callbacks.interrupted(BLOCKED_ANOTHER);
-          effects.interrupt(tenure);
+          effects.interrupt(lease);
         }
       }
     }
   }
 
-  private void advance(GroupMembership membership, LeaseLifecycle tenure, long now) {
-    LeaseRelease release = tenure.release();
+  private void advance(GroupMembership membership, LeaseLifecycle lease, long now) {
+    LeaseRelease release = lease.release();
     if (release == null) {
       return;
     }
-    if (now >= resignBy(tenure)) {
-      tenure.interrupt(RESIGN_TIMED_OUT);
-      membership.end(tenure, Cause.RESIGNED, release.detail(), now);
-    } else if (tenure.counts() && (tenure.isInterruptDue() || !effects.hasTasksInFlight(tenure))) {
-      membership.stopGracefully(tenure);
+    if (now >= resignBy(lease)) {
+      lease.requestInterrupt(RESIGN_TIMED_OUT);
+      membership.end(lease, Cause.RESIGNED, release.detail(), now);
+    } else if (lease.isStartingOrActive() && (lease.isInterruptDue() || !effects.hasTasksInFlight(lease))) {
+      membership.stopGracefully(lease);
     }
   }
 
   /**
    * Delivers a pending interrupt. An {@code onPassive} that has not begun is not interrupted, because it has to clean up after the interrupted tasks.
    */
-  private void deliverInterrupt(LeaseLifecycle tenure) {
-    if (tenure.isInterruptDue()) {
-      if (callbacks.isRunning(tenure)) {
-        effects.interrupt(tenure);
+  private void deliverInterrupt(LeaseLifecycle lease) {
+    if (lease.isInterruptDue()) {
+      if (callbacks.isRunning(lease)) {
+        effects.interrupt(lease);
       } else {
-        effects.interruptTasks(tenure);
+        effects.interruptTasks(lease);
       }
-      tenure.interruptDelivered();
+      lease.interruptDelivered();
     }
   }
 
-  private long resignBy(LeaseLifecycle tenure) {
-    LeaseRelease release = tenure.release();
-    return release != null && release.byHolder() && tenure.isRenewed() && !closing
-        ? release.sinceNanos() + tenure.demoteNanos()
+  private long resignBy(LeaseLifecycle lease) {
+    LeaseRelease release = lease.release();
+    return release != null && release.byHolder() && lease.isRenewed() && !closing
+        ? release.sinceNanos() + lease.demoteNanos()
         : NanoTimes.NEVER;
   }
 
   /**
    * Returns when to interrupt the running call for this lease's sake. Callbacks run one at a time, so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that is. That call is interrupted while half of the waiting lease's time is still left.
    */
-  private long unblockAt(LeaseLifecycle tenure) {
-    OverrunEscalation escalation = tenure.escalation();
+  private long unblockAt(LeaseLifecycle lease) {
+    OverrunEscalation escalation = lease.escalation();
     if (escalation == null || !callbacks.isReleasing() || callbacks.wasInterrupted()) {
       return NanoTimes.NEVER;
     }
-    return callbacks.isRunning(tenure) ? NanoTimes.NEVER : escalation.halfway();
+    return callbacks.isRunning(lease) ? NanoTimes.NEVER : escalation.halfway();
   }
 
   /**
    * Returns when the next step for the lease is due.
    */
-  long nextWake(LeaseLifecycle tenure) {
-    return Math.min(closeInterruptAt, Math.min(resignBy(tenure), unblockAt(tenure)));
+  long nextWake(LeaseLifecycle lease) {
+    return Math.min(closeInterruptAt, Math.min(resignBy(lease), unblockAt(lease)));
   }
 }

@@ -13,15 +13,15 @@ import java.util.List;
  * Splits the report about many leases into parts, because a coordinator closes a stream that carries a message of more than 256 KB. All entries for one lease go into the same part. Splitting is safe, because the coordinator infers nothing from what a report omits.
  */
 final class ReportSplitter {
-  static final int MAX_TENURES = 1_000;
+  static final int MAX_LEASES = 1_000;
   static final int MAX_BYTES = 128 * 1024;
 
   private static final int MAX_DETAIL_CHARS = 512;
-  private static final int BYTES_A_TENURE = 64;
-  private static final int BYTES_A_CHAR = 3;
+  private static final int BYTES_PER_LEASE = 64;
+  private static final int BYTES_PER_CHAR = 3;
 
   private final List<Part> done = new ArrayList<>();
-  private Part filling = new Part();
+  private Part currentPart = new Part();
 
   /**
    * The lists of one report message.
@@ -33,7 +33,7 @@ final class ReportSplitter {
     final List<Lapse> releasing = new ArrayList<>();
     final List<SlotEpoch> demoting = new ArrayList<>();
     final List<ForcedStop> forced = new ArrayList<>();
-    private int tenures;
+    private int leaseCount;
     private int bytes;
 
     /**
@@ -54,53 +54,53 @@ final class ReportSplitter {
   /**
    * Splits the leases into parts. Returns at least one part, even if there are no leases.
    */
-  static List<Part> of(Collection<LeaseLifecycle> tenures) {
+  static List<Part> split(Collection<LeaseLifecycle> leases) {
     ReportSplitter parts = new ReportSplitter();
-    tenures.forEach(parts::add);
-    parts.done.add(parts.filling);
+    leases.forEach(parts::add);
+    parts.done.add(parts.currentPart);
     return parts.done;
   }
 
-  private void add(LeaseLifecycle tenure) {
-    LeaseRelease release = tenure.release();
-    boolean releasing = release != null && release.byHolder() && tenure.lapse() == null;
-    String detail = shortened(release != null && releasing ? release.detail() : tenure.detail());
-    String forcedBy = tenure.phase() == Phase.STOPPED ? tenure.forcedBy() : null;
-    String forced = forcedBy == null ? "" : shortened(forcedBy);
-    int bytes = BYTES_A_TENURE + BYTES_A_CHAR * (detail.length() + forced.length());
-    if (filling.tenures == MAX_TENURES || filling.bytes + bytes > MAX_BYTES) {
-      done.add(filling);
-      filling = new Part();
+  private void add(LeaseLifecycle lease) {
+    LeaseRelease release = lease.release();
+    boolean releasing = release != null && release.byHolder() && lease.lapse() == null;
+    String detail = truncate(release != null && releasing ? release.detail() : lease.detail());
+    String forcedReason = lease.phase() == Phase.STOPPED ? lease.forcedReason() : null;
+    String forced = forcedReason == null ? "" : truncate(forcedReason);
+    int bytes = BYTES_PER_LEASE + BYTES_PER_CHAR * (detail.length() + forced.length());
+    if (currentPart.leaseCount == MAX_LEASES || currentPart.bytes + bytes > MAX_BYTES) {
+      done.add(currentPart);
+      currentPart = new Part();
     }
-    filling.tenures++;
-    filling.bytes += bytes;
-    say(tenure, detail, filling);
+    currentPart.leaseCount++;
+    currentPart.bytes += bytes;
+    addEntries(lease, detail, currentPart);
     if (release != null && releasing) {
-      filling.releasing.add(new Lapse(tenure.slot(), tenure.epoch(), release.cause(), detail));
+      currentPart.releasing.add(new Lapse(lease.slot(), lease.epoch(), release.cause(), detail));
     }
-    if (forcedBy != null) {
-      filling.forced.add(new ForcedStop(tenure.slot(), tenure.epoch(), forced));
+    if (forcedReason != null) {
+      currentPart.forced.add(new ForcedStop(lease.slot(), lease.epoch(), forced));
     }
   }
 
-  private static void say(LeaseLifecycle tenure, String detail, Part part) {
-    SlotEpoch grant = new SlotEpoch(tenure.slot(), tenure.epoch());
-    Cause cause = tenure.lapse();
-    if (tenure.phase() == Phase.ACTIVE) {
+  private static void addEntries(LeaseLifecycle lease, String detail, Part part) {
+    SlotEpoch grant = new SlotEpoch(lease.slot(), lease.epoch());
+    Cause cause = lease.lapse();
+    if (lease.phase() == Phase.ACTIVE) {
       part.started.add(grant);
     }
     if (cause != null) {
       part.lapsed.add(new Lapse(grant.slot(), grant.epoch(), cause, detail));
     }
-    if (tenure.phase() == Phase.STOPPED) {
+    if (lease.phase() == Phase.STOPPED) {
       part.stopped.add(grant);
     }
-    if (tenure.isDemoting()) {
+    if (lease.isDemoting()) {
       part.demoting.add(grant);
     }
   }
 
-  private static String shortened(String detail) {
+  private static String truncate(String detail) {
     return detail.length() <= MAX_DETAIL_CHARS ? detail : detail.substring(0, MAX_DETAIL_CHARS);
   }
 }

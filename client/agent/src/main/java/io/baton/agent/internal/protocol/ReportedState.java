@@ -9,20 +9,20 @@ import java.util.Set;
  * Computes what a member reports about itself: its readiness, the reason for it, and its progress. The readiness is the service's own, unless the member has recently failed or resigned.
  */
 final class ReportedState {
-  private final CandidacyBackoff holdBack = new CandidacyBackoff();
+  private final CandidacyBackoff backoff = new CandidacyBackoff();
   private Readiness readiness;
   private String detail = "";
   private String failure = "";
   private String misconfiguration = "";
   private boolean drained;
-  private Readiness shown;
+  private Readiness reportedReadiness;
   private MemberProgress progress = MemberProgress.NONE;
-  private MemberProgress told = MemberProgress.NONE;
+  private MemberProgress sentProgress = MemberProgress.NONE;
   private List<GroupCheck> checks = List.of();
 
   ReportedState(Readiness readiness) {
     this.readiness = readiness;
-    this.shown = readiness;
+    this.reportedReadiness = readiness;
   }
 
   // ------------------------------------------------------------------ inputs
@@ -30,11 +30,11 @@ final class ReportedState {
   /**
    * Sets the service's readiness, and returns whether the reason has changed.
    */
-  boolean readiness(Readiness next, String why) {
-    boolean news = !why.equals(detail);
+  boolean readiness(Readiness next, String newDetail) {
+    boolean changed = !newDetail.equals(detail);
     readiness = next;
-    detail = why;
-    return news;
+    detail = newDetail;
+    return changed;
   }
 
   void progress(MemberProgress next) {
@@ -60,7 +60,7 @@ final class ReportedState {
   /**
    * Changes READY to SYNCING, because the member's data may be outdated.
    */
-  void outdated() {
+  void markOutdated() {
     if (readiness == Readiness.READY) {
       readiness = Readiness.SYNCING;
       detail = "";
@@ -71,101 +71,101 @@ final class ReportedState {
    * Records a failure, after which the member's candidacy backs off exponentially.
    * @param activeFor how long the member had been active
    */
-  void failed(String what, long now, long activeFor) {
-    failure = what;
-    holdBack.failed(now, activeFor);
+  void recordFailure(String description, long now, long activeFor) {
+    failure = description;
+    backoff.recordFailure(now, activeFor);
   }
 
   /**
    * Sets the configuration error that prevents the member from holding a lease. An empty string clears it.
    */
-  void misconfigured(String text) {
+  void setMisconfiguration(String text) {
     misconfiguration = text;
   }
 
-  void failedToStop(String what) {
-    failure = what;
+  void recordStopFailure(String description) {
+    failure = description;
   }
 
-  void started() {
+  void clearFailure() {
     failure = "";
   }
 
-  void resigned(long now) {
-    holdBack.resigned(now);
+  void recordResignation(long now) {
+    backoff.recordResignation(now);
   }
 
-  void joined() {
-    told = MemberProgress.NONE;
+  void onJoined() {
+    sentProgress = MemberProgress.NONE;
   }
 
   /**
    * Records whether an operator has drained the member.
    */
-  void drained(boolean now) {
-    drained = now;
+  void drained(boolean value) {
+    drained = value;
   }
 
   /**
    * Marks the progress as unsent, because a new stream has been opened.
    */
-  void newStream() {
-    told = MemberProgress.NONE;
+  void onNewStream() {
+    sentProgress = MemberProgress.NONE;
   }
 
   /**
    * Computes the readiness to report, and returns whether it has changed. A member that failed to start one slot is not a candidate for a while, but keeps its other slots.
    */
-  boolean show(long now, boolean closing, boolean holds) {
-    Readiness next = holdBack.apply(readiness, now);
-    if (readiness == Readiness.READY && (closing || (next == Readiness.UNHEALTHY && holds))) {
+  boolean updateReadiness(long now, boolean closing, boolean holdsLease) {
+    Readiness next = backoff.apply(readiness, now);
+    if (readiness == Readiness.READY && (closing || (next == Readiness.UNHEALTHY && holdsLease))) {
       next = Readiness.SYNCING;
     }
     if (!misconfiguration.isEmpty()) {
       next = Readiness.UNHEALTHY;
     }
-    boolean news = next != shown;
-    shown = next;
-    return news;
+    boolean changed = next != reportedReadiness;
+    reportedReadiness = next;
+    return changed;
   }
 
   /**
    * Returns the progress for the next keepalive, unless it was already sent.
    */
   Optional<MemberProgress> takeProgress() {
-    if (progress.equals(told)) {
+    if (progress.equals(sentProgress)) {
       return Optional.empty();
     }
-    told = progress;
+    sentProgress = progress;
     return Optional.of(progress);
   }
 
   // ------------------------------------------------------------------ queries
 
-  Readiness shown() {
-    return shown;
+  Readiness reportedReadiness() {
+    return reportedReadiness;
   }
 
   /**
    * Returns the reason for the reported readiness. If the service gave none, returns the member's last failure.
    */
-  String why() {
+  String reason() {
     if (!misconfiguration.isEmpty()) {
       return misconfiguration;
     }
-    return shown == readiness && !detail.isEmpty() ? detail : failure;
+    return reportedReadiness == readiness && !detail.isEmpty() ? detail : failure;
   }
 
   /**
    * Returns whether there is more to report than the readiness that was sent with the join.
    */
-  boolean exceeds(Readiness joined) {
-    return joined != shown || !detail.isEmpty() || !checks.isEmpty();
+  boolean needsReportAfterJoin(Readiness sentWithJoin) {
+    return sentWithJoin != reportedReadiness || !detail.isEmpty() || !checks.isEmpty();
   }
 
-  ReadinessBlocker obstacle() {
-    if (shown != Readiness.READY) {
-      return new ReadinessBlocker(why(), shown == Readiness.UNHEALTHY);
+  ReadinessBlocker readinessBlocker() {
+    if (reportedReadiness != Readiness.READY) {
+      return new ReadinessBlocker(reason(), reportedReadiness == Readiness.UNHEALTHY);
     }
     if (!failure.isEmpty()) {
       return new ReadinessBlocker(failure, true);
@@ -174,6 +174,6 @@ final class ReportedState {
   }
 
   long nextWake(long now) {
-    return holdBack.nextWake(now);
+    return backoff.nextWake(now);
   }
 }

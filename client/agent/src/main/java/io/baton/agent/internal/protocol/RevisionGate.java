@@ -14,14 +14,14 @@ final class RevisionGate {
     highest = 0;
   }
 
-  void note(long revision) {
+  void observe(long revision) {
     highest = Math.max(highest, revision);
   }
 
   /**
    * Returns whether an assignment with this revision may be applied, and records the revision if so.
    */
-  boolean admits(long revision) {
+  boolean admit(long revision) {
     if (revision < highest) {
       return false;
     }

@@ -33,7 +33,7 @@ final class SessionState {
   /**
    * Returns whether the agent is bound to the given cluster, or not yet bound to any.
    */
-  boolean fits(String cluster) {
+  boolean acceptsCluster(String cluster) {
     return clusterId.isEmpty() || clusterId.equals(cluster);
   }
 
@@ -41,26 +41,26 @@ final class SessionState {
    * Returns whether the hint comes from a different cluster than the session's.
    */
   boolean isForeign(LeaderHint hint) {
-    return !hint.clusterId().isEmpty() && !fits(hint.clusterId());
+    return !hint.clusterId().isEmpty() && !acceptsCluster(hint.clusterId());
   }
 
   /**
    * Returns whether the agent may move to another cluster, which is allowed only between development clusters.
    * @param devClusterId the other cluster's id, or an empty string if it is not a development cluster
    */
-  boolean mayFollow(String devClusterId) {
+  boolean maySwitchTo(String devClusterId) {
     return devCluster && !devClusterId.isEmpty() && !devClusterId.equals(clusterId);
   }
 
   /**
    * Binds the agent to another cluster, whose revisions are unrelated to those seen so far.
    */
-  void follow(String devClusterId) {
+  void switchTo(String devClusterId) {
     clusterId = devClusterId;
     revisions.reset();
   }
 
-  void gone() {
+  void clear() {
     id = 0;
   }
 

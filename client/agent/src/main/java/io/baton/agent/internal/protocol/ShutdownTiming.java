@@ -4,9 +4,9 @@ package io.baton.agent.internal.protocol;
  * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the shutdown ends soon after the work has stopped. A blocking close also ends at the close timeout.
  */
 final class ShutdownTiming {
-  private static final long UNHEARD = 2 * NanoTimes.SECOND;
+  private static final long CLOSE_RESPONSE_TIMEOUT = 2 * NanoTimes.SECOND;
 
-  private static final long LEAST_DEFAULT_TIMEOUT = 15 * NanoTimes.SECOND;
+  private static final long MIN_DEFAULT_TIMEOUT = 15 * NanoTimes.SECOND;
   private static final long AFTER_DEMOTE_DEADLINE = 5 * NanoTimes.SECOND;
 
   /**
@@ -17,13 +17,13 @@ final class ShutdownTiming {
   private long timeout;
   private long interruptAt = NanoTimes.NEVER;
   private boolean begun;
-  private boolean over;
-  private boolean sayIt = true;
+  private boolean finished;
+  private boolean closeRequestDue = true;
   private long deadline = NanoTimes.NEVER;
-  private boolean wasQuiet;
+  private boolean wasQuiescent;
 
   /**
-   * Creates an instance with the given close timeout, which may be {@link CoreConfig#DEFAULT_CLOSE}.
+   * Creates an instance with the given close timeout, which may be {@link CoreConfig#DEFAULT_CLOSE_TIMEOUT}.
    */
   ShutdownTiming(long timeoutNanos) {
     this.timeout = timeoutNanos;
@@ -36,8 +36,8 @@ final class ShutdownTiming {
   void begin(long now, long demoteNanos) {
     if (!begun) {
       begun = true;
-      if (timeout == CoreConfig.DEFAULT_CLOSE) {
-        timeout = Math.max(LEAST_DEFAULT_TIMEOUT, demoteNanos + AFTER_DEMOTE_DEADLINE);
+      if (timeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT) {
+        timeout = Math.max(MIN_DEFAULT_TIMEOUT, demoteNanos + AFTER_DEMOTE_DEADLINE);
       }
       deadline = now + timeout;
       interruptAt = deadline - Math.min(AFTER_INTERRUPT, timeout / 5);
@@ -56,7 +56,7 @@ final class ShutdownTiming {
   /**
    * Returns whether the shutdown waits for the work however long that takes.
    */
-  boolean neverGivesUp() {
+  boolean isUnbounded() {
     return timeout == NanoTimes.NEVER;
   }
 
@@ -78,35 +78,35 @@ final class ShutdownTiming {
     return begun;
   }
 
-  boolean over() {
-    return over;
+  boolean finished() {
+    return finished;
   }
 
   /**
    * Finishes the shutdown if that is due, and returns whether it has finished.
    */
-  boolean endIfDue(long now, boolean quiet, boolean hasSession) {
-    if (quiet && !wasQuiet) {
-      wasQuiet = true;
-      deadline = Math.min(deadline, now + UNHEARD);
+  boolean endIfDue(long now, boolean quiescent, boolean hasSession) {
+    if (quiescent && !wasQuiescent) {
+      wasQuiescent = true;
+      deadline = Math.min(deadline, now + CLOSE_RESPONSE_TIMEOUT);
     }
-    over = now >= deadline || (quiet && !hasSession);
-    return over;
+    finished = now >= deadline || (quiescent && !hasSession);
+    return finished;
   }
 
   /**
    * Makes the request to close the session due again. It is repeated with each keepalive until the session is gone.
    */
-  void sayAgain() {
-    sayIt = true;
+  void repeatCloseRequest() {
+    closeRequestDue = true;
   }
 
   /**
-   * Returns whether the request to close the session is due. It is not due again until {@link #sayAgain}.
+   * Returns whether the request to close the session is due. It is not due again until {@link #repeatCloseRequest}.
    */
-  boolean takeGoodbye() {
-    boolean due = sayIt;
-    sayIt = false;
+  boolean takeCloseRequest() {
+    boolean due = closeRequestDue;
+    closeRequestDue = false;
     return due;
   }
 

@@ -27,14 +27,14 @@ final class StreamState {
   /**
    * The minimum time that a stream may take to open before it is abandoned.
    */
-  private static final long OPENING_PATIENCE = 500 * NanoTimes.MILLI;
+  private static final long MIN_CONNECT_TIMEOUT = 500 * NanoTimes.MILLI;
 
   /**
    * A wake-up that is later than this shows that the process was paused.
    */
-  private static final long LATE = 100 * NanoTimes.MILLI;
+  private static final long PAUSE_THRESHOLD = 100 * NanoTimes.MILLI;
 
-  private final CoreContext core;
+  private final CoreContext context;
   private final SessionState session;
   private final LeaderSelector leaders;
   private final ReconnectPolicy retries;
@@ -43,34 +43,34 @@ final class StreamState {
   private long streamNumber;
   private String address = "";
   private long keepAliveNumber;
-  private long keepAliveSentAt = NanoTimes.NEVER_YET;
+  private long keepAliveSentAt = NanoTimes.DISTANT_PAST;
   private boolean keepAliveOwed;
   private int refusals;
-  private long heardAt;
-  private long workedAt;
+  private long lastReceivedAt;
+  private long lastWorkingAt;
   private long wakeAt = NanoTimes.NEVER;
-  private long openAt = NanoTimes.NEVER_YET;
+  private long openAt = NanoTimes.DISTANT_PAST;
 
-  StreamState(CoreContext core, SessionState session, LeaderSelector leaders) {
-    this.core = core;
+  StreamState(CoreContext context, SessionState session, LeaderSelector leaders) {
+    this.context = context;
     this.session = session;
     this.leaders = leaders;
-    this.retries = new ReconnectPolicy(core.random());
+    this.retries = new ReconnectPolicy(context.random());
   }
 
   boolean isNewest(long number) {
     return number == streamNumber && phase != Phase.CLOSED;
   }
 
-  boolean synced() {
+  boolean isSynced() {
     return phase == Phase.SYNCED;
   }
 
   /**
    * Returns when a stream was last known to work, or when the first one was opened.
    */
-  long workedAt() {
-    return workedAt;
+  long lastWorkingAt() {
+    return lastWorkingAt;
   }
 
   List<String> coordinators() {
@@ -86,15 +86,15 @@ final class StreamState {
   /**
    * Abandons the stream if it has timed out, and opens a new one if that is due.
    */
-  void evaluate(long now, SessionTiming pace, ReconnectPolicy.Stake stake) {
-    forgiveOwnSleep(now);
-    if (synced() || streamNumber == 0) {
-      workedAt = synced() && now >= silentAt(pace) ? heardAt : now;
+  void evaluate(long now, SessionTiming timing, ReconnectPolicy.Stake stake) {
+    discountLocalPause(now);
+    if (isSynced() || streamNumber == 0) {
+      lastWorkingAt = isSynced() && now >= timeoutAt(timing) ? lastReceivedAt : now;
     }
-    if (phase != Phase.CLOSED && now >= silentAt(pace)) {
+    if (phase != Phase.CLOSED && now >= timeoutAt(timing)) {
       leaders.silent(address);
-      core.effects().giveUpStream(streamNumber);
-      closed(now, stake, unreachable("no response for two keepalive intervals"));
+      context.effects().abandonStream(streamNumber);
+      closeAndRetry(now, stake, unreachableMessage("no response for two keepalive intervals"));
     }
     if (phase == Phase.CLOSED && now >= openAt) {
       open(now);
@@ -104,152 +104,152 @@ final class StreamState {
   /**
    * Discounts the time during which this process was paused, so that it does not count towards the coordinator's timeout. Only the lateness of the wake-up is discounted. If every long wait were, the timeout would never expire.
    */
-  private void forgiveOwnSleep(long now) {
+  private void discountLocalPause(long now) {
     long late = now - wakeAt;
-    if (wakeAt != NanoTimes.NEVER && late > LATE) {
-      heardAt = Math.min(now, heardAt + late);
+    if (wakeAt != NanoTimes.NEVER && late > PAUSE_THRESHOLD) {
+      lastReceivedAt = Math.min(now, lastReceivedAt + late);
     }
     wakeAt = NanoTimes.NEVER;
   }
 
-  private long silentAt(SessionTiming pace) {
-    return heardAt
+  private long timeoutAt(SessionTiming timing) {
+    return lastReceivedAt
         + (phase == Phase.OPENING
-            ? Math.max(OPENING_PATIENCE, pace.opening())
-            : 2 * pace.keepAlive());
+            ? Math.max(MIN_CONNECT_TIMEOUT, timing.connectTimeout())
+            : 2 * timing.keepAlive());
   }
 
   private void open(long now) {
     streamNumber++;
     address = leaders.next();
     phase = Phase.OPENING;
-    heardAt = now;
-    core.effects().openStream(streamNumber, address, session.open(streamNumber));
+    lastReceivedAt = now;
+    context.effects().openStream(streamNumber, address, session.open(streamNumber));
     if (session.id() != 0) {
-      keepAlive(now, Map.of());
+      sendKeepAlive(now, Map.of());
     }
   }
 
   /**
    * Handles a Welcome. Its sender is the leader, whichever address was used to reach it.
    */
-  void welcomed(LeaderHint leader, long now) {
+  void onWelcome(LeaderHint leader, long now) {
     leaders.adopt(leader);
     refusals = 0;
     phase = Phase.WELCOMED;
-    heardAt = now;
+    lastReceivedAt = now;
     keepAliveOwed = true;
   }
 
-  void completed() {
+  void onCompleteSet() {
     phase = Phase.SYNCED;
   }
 
   /**
    * Handles the closing of the newest stream by the coordinator or the network.
    */
-  void ended(StreamCloseReason end, long now, ReconnectPolicy.Stake stake) {
-    noteWorking(now);
-    if (end instanceof StreamCloseReason.Refused refusal) {
-      refused(refusal.message(), now);
+  void onClosed(StreamCloseReason closeReason, long now, ReconnectPolicy.Stake stake) {
+    recordWorking(now);
+    if (closeReason instanceof StreamCloseReason.Refused refusal) {
+      onRejected(refusal.message(), now);
       return;
     }
     phase = Phase.CLOSED;
     refusals = 0;
-    leaders.failed(address);
-    if (end instanceof StreamCloseReason.NotLeader stranger && session.isForeign(stranger.hint())) {
-      retry(now, stake, address + " belongs to another cluster: " + stranger.hint().clusterId());
-    } else if (end instanceof StreamCloseReason.NotLeader elected && elected.namesItself(address)) {
-      leaders.electedOnly(elected.hint());
-      openAt = now + retries.next(stake);
-    } else if (end instanceof StreamCloseReason.NotLeader notLeader) {
+    leaders.markFailed(address);
+    if (closeReason instanceof StreamCloseReason.NotLeader foreign && session.isForeign(foreign.hint())) {
+      retry(now, stake, address + " belongs to another cluster: " + foreign.hint().clusterId());
+    } else if (closeReason instanceof StreamCloseReason.NotLeader elected && elected.namesItself(address)) {
+      leaders.onLeaderNotReady(elected.hint());
+      openAt = now + retries.nextDelay(stake);
+    } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
       leaders.learn(notLeader.hint());
-      schedule(now, stake);
-      mention(notLeading(notLeader.hint().address()), true);
-    } else if (end instanceof StreamCloseReason.Overloaded overloaded) {
+      scheduleReconnect(now, stake);
+      reportIfPersistent(notLeaderMessage(notLeader.hint().address()), true);
+    } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
       overloaded(now, stake, address + ": " + overloaded.message());
-    } else if (end instanceof StreamCloseReason.Broken broken) {
-      retry(now, stake, unreachable(broken.message()));
+    } else if (closeReason instanceof StreamCloseReason.Broken broken) {
+      retry(now, stake, unreachableMessage(broken.message()));
     }
   }
 
-  private void noteWorking(long now) {
-    if (synced()) {
-      workedAt = now;
+  private void recordWorking(long now) {
+    if (isSynced()) {
+      lastWorkingAt = now;
     }
   }
 
-  private String unreachable(String lastError) {
+  private String unreachableMessage(String lastError) {
     return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s".formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
-  private void overloaded(long now, ReconnectPolicy.Stake stake, String why) {
-    openAt = now + retries.overloaded(now, stake);
-    mention(why, false);
+  private void overloaded(long now, ReconnectPolicy.Stake stake, String reason) {
+    openAt = now + retries.delayAfterOverload(now, stake);
+    reportIfPersistent(reason, false);
   }
 
   /**
    * Closes a stream that another cluster has accepted, and treats that as a rejection.
    */
-  void closeStrange(String why, long now) {
-    core.effects().closeStream(streamNumber);
-    refused(why, now);
+  void closeForeign(String reason, long now) {
+    context.effects().closeStream(streamNumber);
+    onRejected(reason, now);
   }
 
   /**
    * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves time for an operator to intervene, applies only once all have rejected the agent.
    */
-  private void refused(String why, long now) {
+  private void onRejected(String reason, long now) {
     phase = Phase.CLOSED;
-    leaders.forget();
-    boolean byAll = ++refusals >= leaders.endpoints().size();
-    refusals = byAll ? 0 : refusals;
-    long delay = retries.refused();
-    openAt = now + (byAll ? delay : retries.soon());
-    core.effects().problem(null, why);
+    leaders.reset();
+    boolean rejectedByAll = ++refusals >= leaders.endpoints().size();
+    refusals = rejectedByAll ? 0 : refusals;
+    long delay = retries.delayAfterRejection();
+    openAt = now + (rejectedByAll ? delay : retries.shortJitter());
+    context.effects().reportProblem(null, reason);
   }
 
-  private void closed(long now, ReconnectPolicy.Stake stake, String why) {
+  private void closeAndRetry(long now, ReconnectPolicy.Stake stake, String reason) {
     phase = Phase.CLOSED;
     refusals = 0;
-    leaders.failed(address);
-    retry(now, stake, why);
+    leaders.markFailed(address);
+    retry(now, stake, reason);
   }
 
-  private void retry(long now, ReconnectPolicy.Stake stake, String why) {
-    schedule(now, stake);
-    mention(why, false);
+  private void retry(long now, ReconnectPolicy.Stake stake, String reason) {
+    scheduleReconnect(now, stake);
+    reportIfPersistent(reason, false);
   }
 
-  private void schedule(long now, ReconnectPolicy.Stake stake) {
-    openAt = leaders.knowsLeader() ? now : now + retries.next(stake);
+  private void scheduleReconnect(long now, ReconnectPolicy.Stake stake) {
+    openAt = leaders.hasUsableLeader() ? now : now + retries.nextDelay(stake);
   }
 
-  private String notLeading(String leader) {
+  private String notLeaderMessage(String leader) {
     return leader.isEmpty()
         ? "coordinator " + address + " reports no leader; check that a majority of the coordinators is running"
         : "coordinator %s reports %s as the leader, which does not respond; check that it is reachable at that address".formatted(address, leader);
   }
 
-  private void mention(String why, boolean answered) {
-    if (retries.worthMentioning(answered)) {
-      core.effects().problem(null, why);
+  private void reportIfPersistent(String reason, boolean redirected) {
+    if (retries.shouldReport(redirected)) {
+      context.effects().reportProblem(null, reason);
     }
   }
 
   /**
    * Switches immediately to a leader with a higher term. Hints from another cluster are ignored (protocol rule 13).
    */
-  void follow(LeaderHint hint, long now) {
+  void onLeaderHint(LeaderHint hint, long now) {
     if (session.isForeign(hint) || !leaders.learn(hint)) {
       return;
     }
-    retries.hopeful();
-    noteWorking(now);
+    retries.onNewLeader();
+    recordWorking(now);
     if (phase == Phase.CLOSED) {
       openAt = now;
     } else if (!leaders.next().equals(address)) {
-      core.effects().closeStream(streamNumber);
+      context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
       openAt = now;
     }
@@ -258,19 +258,19 @@ final class StreamState {
   /**
    * Reconnects to open a new session, after the coordinator has ended the old one.
    */
-  void startOver(long now) {
-    noteWorking(now);
-    core.effects().closeStream(streamNumber);
+  void restartSession(long now) {
+    recordWorking(now);
+    context.effects().closeStream(streamNumber);
     phase = Phase.CLOSED;
-    openAt = now + retries.soon();
+    openAt = now + retries.shortJitter();
   }
 
   /**
    * Reconnects to a new cluster, and discards what was learned about the old one.
    */
   void changeCluster(long now) {
-    leaders.forget();
-    startOver(now);
+    leaders.reset();
+    restartSession(now);
   }
 
   /**
@@ -278,7 +278,7 @@ final class StreamState {
    */
   void shutDown() {
     if (phase != Phase.CLOSED) {
-      core.effects().closeStream(streamNumber);
+      context.effects().closeStream(streamNumber);
       phase = Phase.CLOSED;
     }
     openAt = NanoTimes.NEVER;
@@ -286,69 +286,69 @@ final class StreamState {
 
   // ------------------------------------------------------------------ keepalives
 
-  boolean keepAliveDue(long now, SessionTiming pace) {
-    return welcome() && now >= keepAliveAt(pace);
+  boolean isKeepAliveDue(long now, SessionTiming timing) {
+    return isWelcomed() && now >= keepAliveAt(timing);
   }
 
-  private boolean welcome() {
+  private boolean isWelcomed() {
     return phase == Phase.WELCOMED || phase == Phase.SYNCED;
   }
 
   /**
    * Returns when the next keepalive is due. It uses the current interval, because a new membership with a short TTL cannot wait for a long interval to end.
    */
-  private long keepAliveAt(SessionTiming pace) {
-    return keepAliveOwed ? NanoTimes.NEVER_YET : keepAliveSentAt + pace.keepAlive();
+  private long keepAliveAt(SessionTiming timing) {
+    return keepAliveOwed ? NanoTimes.DISTANT_PAST : keepAliveSentAt + timing.keepAlive();
   }
 
   /**
    * Sends a keepalive. Its send time is the clock reading from before the message is handed over, so that the deadline is never too late (protocol rule 11).
    */
-  void keepAlive(long now, Map<String, MemberProgress> progress) {
+  void sendKeepAlive(long now, Map<String, MemberProgress> progress) {
     keepAliveNumber++;
-    sendTimes.sent(keepAliveNumber, now);
+    sendTimes.recordSend(keepAliveNumber, now);
     keepAliveSentAt = now;
-    keepAliveOwed = !welcome();
-    core.effects().send(streamNumber, new KeepAlive(keepAliveNumber, progress));
+    keepAliveOwed = !isWelcomed();
+    context.effects().send(streamNumber, new KeepAlive(keepAliveNumber, progress));
   }
 
   /**
    * Handles a suspension of the machine. Keepalives that were sent before it was detected no longer confirm anything (protocol rule 12), so a new one is sent immediately.
    */
-  void suspended(long now) {
-    sendTimes.forgetAll();
+  void onSuspension(long now) {
+    sendTimes.invalidateAll();
     keepAliveOwed = true;
-    heardAt = now;
+    lastReceivedAt = now;
   }
 
   /**
    * Records an assignment as a sign of life. Only a committed round produces a new assignment, so the leader must be working.
    */
-  void ordered(long now) {
-    heardAt = now;
+  void onAssignment(long now) {
+    lastReceivedAt = now;
   }
 
   /**
-   * Handles an acknowledgement, and returns when its keepalive was sent, or {@link NanoTimes#NEVER_YET} if that is unknown.
+   * Handles an acknowledgement, and returns when its keepalive was sent, or {@link NanoTimes#DISTANT_PAST} if that is unknown.
    */
-  long acknowledged(long number, long now) {
-    heardAt = now;
-    if (retries.worked()) {
-      core.effects().problem(null, null);
+  long onAck(long number, long now) {
+    lastReceivedAt = now;
+    if (retries.onSuccess()) {
+      context.effects().reportProblem(null, null);
     }
-    return sendTimes.of(number);
+    return sendTimes.sendTimeOf(number);
   }
 
   void send(OutboundMessage message) {
-    core.effects().send(streamNumber, message);
+    context.effects().send(streamNumber, message);
   }
 
-  long nextWake(SessionTiming pace) {
+  long nextWake(SessionTiming timing) {
     wakeAt =
         switch (phase) {
           case CLOSED -> openAt;
-          case OPENING -> silentAt(pace);
-          case WELCOMED, SYNCED -> Math.min(keepAliveAt(pace), silentAt(pace));
+          case OPENING -> timeoutAt(timing);
+          case WELCOMED, SYNCED -> Math.min(keepAliveAt(timing), timeoutAt(timing));
         };
     return wakeAt;
   }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class UsedEpochs {
   private final TreeMap<Integer, Long> highest = new TreeMap<>();
 
-  boolean isBurnt(int slot, long epoch) {
+  boolean isUsed(int slot, long epoch) {
     return epoch <= highest.getOrDefault(slot, 0L);
   }
 
@@ -19,7 +19,7 @@ final class UsedEpochs {
     return highest.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
-  void burn(int slot, long epoch) {
+  void markUsed(int slot, long epoch) {
     highest.merge(slot, epoch, Math::max);
   }
 }

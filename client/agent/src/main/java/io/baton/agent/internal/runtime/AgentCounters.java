@@ -22,14 +22,14 @@ final class AgentCounters {
   private static final int CALLS_KEPT = 16;
 
   final DurationRecorder renewals = new DurationRecorder(RENEWALS_KEPT);
-  private final Map<String, OfGroup> groups = new HashMap<>();
+  private final Map<String, GroupCounters> groups = new HashMap<>();
 
   AgentCounters(Iterable<String> names) {
-    names.forEach(name -> groups.put(name, new OfGroup()));
+    names.forEach(name -> groups.put(name, new GroupCounters()));
   }
 
-  OfGroup of(String group) {
-    OfGroup found = groups.get(group);
+  GroupCounters forGroup(String group) {
+    GroupCounters found = groups.get(group);
     if (found == null) {
       throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
@@ -39,7 +39,7 @@ final class AgentCounters {
   /**
    * The counters of one group. Updating them neither allocates nor throws.
    */
-  static final class OfGroup {
+  static final class GroupCounters {
     final AtomicLong promotions = new AtomicLong();
     final AtomicLong cleanStops = new AtomicLong();
     final AtomicLong forcedStops = new AtomicLong();
@@ -47,24 +47,24 @@ final class AgentCounters {
     private final DurationRecorder onActive = new DurationRecorder(CALLS_KEPT);
     private final DurationRecorder onPassive = new DurationRecorder(CALLS_KEPT);
 
-    OfGroup() {
+    GroupCounters() {
       for (Cause cause : Cause.values()) {
         demotions.put(cause, new AtomicLong());
       }
     }
 
-    DurationRecorder calls(CallbackType which) {
-      return which == CallbackType.ON_ACTIVE ? onActive : onPassive;
+    DurationRecorder callbackDurations(CallbackType callback) {
+      return callback == CallbackType.ON_ACTIVE ? onActive : onPassive;
     }
 
-    void moved(LeaseLifecycle tenure) {
-      Cause cause = tenure.cause();
-      if (tenure.phase() == LeaseLifecycle.Phase.ACTIVE) {
+    void recordPhaseChange(LeaseLifecycle lease) {
+      Cause cause = lease.cause();
+      if (lease.phase() == LeaseLifecycle.Phase.ACTIVE) {
         promotions.incrementAndGet();
-      } else if (tenure.phase() == LeaseLifecycle.Phase.STOPPING && cause != null) {
+      } else if (lease.phase() == LeaseLifecycle.Phase.STOPPING && cause != null) {
         Objects.requireNonNull(demotions.get(cause)).incrementAndGet();
-      } else if (tenure.phase() == LeaseLifecycle.Phase.STOPPED && tenure.hasBegun()) {
-        (tenure.forcedBy() == null ? cleanStops : forcedStops).incrementAndGet();
+      } else if (lease.phase() == LeaseLifecycle.Phase.STOPPED && lease.hasBegun()) {
+        (lease.forcedReason() == null ? cleanStops : forcedStops).incrementAndGet();
       }
     }
   }

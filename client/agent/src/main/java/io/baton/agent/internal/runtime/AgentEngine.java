@@ -53,35 +53,35 @@ public final class AgentEngine {
   /**
    * The minimum time between two wake-ups, so that the core cannot cause a busy loop.
    */
-  private static final long SHORTEST_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * The delay before a retry after a local failure, such as a shortage of threads.
    */
-  private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private static final int WHOLE_PERMILLE = 1_000;
+  private static final int PERMILLE_SCALE = 1_000;
 
   private final SharedRuntime runtime;
   private final @Nullable StateDirectory directory;
-  private final GroupRuntimes seats = new GroupRuntimes();
+  private final GroupRuntimes groupRuntimes = new GroupRuntimes();
   private final Map<String, MemberHealth> health = new LinkedHashMap<>();
   private final Set<String> unjoined = new LinkedHashSet<>();
-  private final EffectDispatcher outputs;
+  private final EffectDispatcher effects;
   private final AgentCore core;
   private final DeadlineWatchdog.Alarm alarm;
   private final SerialExecutor housekeeping;
-  private final Queue<BiConsumer<AgentCore, AgentInstant>> returns = new ConcurrentLinkedQueue<>();
-  private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
-  private final PortAccessWatch audience;
+  private final Queue<BiConsumer<AgentCore, AgentInstant>> callbackResults = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> deferredActions = new ConcurrentLinkedQueue<>();
+  private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
   private final MemberPorts ports;
-  private final Consumer<LeaderHint> hints = this::hint;
+  private final Consumer<LeaderHint> hintListener = this::onLeaderHint;
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
   private boolean stopped;
   private final boolean local;
-  private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closing;
+  private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closeAction;
 
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
@@ -92,25 +92,25 @@ public final class AgentEngine {
     List<MemberConfig> members = new ArrayList<>();
     for (GroupSettings group : settings.groups()) {
       CallbackDispatcher calls = new CallbackDispatcher(runtime.callbacks(), runtime.spare());
-      GroupRuntime seat =
+      GroupRuntime groupRuntime =
           new GroupRuntime(
               group,
               runtime.clock(),
               calls,
-              afterwards::add,
+              deferredActions::add,
               () -> healthOf(group.group()),
-              () -> returned(AgentCore::tick));
-      seats.add(group.group(), seat);
+              () -> submitCallbackResult(AgentCore::tick));
+      groupRuntimes.add(group.group(), groupRuntime);
       health.put(
           group.group(), new MemberHealth(group, runtime, new HealthListener(group.group())));
       members.add(
-          seat.config(
+          groupRuntime.config(
               incarnation,
               directory == null ? "" : directory.identity(),
               directory == null ? List.of() : directory.predecessors()));
     }
-    unjoined.addAll(seats.names());
-    this.outputs = new EffectDispatcher(new FromThreads(), seats, runtime, settings);
+    unjoined.addAll(groupRuntimes.names());
+    this.effects = new EffectDispatcher(new EffectInputs(), groupRuntimes, runtime, settings);
     this.core =
         new AgentCore(
             new CoreConfig(
@@ -120,20 +120,20 @@ public final class AgentEngine {
                 settings.margin().toNanos(),
                 settings.haltWhenStuck(),
                 settings.closeNanos(),
-                settings.comesBack()),
+                settings.expectsRestart()),
             new SplittableRandom(),
-            outputs);
+            effects);
     this.alarm = runtime.watchdog().alarm(this::wake);
-    this.audience = new PortAccessWatch(runtime, this::leader);
-    this.meters = new AgentMeters(this, outputs.tally(), runtime.channels().credentials());
+    this.accessWatch = new PortAccessWatch(runtime, this::leader);
+    this.meters = new AgentMeters(this, effects.counters(), runtime.channels().credentials());
     this.ports =
         new MemberPorts(
             settings,
             runtime,
-            audience,
-            new RoleEndpoints(seats.names(), this::look),
+            accessWatch,
+            new RoleEndpoints(groupRuntimes.names(), this::roleSnapshot),
             meters,
-            this::asked);
+            this::onPromiseRequest);
   }
 
   private synchronized Optional<String> leader() {
@@ -143,34 +143,34 @@ public final class AgentEngine {
   /**
    * Returns the member's current state in the group, for the role endpoints and the metrics.
    */
-  synchronized RoleSnapshot look(String group) {
-    GroupRuntime seat = seats.get(group);
-    Optional<HeldLease> lease = seat.active().held();
-    ReadinessEvaluator.Told told = seat.fitness().told();
+  synchronized RoleSnapshot roleSnapshot(String group) {
+    GroupRuntime groupRuntime = groupRuntimes.get(group);
+    Optional<HeldLease> lease = groupRuntime.active().held();
+    ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
     return new RoleSnapshot(
         group,
-        seat.settings().member(),
+        groupRuntime.settings().member(),
         lease.map(HeldLease::epoch).orElse(0L),
         lease.map(held -> held.remaining().toMillis()).orElse(0L),
-        seat.isStopping(),
+        groupRuntime.isStopping(),
         !unjoined.contains(group),
         core.isConnected(),
-        seat.isStuck(),
-        told.readiness(),
-        told.why(),
-        seat.picture().active());
+        groupRuntime.isStuck(),
+        effective.readiness(),
+        effective.detail(),
+        groupRuntime.membersView().active());
   }
 
   /**
    * Sets an action that runs under the lock after each input. Must be called before {@link #start}.
    */
-  void afterInput(Runnable look) {
-    afterInput = look;
+  void afterInput(Runnable action) {
+    afterInput = action;
   }
 
   void start() {
     drive(AgentCore::start);
-    seats.names().forEach(group -> fitness(group, fitness -> fitness)); // passes the reason to the core as well
+    groupRuntimes.names().forEach(group -> updateReadiness(group, evaluator -> evaluator)); // passes the reason to the core as well
     health.values().forEach(MemberHealth::start);
   }
 
@@ -181,44 +181,44 @@ public final class AgentEngine {
     try {
       driveLocked(input);
     } finally {
-      doAfterwards();
+      runDeferredActions();
     }
   }
 
   /**
    * Submits an input to the core as {@link #drive} does, and returns the input's result.
    */
-  public <T> T ask(BiFunction<AgentCore, AgentInstant, T> input) {
-    AtomicReference<T> answer = new AtomicReference<>();
-    drive((c, now) -> answer.set(input.apply(c, now)));
-    return Objects.requireNonNull(answer.get());
+  public <T> T driveAndGet(BiFunction<AgentCore, AgentInstant, T> input) {
+    AtomicReference<T> result = new AtomicReference<>();
+    drive((c, now) -> result.set(input.apply(c, now)));
+    return Objects.requireNonNull(result.get());
   }
 
   private synchronized void driveLocked(BiConsumer<AgentCore, AgentInstant> input) {
     AgentInstant now = runtime.clock().reading();
-    long retry = now.nanos() + SHORTEST_RETRY_NANOS;
+    long retry = now.nanos() + RETRY_DELAY_NANOS;
     boolean failed = true;
     try {
-      takeReturns(now);
-      BiConsumer<AgentCore, AgentInstant> close = closing;
+      deliverCallbackResults(now);
+      BiConsumer<AgentCore, AgentInstant> close = closeAction;
       if (close != null) {
         close.accept(core, now);
       }
       input.accept(core, now);
       failed = false;
     } finally {
-      long soonest = now.nanos() + SHORTEST_SLEEP_NANOS;
+      long soonest = now.nanos() + MIN_SLEEP_NANOS;
       long wake = failed ? retry : Math.max(soonest, core.nextWakeNanos());
-      for (GroupRuntime seat : seats.all()) {
-        wake = Math.min(wake, seat.calls().look(now.nanos()));
+      for (GroupRuntime groupRuntime : groupRuntimes.all()) {
+        wake = Math.min(wake, groupRuntime.calls().dispatch(now.nanos()));
       }
-      boolean sent = outputs.retry();
+      boolean sent = effects.retry();
       boolean kept = housekeeping.retry();
       alarm.setTo(sent && kept ? wake : Math.min(wake, retry));
     }
     listenToCoordinators();
-    for (String group : seats.names()) {
-      outputs.troubles().look(group, core.obstacle(group), why -> causeOf(group, why), now.nanos());
+    for (String group : groupRuntimes.names()) {
+      effects.problems().update(group, core.readinessBlocker(group), reason -> causeOf(group, reason), now.nanos());
     }
     afterInput.run();
   }
@@ -226,26 +226,26 @@ public final class AgentEngine {
   /**
    * Returns the exception behind a reported problem, or null if there is none.
    */
-  private @Nullable Throwable causeOf(String group, String why) {
-    Throwable ofCheck = healthOf(group).causeOf(why);
-    return ofCheck == null ? seats.get(group).causeOf(why) : ofCheck;
+  private @Nullable Throwable causeOf(String group, String reason) {
+    Throwable ofCheck = healthOf(group).causeOf(reason);
+    return ofCheck == null ? groupRuntimes.get(group).causeOf(reason) : ofCheck;
   }
 
   /**
    * Passes queued callback results to the core. A result stays queued until the core has accepted it, because a lost result would block all further callbacks.
    */
-  private void takeReturns(AgentInstant now) {
-    for (var next = returns.peek(); next != null; next = returns.peek()) {
+  private void deliverCallbackResults(AgentInstant now) {
+    for (var next = callbackResults.peek(); next != null; next = callbackResults.peek()) {
       next.accept(core, now);
-      returns.remove();
+      callbackResults.remove();
     }
   }
 
   /**
    * Reports a callback's result to the core. Throws only if the result cannot be queued. After any other failure, the next tick delivers it.
    */
-  void returned(BiConsumer<AgentCore, AgentInstant> call) {
-    returns.add(call);
+  void submitCallbackResult(BiConsumer<AgentCore, AgentInstant> call) {
+    callbackResults.add(call);
     try {
       drive(AgentCore::tick);
     } catch (RuntimeException | Error e) {
@@ -256,8 +256,8 @@ public final class AgentEngine {
   /**
    * Runs the deferred actions outside the lock. An action such as an interrupt may run third-party code, which then blocks only this thread.
    */
-  private void doAfterwards() {
-    for (Runnable next = afterwards.poll(); next != null; next = afterwards.poll()) {
+  private void runDeferredActions() {
+    for (Runnable next = deferredActions.poll(); next != null; next = deferredActions.poll()) {
       try {
         next.run();
       } catch (Throwable e) {
@@ -268,8 +268,8 @@ public final class AgentEngine {
 
   private void wake() {
     drive(AgentCore::tick);
-    if (seats.all().stream().anyMatch(seat -> stranded(seat) != null)) {
-      runtime.watchdog().lend(this::runStranded);
+    if (groupRuntimes.all().stream().anyMatch(groupRuntime -> strandedCall(groupRuntime) != null)) {
+      runtime.watchdog().runStrandedTask(this::runStranded);
     }
   }
 
@@ -282,16 +282,16 @@ public final class AgentEngine {
   }
 
   private void runStranded() {
-    for (GroupRuntime seat : seats.all()) {
-      CallbackRun call = stranded(seat);
+    for (GroupRuntime groupRuntime : groupRuntimes.all()) {
+      CallbackRun call = strandedCall(groupRuntime);
       if (call != null) {
         call.run();
       }
     }
   }
 
-  private synchronized @Nullable CallbackRun stranded(GroupRuntime seat) {
-    return seat.calls().stranded(runtime.clock().nanos());
+  private synchronized @Nullable CallbackRun strandedCall(GroupRuntime groupRuntime) {
+    return groupRuntime.calls().strandedCall(runtime.clock().nanos());
   }
 
   /**
@@ -312,14 +312,14 @@ public final class AgentEngine {
         present.add(address);
       }
       coordinators = present;
-      housekeeping.execute(() -> runtime.leaderWatches().listen(hints, present));
+      housekeeping.execute(() -> runtime.leaderWatches().subscribe(hintListener, present));
     }
   }
 
   // ------------------------------------------------------------------ queries
 
-  GroupRuntimes seats() {
-    return seats;
+  GroupRuntimes groupRuntimes() {
+    return groupRuntimes;
   }
 
   public AgentClock clock() {
@@ -327,11 +327,11 @@ public final class AgentEngine {
   }
 
   public boolean isClosing() {
-    return closing != null;
+    return closeAction != null;
   }
 
   public synchronized Optional<String> problem() {
-    return outputs.troubles().text();
+    return effects.problems().text();
   }
 
   AsyncLog log() {
@@ -342,8 +342,8 @@ public final class AgentEngine {
     return meters;
   }
 
-  EffectDispatcher outputs() {
-    return outputs;
+  EffectDispatcher effects() {
+    return effects;
   }
 
   synchronized boolean isConnected() {
@@ -358,8 +358,8 @@ public final class AgentEngine {
   /**
    * Returns whether no callback is running or pending for any current lease.
    */
-  synchronized boolean isQuiet() {
-    return core.isQuiet();
+  synchronized boolean isQuiescent() {
+    return core.isQuiescent();
   }
 
   /**
@@ -372,16 +372,16 @@ public final class AgentEngine {
   /**
    * Describes the leases and locks that are still in use. Returns an empty string if there are none.
    */
-  synchronized String unfinished() {
-    return core.unfinished();
+  synchronized String describeUnfinished() {
+    return core.describeUnfinished();
   }
 
   MemberHealth healthOf(String group) {
-    MemberHealth of = health.get(group);
-    if (of == null) {
+    MemberHealth memberHealth = health.get(group);
+    if (memberHealth == null) {
       throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
-    return of;
+    return memberHealth;
   }
 
   // ------------------------------------------------------------------ shutdown
@@ -391,14 +391,14 @@ public final class AgentEngine {
    * @param close the core method that begins the shutdown. It is repeated with every input, in case it fails
    */
   void close(BiConsumer<AgentCore, AgentInstant> close) {
-    closing = close;
+    closeAction = close;
     try {
       health.values().forEach(MemberHealth::close);
       drive(close);
     } catch (RuntimeException | Error e) {
       runtime.log().error("unexpected error in the agent's protocol core; the watchdog will continue the shutdown", e);
     }
-    seats.all().forEach(seat -> seat.active().close());
+    groupRuntimes.all().forEach(groupRuntime -> groupRuntime.active().close());
   }
 
   /**
@@ -409,73 +409,73 @@ public final class AgentEngine {
     synchronized (this) {
       stopped = true;
     }
-    housekeeping.execute(() -> runtime.leaderWatches().forget(hints));
-    outputs.stop();
+    housekeeping.execute(() -> runtime.leaderWatches().unsubscribe(hintListener));
+    effects.stop();
     ports.close();
     meters.close();
   }
 
   // ------------------------------------------------------------------ inputs from other threads
 
-  private PromiseResponse asked(PromiseRequest ask) {
-    return ask((c, now) -> c.asked(now, ask));
+  private PromiseResponse onPromiseRequest(PromiseRequest request) {
+    return driveAndGet((c, now) -> c.onPromiseRequest(now, request));
   }
 
-  private void hint(LeaderHint hint) {
-    drive((c, now) -> c.leaderHint(now, hint));
+  private void onLeaderHint(LeaderHint leaderHint) {
+    drive((c, now) -> c.onLeaderHint(now, leaderHint));
   }
 
-  private final class FromThreads implements EffectDispatcher.Inputs {
+  private final class EffectInputs implements EffectDispatcher.Inputs {
     @Override
     public void received(long streamNumber, InboundMessage message) {
-      drive((c, now) -> c.received(now, streamNumber, message));
+      drive((c, now) -> c.onMessage(now, streamNumber, message));
     }
 
     @Override
-    public void ended(long streamNumber, StreamCloseReason end) {
-      drive((c, now) -> c.streamClosed(now, streamNumber, end));
+    public void ended(long streamNumber, StreamCloseReason closeReason) {
+      drive((c, now) -> c.onStreamClosed(now, streamNumber, closeReason));
     }
 
     @Override
     public void closedWith(Status status) {
-      audience.forgetIfDenied(status);
+      accessWatch.clearIfDenied(status);
     }
 
     @Override
-    public void returned(LeaseLifecycle tenure, CallbackType which, @Nullable String error) {
-      AgentEngine.this.returned(
+    public void callbackReturned(LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error) {
+      AgentEngine.this.submitCallbackResult(
           (c, now) ->
-              c.callbackReturned(now, tenure.group(), tenure.slot(), tenure.epoch(), which, error));
+              c.onCallbackReturned(now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), callback, error));
     }
 
     @Override
-    public void stoppedByForce(LeaseLifecycle tenure, String reason) {
-      AgentEngine.this.returned(
-          (c, now) -> c.stoppedByForce(now, tenure.group(), tenure.slot(), tenure.epoch(), reason));
+    public void stoppedByForce(LeaseLifecycle lifecycle, String reason) {
+      AgentEngine.this.submitCallbackResult(
+          (c, now) -> c.onStoppedByForce(now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), reason));
     }
 
     @Override
-    public void answered(String group, long number, long promisedMillis) {
-      drive((c, now) -> c.answered(now, group, number, promisedMillis));
+    public void promiseReceived(String group, long number, long promisedMillis) {
+      drive((c, now) -> c.onPromiseResponse(now, group, number, promisedMillis));
     }
 
     /**
      * Called under the lock. Recording is deferred, because the histogram may belong to the service.
      */
     @Override
-    public void renewed(long tookNanos) {
-      afterwards.add(() -> outputs.tally().renewals.record(tookNanos));
+    public void keepAliveAcknowledged(long latencyNanos) {
+      deferredActions.add(() -> effects.counters().renewals.record(latencyNanos));
     }
 
     /**
      * Called under the lock. The core has already updated its own readiness.
      */
     @Override
-    public void left(String group) {
-      GroupRuntime seat = seats.get(group);
-      if (healthOf(group).resyncs()) {
-        healthOf(group).left();
-        seat.fitness(seat.fitness().resyncing(true));
+    public void membershipEnded(String group) {
+      GroupRuntime groupRuntime = groupRuntimes.get(group);
+      if (healthOf(group).hasResync()) {
+        healthOf(group).onMembershipEnded();
+        groupRuntime.readinessEvaluator(groupRuntime.readinessEvaluator().resyncing(true));
       }
     }
 
@@ -484,20 +484,20 @@ public final class AgentEngine {
      */
     @Override
     public void checksChanged(String group, List<GroupCheck> checks) {
-      GroupRuntime seat = seats.get(group);
-      healthOf(group).ofSpec(checks);
-      seat.fitness(healthOf(group).checked(seat.fitness()));
+      GroupRuntime groupRuntime = groupRuntimes.get(group);
+      healthOf(group).setSpecChecks(checks);
+      groupRuntime.readinessEvaluator(healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
     }
 
     /**
      * Called under the lock. The predecessors stay in the state directory until the last group has been joined.
      */
     @Override
-    public void joined(String group) {
-      if (audience.awaitsFirstAnswer()) {
-        housekeeping.execute(audience::ask);
+    public void groupJoined(String group) {
+      if (accessWatch.isAwaitingPolicy()) {
+        housekeeping.execute(accessWatch::poll);
       }
-      if (seats.get(group).fitness().resyncing()) {
+      if (groupRuntimes.get(group).readinessEvaluator().resyncing()) {
         healthOf(group).resync();
       }
       if (unjoined.remove(group) && unjoined.isEmpty() && directory != null) {
@@ -506,13 +506,13 @@ public final class AgentEngine {
     }
   }
 
-  void fitness(String group, UnaryOperator<ReadinessEvaluator> change) {
-    GroupRuntime seat = seats.get(group);
+  void updateReadiness(String group, UnaryOperator<ReadinessEvaluator> change) {
+    GroupRuntime groupRuntime = groupRuntimes.get(group);
     drive(
         (c, now) -> {
-          seat.fitness(change.apply(seat.fitness()));
-          ReadinessEvaluator.Told told = seat.fitness().told();
-          c.setReadiness(now, group, told.readiness(), told.why());
+          groupRuntime.readinessEvaluator(change.apply(groupRuntime.readinessEvaluator()));
+          ReadinessEvaluator.Result effective = groupRuntime.readinessEvaluator().evaluate();
+          c.setReadiness(now, group, effective.readiness(), effective.detail());
         });
   }
 
@@ -520,15 +520,15 @@ public final class AgentEngine {
     if (position < 0) {
       throw new IllegalArgumentException("position: must not be negative, but is " + position);
     }
-    drive((c, now) -> c.setProgress(now, group, seats.get(group).position(position)));
+    drive((c, now) -> c.setProgress(now, group, groupRuntimes.get(group).updatePosition(position)));
   }
 
   void resyncing(String group, double done) {
     if (!(done >= 0 && done <= 1)) {
       throw new IllegalArgumentException("the resync progress must be between 0 and 1, but is " + done);
     }
-    int permille = (int) Math.round(done * WHOLE_PERMILLE);
-    drive((c, now) -> c.setProgress(now, group, seats.get(group).resync(permille)));
+    int permille = (int) Math.round(done * PERMILLE_SCALE);
+    drive((c, now) -> c.setProgress(now, group, groupRuntimes.get(group).updateResyncProgress(permille)));
   }
 
   /**
@@ -543,7 +543,7 @@ public final class AgentEngine {
 
     @Override
     public void changed(UnaryOperator<ReadinessEvaluator> change) {
-      fitness(group, change);
+      updateReadiness(group, change);
     }
 
     /**
@@ -551,12 +551,12 @@ public final class AgentEngine {
      */
     @Override
     public void resynced(long generation) {
-      fitness(
+      updateReadiness(
           group,
-          fitness ->
+          evaluator ->
               generation == healthOf(group).resyncGeneration()
-                  ? fitness.resyncing(false)
-                  : fitness);
+                  ? evaluator.resyncing(false)
+                  : evaluator);
     }
 
     @Override

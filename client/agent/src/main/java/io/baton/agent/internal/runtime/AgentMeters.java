@@ -21,16 +21,16 @@ import java.util.function.Supplier;
  */
 public final class AgentMeters implements MetricsPage.Source {
   private final AgentEngine engine;
-  private final AgentCounters tally;
+  private final AgentCounters counters;
   private final Credentials credentials;
   private final IdentityHashMap<Object, MeterGroup> byRegistry = new IdentityHashMap<>();
   private final List<Consumer<MeterGroup>> additions = new ArrayList<>();
   private Optional<MeterGroup> page = Optional.empty();
   private boolean closed;
 
-  AgentMeters(AgentEngine engine, AgentCounters tally, Credentials credentials) {
+  AgentMeters(AgentEngine engine, AgentCounters counters, Credentials credentials) {
     this.engine = engine;
-    this.tally = tally;
+    this.counters = counters;
     this.credentials = credentials;
   }
 
@@ -46,7 +46,7 @@ public final class AgentMeters implements MetricsPage.Source {
   /**
    * Registers the meters in one of the service's registries, unless they are already registered there.
    */
-  public synchronized void showIn(Object registry, MeterGroup meters) {
+  public synchronized void registerIn(Object registry, MeterGroup meters) {
     if (!closed && byRegistry.putIfAbsent(registry, meters) == null) {
       describeAgent(meters);
     }
@@ -55,15 +55,15 @@ public final class AgentMeters implements MetricsPage.Source {
   /**
    * Adds further meters, such as a supervisor's, to the agent's own metrics page.
    */
-  public synchronized void addToPage(Consumer<MeterGroup> more) {
-    additions.add(more);
-    page.ifPresent(more);
+  public synchronized void addToPage(Consumer<MeterGroup> registration) {
+    additions.add(registration);
+    page.ifPresent(registration);
   }
 
   @Override
-  public synchronized void describe(MeterGroup meters) {
+  public synchronized void register(MeterGroup meters) {
     describeAgent(meters);
-    additions.forEach(more -> more.accept(meters));
+    additions.forEach(registration -> registration.accept(meters));
     page = Optional.of(meters);
   }
 
@@ -83,49 +83,49 @@ public final class AgentMeters implements MetricsPage.Source {
         "baton_agent_renewal_seconds",
         "Time from sending a renewal until it is acknowledged.",
         HistogramBuckets.QUICK,
-        tally.renewals);
-    for (GroupRuntime seat : engine.seats().all()) {
-      String group = seat.settings().group();
-      MeterGroup member = meters.part("group", group, "member", seat.settings().member());
-      describeRole(member, seat, () -> engine.look(group));
-      describeChanges(member, tally.of(group));
-      CertificateExpiryGauge.describe(credentials, member);
-      describeCalls(meters.part("group", group), tally.of(group));
+        counters.renewals);
+    for (GroupRuntime groupRuntime : engine.groupRuntimes().all()) {
+      String group = groupRuntime.settings().group();
+      MeterGroup member = meters.child("group", group, "member", groupRuntime.settings().member());
+      describeRole(member, groupRuntime, () -> engine.roleSnapshot(group));
+      describeChanges(member, counters.forGroup(group));
+      CertificateExpiryGauge.register(credentials, member);
+      describeCalls(meters.child("group", group), counters.forGroup(group));
     }
   }
 
   private static void describeRole(
-      MeterGroup meters, GroupRuntime seat, Supplier<RoleSnapshot> look) {
-    meters.flag("baton_agent_active", "Whether the member is active.", () -> look.get().isActive());
+      MeterGroup meters, GroupRuntime groupRuntime, Supplier<RoleSnapshot> snapshot) {
+    meters.flag("baton_agent_active", "Whether the member is active.", () -> snapshot.get().isActive());
     meters.gauge(
-        "baton_agent_leases", "Number of valid leases that the member holds.", () -> seat.holding().size());
+        "baton_agent_leases", "Number of valid leases that the member holds.", () -> groupRuntime.heldLeases().size());
     meters.gauge(
         "baton_agent_epoch",
         "Epoch of the member's lease, or 0 if it is not active.",
-        () -> look.get().epoch());
+        () -> snapshot.get().epoch());
     meters.gauge(
         "baton_agent_lease_remaining_seconds",
         "Time for which the member's lease is guaranteed to stay valid, or 0 if it has none.",
-        () -> look.get().remainingMillis() / 1000.0);
+        () -> snapshot.get().remainingMillis() / 1000.0);
     meters.flag(
         "baton_agent_connected",
         "Whether the agent's session is connected to the coordinators.",
-        () -> look.get().connected());
+        () -> snapshot.get().connected());
     meters.flag(
         "baton_agent_stuck",
         "Whether a callback is still running after it was interrupted.",
-        () -> look.get().stuck());
+        () -> snapshot.get().stuck());
     for (Readiness readiness : Readiness.values()) {
       meters.flag(
           "baton_agent_readiness",
           "Whether the member reports this readiness.",
-          () -> look.get().readiness() == readiness,
+          () -> snapshot.get().readiness() == readiness,
           "readiness",
-          MeterGroup.word(readiness));
+          MeterGroup.labelValue(readiness));
     }
   }
 
-  private static void describeChanges(MeterGroup meters, AgentCounters.OfGroup group) {
+  private static void describeChanges(MeterGroup meters, AgentCounters.GroupCounters group) {
     meters.counter(
         "baton_agent_promotions_total",
         "Number of leases under which the member has become active.",
@@ -140,18 +140,18 @@ public final class AgentMeters implements MetricsPage.Source {
                 "Number of leases that ended after their activation had begun.",
                 count::get,
                 "cause",
-                MeterGroup.word(cause)));
+                MeterGroup.labelValue(cause)));
   }
 
-  private static void describeCalls(MeterGroup meters, AgentCounters.OfGroup group) {
+  private static void describeCalls(MeterGroup meters, AgentCounters.GroupCounters group) {
     for (CallbackType callback : CallbackType.values()) {
       meters.histogram(
           "baton_agent_callback_seconds",
           "Time from when a callback was due until it returned.",
           HistogramBuckets.SLOW,
-          group.calls(callback),
+          group.callbackDurations(callback),
           "callback",
-          MeterGroup.word(callback));
+          MeterGroup.labelValue(callback));
     }
   }
 }

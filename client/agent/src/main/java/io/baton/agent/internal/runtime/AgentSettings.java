@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param proveDeath whether the state directory may prove that earlier processes are dead
  * @param margin the safety margin, or zero for the default
  * @param closeTimeout the close timeout, or null for the default
- * @param comesBack whether the process is expected to restart after the agent is closed
+ * @param expectsRestart whether the process is expected to restart after the agent is closed
  * @param peers the peer port's settings, or null if there is no peer port
  * @param http the host:port of the HTTP role endpoints, or an empty string if they are disabled
  * @param runtime a shared runtime, or null if the agent creates its own
@@ -33,7 +33,7 @@ public record AgentSettings(
     boolean proveDeath,
     Duration margin,
     @Nullable Duration closeTimeout,
-    boolean comesBack,
+    boolean expectsRestart,
     EmergencyHook emergencyHook,
     boolean haltWhenStuck,
     boolean shutdownHook,
@@ -49,7 +49,7 @@ public record AgentSettings(
    * Returns the close timeout in the form that {@link CoreConfig} expects.
    */
   long closeNanos() {
-    return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE : nanos(closeTimeout);
+    return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE_TIMEOUT : nanos(closeTimeout);
   }
 
   /** Converts a timeout, and limits it to a range in which deadlines cannot overflow. */
@@ -66,13 +66,13 @@ public record AgentSettings(
 
   /**
    * Returns the settings of an agent whose only member is READY from the start, and that uses the given runtime.
-   * @param together see {@link GroupSettings#together}
+   * @param batched see {@link GroupSettings#batched}
    */
   static AgentSettings of(
       String endpoint,
       String group,
       AsyncShardListener listener,
-      boolean together,
+      boolean batched,
       Duration closeTimeout,
       SharedRuntime runtime) {
     GroupSettings member =
@@ -80,7 +80,7 @@ public record AgentSettings(
             group,
             "m",
             listener,
-            together,
+            batched,
             "",
             Map.of(),
             new ReportedLocation("", "", 1, ""),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@code close()} or on a spare thread. Never throws. Guarded by the engine's lock.
  */
 final class AgentShutdown {
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
   private static final long ANNOUNCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final AgentEngine engine;
@@ -27,7 +27,7 @@ final class AgentShutdown {
   private @Nullable BiConsumer<AgentCore, AgentInstant> closeCore;
   private boolean async;
   private @Nullable Thread shutdownHook;
-  private int closers;
+  private int waitingThreads;
   private boolean released;
 
   /**
@@ -43,13 +43,13 @@ final class AgentShutdown {
     this.runtime = runtime;
     this.ownsRuntime = ownsRuntime;
     this.directory = directory;
-    engine.afterInput(this::releaseUnattended);
+    engine.afterInput(this::releaseIfNoWaiters);
   }
 
   /**
    * Registers a JVM shutdown hook that closes the agent.
    */
-  void onExit() {
+  void registerShutdownHook() {
     Thread hook = new Thread(this::close, "baton-shutdown");
     Runtime.getRuntime().addShutdownHook(hook);
     shutdownHook = hook;
@@ -88,16 +88,16 @@ final class AgentShutdown {
    */
   void close() {
     BiConsumer<AgentCore, AgentInstant> chosen = choose(AgentCore::close, false);
-    boolean wait = engine.seats().all().stream().noneMatch(GroupRuntime::runsOnThisThread);
+    boolean wait = engine.groupRuntimes().all().stream().noneMatch(GroupRuntime::runsOnThisThread);
     synchronized (engine) {
       wait &= !async;
-      closers += wait ? 1 : 0;
+      waitingThreads += wait ? 1 : 0;
     }
     engine.close(chosen);
     if (wait) {
       awaitClosed();
       release(1);
-      if (engine.outputs().hasGivenUp()) {
+      if (engine.effects().hasCloseTimedOut()) {
         runtime.log().flush(); // the process may exit as soon as close() returns
       }
     }
@@ -107,29 +107,29 @@ final class AgentShutdown {
    * Waits for the shutdown, and drives the engine on this thread in case no other thread does. An interrupt is restored afterwards, because leases and locks have to be released first.
    */
   private void awaitClosed() {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     long timeout = engine.closeTimeoutNanos();
-    long end = begun + timeout + TimeUnit.SECONDS.toNanos(1);
+    long end = startNanos + timeout + TimeUnit.SECONDS.toNanos(1);
     boolean announced = false;
     boolean interrupted = false;
-    boolean inVain = false;
-    while (!engine.outputs().isClosed()) {
+    boolean blockedInExit = false;
+    while (!engine.effects().isClosed()) {
       if (System.nanoTime() - end >= 0) {
         runtime.log().warn("the agent did not close in time");
         break;
       }
-      if (!announced && System.nanoTime() - begun >= ANNOUNCE_AFTER_NANOS) {
+      if (!announced && System.nanoTime() - startNanos >= ANNOUNCE_AFTER_NANOS) {
         announced = true;
         announceWait(timeout);
       }
-      boolean seenBefore = inVain;
-      inVain = onlyExitsAreLeft();
-      if (seenBefore && inVain) {
+      boolean wasBlockedInExit = blockedInExit;
+      blockedInExit = isOnlyExitPending();
+      if (wasBlockedInExit && blockedInExit) {
         runtime.log().info("a callback is blocked in System.exit; closing without waiting for it");
         break;
       }
       try {
-        runtime.waitTimeout().await(engine.outputs().whenClosed(), LOOK_MILLIS);
+        runtime.closeWaiter().await(engine.effects().closedLatch(), POLL_MILLIS);
         tick();
       } catch (InterruptedException e) {
         interrupted = true;
@@ -141,7 +141,7 @@ final class AgentShutdown {
   }
 
   private void announceWait(long timeoutNanos) {
-    String unfinished = engine.unfinished();
+    String unfinished = engine.describeUnfinished();
     if (!unfinished.isEmpty()) {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
       runtime.log().info("close() is waiting up to " + seconds + " s for " + unfinished);
@@ -162,11 +162,11 @@ final class AgentShutdown {
   /**
    * Returns whether all remaining work is blocked in {@link System#exit}. Such a thread waits for the shutdown hooks, one of which may be waiting here. The caller checks twice, so that the final reports of other groups are sent.
    */
-  private boolean onlyExitsAreLeft() {
+  private boolean isOnlyExitPending() {
     boolean exits = false;
-    for (GroupRuntime seat : engine.seats().all()) {
-      boolean exiting = seat.isExiting();
-      if (!exiting && !seat.isIdle()) {
+    for (GroupRuntime groupRuntime : engine.groupRuntimes().all()) {
+      boolean exiting = groupRuntime.isExiting();
+      if (!exiting && !groupRuntime.isIdle()) {
         return false;
       }
       exits |= exiting;
@@ -177,8 +177,8 @@ final class AgentShutdown {
   /**
    * Frees the resources if the shutdown has finished and no thread is waiting in {@code close()}. Called under the lock.
    */
-  private void releaseUnattended() {
-    if (!released && closers == 0 && engine.outputs().isClosed() && engine.isQuiet()) {
+  private void releaseIfNoWaiters() {
+    if (!released && waitingThreads == 0 && engine.effects().isClosed() && engine.isQuiescent()) {
       runtime.spare().execute(() -> release(0));
     }
   }
@@ -188,39 +188,39 @@ final class AgentShutdown {
    * @param leaving the number of threads that have stopped waiting in {@code close()}
    */
   private void release(int leaving) {
-    boolean quiet;
+    boolean quiescent;
     synchronized (engine) {
-      closers -= leaving;
-      quiet = engine.isQuiet();
+      waitingThreads -= leaving;
+      quiescent = engine.isQuiescent();
       if (released) {
         return;
       }
-      released = quiet;
+      released = quiescent;
     }
-    if (!quiet) {
-      if (!engine.outputs().hasGivenUp()) {
+    if (!quiescent) {
+      if (!engine.effects().hasCloseTimedOut()) {
         runtime.log().error("the agent was closed while a callback is still running; its lease is left to expire");
       }
       return;
     }
-    free(engine::stop);
+    runAndLogFailure(engine::stop);
     if (directory != null) {
-      if (engine.outputs().hasGivenUp()) {
-        free(directory::forgetAll); // work under a lock may still run, so allow no proof of death
+      if (engine.effects().hasCloseTimedOut()) {
+        runAndLogFailure(directory::forgetAll); // work under a lock may still run, so allow no proof of death
       }
-      free(directory::close);
+      runAndLogFailure(directory::close);
     }
-    free(() -> runtime.remove(this));
+    runAndLogFailure(() -> runtime.remove(this));
     if (ownsRuntime) {
-      free(runtime::close);
+      runAndLogFailure(runtime::close);
     }
-    free(this::removeShutdownHook);
+    runAndLogFailure(this::removeShutdownHook);
     freed.complete(null);
   }
 
-  private void free(Runnable one) {
+  private void runAndLogFailure(Runnable step) {
     try {
-      one.run();
+      step.run();
     } catch (RuntimeException | Error e) {
       runtime.log().warn("error while closing the agent: " + CallbackRun.describe(e), e);
     }

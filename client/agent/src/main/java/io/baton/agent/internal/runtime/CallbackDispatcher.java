@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  * Finds a thread for each call to one group's listener. It uses the callback pool, and falls back to a spare thread if the call is urgent and the pool rejects it or does not start it in time. An urgent call that no pool starts is stranded, and any thread that detects this may run it. Guarded by the agent's lock.
  */
 final class CallbackDispatcher {
-  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long START_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Executor callbacks;
   private final Executor spare;
-  private volatile @Nullable CallbackRun present;
+  private volatile @Nullable CallbackRun currentCall;
   private long since;
   private boolean queued;
-  private boolean spared;
+  private boolean queuedOnSpare;
   private long strandedAt;
 
   CallbackDispatcher(Executor callbacks, Executor spare) {
@@ -27,41 +27,41 @@ final class CallbackDispatcher {
   /**
    * Returns the latest call. Thread-safe.
    */
-  @Nullable CallbackRun present() {
-    return present;
+  @Nullable CallbackRun currentCall() {
+    return currentCall;
   }
 
   /**
-   * Accepts a call, which the next {@link #look} starts.
+   * Accepts a call, which the next {@link #dispatch} starts.
    */
-  void begin(CallbackRun next, long now) {
+  void submit(CallbackRun next, long now) {
     since = now;
     queued = false;
-    spared = false;
+    queuedOnSpare = false;
     strandedAt = Long.MAX_VALUE;
-    present = next;
+    currentCall = next;
   }
 
   /**
    * Tries to start the current call, and returns when to try again. <p>A call that gets no thread counts as slow, not as failed. Otherwise an {@code onPassive} that never ran would be taken to mean that the work has stopped.
    */
-  long look(long now) {
-    CallbackRun call = present;
+  long dispatch(long now) {
+    CallbackRun call = currentCall;
     if (call == null || call.hasBegun()) {
       return Long.MAX_VALUE;
     }
     queued = queued || offer(callbacks, call);
-    if (!call.mustRun()) {
+    if (!call.isUrgent()) {
       return queued ? Long.MAX_VALUE : now + RETRY_NANOS;
     }
-    if (!spared && (!queued || now - since >= PATIENCE_NANOS)) {
-      spared = offer(spare, call);
-      strandedAt = spared ? now + PATIENCE_NANOS : now;
+    if (!queuedOnSpare && (!queued || now - since >= START_TIMEOUT_NANOS)) {
+      queuedOnSpare = offer(spare, call);
+      strandedAt = queuedOnSpare ? now + START_TIMEOUT_NANOS : now;
     }
     if (now >= strandedAt) {
       return now + RETRY_NANOS;
     }
-    return spared ? strandedAt : since + PATIENCE_NANOS;
+    return queuedOnSpare ? strandedAt : since + START_TIMEOUT_NANOS;
   }
 
   private static boolean offer(Executor threads, CallbackRun call) {
@@ -76,8 +76,8 @@ final class CallbackDispatcher {
   /**
    * Returns the urgent call that no thread has started in time, or null if there is none.
    */
-  @Nullable CallbackRun stranded(long now) {
-    CallbackRun call = present;
+  @Nullable CallbackRun strandedCall(long now) {
+    CallbackRun call = currentCall;
     return call == null || call.hasBegun() || now < strandedAt ? null : call;
   }
 }

@@ -19,13 +19,13 @@ public final class CallbackRun implements Runnable {
     CompletionStage<?> call() throws Exception;
   }
 
-  private static final long PAUSE_NANOS = 10_000_000;
+  private static final long RETRY_DELAY_NANOS = 10_000_000;
 
   private final Call call;
   private final BooleanSupplier urgent;
-  private final Consumer<@Nullable String> returned;
+  private final Consumer<@Nullable String> onResult;
   private final AtomicBoolean begun = new AtomicBoolean();
-  private final AtomicBoolean told = new AtomicBoolean();
+  private final AtomicBoolean completed = new AtomicBoolean();
   private @Nullable Thread thread;
   private volatile @Nullable Throwable thrown;
   private boolean interrupted;
@@ -33,15 +33,15 @@ public final class CallbackRun implements Runnable {
   /**
    * Creates a call.
    * @param urgent returns whether the call must not wait for a thread
-   * @param returned called once, on an arbitrary thread, with a description of the error, or with null on success
+   * @param onResult called once, on an arbitrary thread, with a description of the error, or with null on success
    */
-  CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> returned) {
+  CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> onResult) {
     this.call = call;
     this.urgent = urgent;
-    this.returned = returned;
+    this.onResult = onResult;
   }
 
-  boolean mustRun() {
+  boolean isUrgent() {
     return urgent.getAsBoolean();
   }
 
@@ -61,40 +61,40 @@ public final class CallbackRun implements Runnable {
 
   private void call() {
     CompletionStage<?> stage;
-    begin();
+    attachThread();
     try {
       stage = Objects.requireNonNull(call.call(), "the listener returned null instead of a CompletionStage");
     } catch (Throwable e) {
-      end();
-      tell(e);
+      detachThread();
+      complete(e);
       return;
     }
-    end();
-    while (!follows(stage)) {
-      LockSupport.parkNanos(PAUSE_NANOS);
+    detachThread();
+    while (!trySubscribe(stage)) {
+      LockSupport.parkNanos(RETRY_DELAY_NANOS);
     }
   }
 
   /**
    * Subscribes to the stage's completion. Returns false if there is not enough memory to subscribe. That reveals nothing about the call's result, so the caller retries.
    */
-  private boolean follows(CompletionStage<?> stage) {
+  private boolean trySubscribe(CompletionStage<?> stage) {
     try {
-      stage.whenComplete((nothing, error) -> tell(error));
+      stage.whenComplete((result, error) -> complete(error));
     } catch (OutOfMemoryError e) {
       return false;
     } catch (Throwable e) {
-      tell(e);
+      complete(e);
     }
     return true;
   }
 
-  private void tell(@Nullable Throwable error) {
-    if (told.compareAndSet(false, true)) {
+  private void complete(@Nullable Throwable error) {
+    if (completed.compareAndSet(false, true)) {
       thrown = error;
       String text = error == null ? null : describe(error);
-      while (!hears(text)) {
-        LockSupport.parkNanos(PAUSE_NANOS);
+      while (!tryDeliver(text)) {
+        LockSupport.parkNanos(RETRY_DELAY_NANOS);
       }
     }
   }
@@ -102,9 +102,9 @@ public final class CallbackRun implements Runnable {
   /**
    * Delivers the result. Returns false if the receiver throws, for example because it is out of memory. The caller retries, because the core makes no progress without the result.
    */
-  private boolean hears(@Nullable String text) {
+  private boolean tryDeliver(@Nullable String text) {
     try {
-      returned.accept(text);
+      onResult.accept(text);
       return true;
     } catch (Throwable e) {
       return false;
@@ -129,7 +129,7 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  private synchronized void begin() {
+  private synchronized void attachThread() {
     thread = Thread.currentThread();
     if (interrupted) {
       thread.interrupt();
@@ -139,7 +139,7 @@ public final class CallbackRun implements Runnable {
   /**
    * Detaches the thread and clears its interrupt flag, so that an interrupt of this call cannot affect the thread's next task.
    */
-  private synchronized void end() {
+  private synchronized void detachThread() {
     thread = null;
     Thread.interrupted();
   }
@@ -147,12 +147,12 @@ public final class CallbackRun implements Runnable {
   /**
    * Returns whether the call has completed.
    */
-  boolean isOver() {
-    return told.get();
+  boolean isCompleted() {
+    return completed.get();
   }
 
   synchronized boolean isExiting() {
-    return ExitDetector.isIn(thread);
+    return ExitDetector.isInExit(thread);
   }
 
   synchronized boolean isOnThisThread() {

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeadlineWatchdog implements AutoCloseable {
   private static final int THREADS = 2;
-  private static final long LONGEST_SLEEP_NANOS = 50_000_000L;
+  private static final long MAX_SLEEP_NANOS = 50_000_000L;
   private static final long PAUSE_AFTER_FAILURE_NANOS = 50_000_000L;
 
   private final AgentClock clock;
   private final AsyncLog log;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final AtomicBoolean lent = new AtomicBoolean();
+  private final AtomicBoolean runningStranded = new AtomicBoolean();
 
   /**
    * The head of the linked list of alarms that are set.
@@ -59,7 +59,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     private final Runnable wake;
     private long at = Long.MAX_VALUE;
     private @Nullable Alarm next;
-    private volatile boolean ringing;
+    private volatile boolean firing;
 
     private Alarm(Runnable wake) {
       this.wake = wake;
@@ -79,7 +79,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
           unlink(this);
         }
         at = agentNanos;
-        ringing = false;
+        firing = false;
         if (earliest == null || agentNanos < earliest.at) {
           changed.signal();
         }
@@ -88,13 +88,13 @@ public final class DeadlineWatchdog implements AutoCloseable {
       }
     }
 
-    private void goOff() {
+    private void fire() {
       try {
         wake.run();
       } catch (Throwable e) {
         log.error("unexpected error in the agent's protocol core", e);
       } finally {
-        ringing = false;
+        firing = false;
       }
     }
   }
@@ -110,12 +110,12 @@ public final class DeadlineWatchdog implements AutoCloseable {
   /**
    * Runs a task that no other thread has picked up on the calling watchdog thread, however long it takes. Does nothing if the other watchdog thread is already running such a task, because one thread must keep checking the clock.
    */
-  void lend(Runnable stranded) {
-    if (lent.compareAndSet(false, true)) {
+  void runStrandedTask(Runnable stranded) {
+    if (runningStranded.compareAndSet(false, true)) {
       try {
         stranded.run();
       } finally {
-        lent.set(false);
+        runningStranded.set(false);
       }
     }
   }
@@ -148,7 +148,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
    */
   void wakeDue() {
     for (Alarm alarm = takeDue(); alarm != null; alarm = takeDue()) {
-      alarm.goOff();
+      alarm.fire();
     }
   }
 
@@ -170,23 +170,23 @@ public final class DeadlineWatchdog implements AutoCloseable {
         return null;
       }
       due.at = now.nanos() + PAUSE_AFTER_FAILURE_NANOS;
-      due.ringing = true;
+      due.firing = true;
       return due;
     } finally {
       lock.unlock();
     }
   }
 
-  private void unlink(Alarm gone) {
-    if (gone.equals(first)) {
-      first = gone.next;
+  private void unlink(Alarm removed) {
+    if (removed.equals(first)) {
+      first = removed.next;
     }
     for (Alarm each = first; each != null; each = each.next) {
-      if (gone.equals(each.next)) {
-        each.next = gone.next;
+      if (removed.equals(each.next)) {
+        each.next = removed.next;
       }
     }
-    gone.next = null;
+    removed.next = null;
   }
 
   /**
@@ -195,7 +195,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
   private @Nullable Alarm earliest() {
     Alarm earliest = null;
     for (Alarm each = first; each != null; each = each.next) {
-      if (!each.ringing && (earliest == null || each.at < earliest.at)) {
+      if (!each.firing && (earliest == null || each.at < earliest.at)) {
         earliest = each;
       }
     }
@@ -224,8 +224,8 @@ public final class DeadlineWatchdog implements AutoCloseable {
   private long sleepNanos(long now) {
     Alarm earliest = earliest();
     return earliest == null
-        ? LONGEST_SLEEP_NANOS
-        : Math.min(LONGEST_SLEEP_NANOS, earliest.at - now);
+        ? MAX_SLEEP_NANOS
+        : Math.min(MAX_SLEEP_NANOS, earliest.at - now);
   }
 
   @Override

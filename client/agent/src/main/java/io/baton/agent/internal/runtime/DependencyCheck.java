@@ -35,39 +35,39 @@ final class DependencyCheck {
               WatchServiceGrpc.getServiceDescriptor(),
               PeerServiceGrpc.getServiceDescriptor())) {
         for (MethodDescriptor<?, ?> method : service.getMethods()) {
-          copyEmpty(method.getRequestMarshaller());
-          copyEmpty(method.getResponseMarshaller());
+          roundTripEmpty(method.getRequestMarshaller());
+          roundTripEmpty(method.getResponseMarshaller());
         }
       }
       require(NameResolverRegistry.getDefaultRegistry().getProviderForScheme("dns"), "look-ups");
       require(LoadBalancerRegistry.getDefaultRegistry().getProvider("pick_first"), "connections");
       try (CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
-        channels.to("localhost:1");
+        channels.channelTo("localhost:1");
       }
     } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
       throw new IllegalStateException(
-          "the agent cannot use its dependencies: " + root(e) + ". io.baton:baton-agent contains shaded copies of gRPC and protobuf; put that jar on the class path unmodified, together with org.slf4j:slf4j-api",
+          "the agent cannot use its dependencies: " + rootCause(e) + ". io.baton:baton-agent contains shaded copies of gRPC and protobuf; put that jar on the class path unmodified, together with org.slf4j:slf4j-api",
           e);
     }
   }
 
-  private static <M> void copyEmpty(Marshaller<M> marshaller) {
+  private static <M> void roundTripEmpty(Marshaller<M> marshaller) {
     M empty = Objects.requireNonNull(((PrototypeMarshaller<M>) marshaller).getMessagePrototype());
     M unused = marshaller.parse(marshaller.stream(empty));
   }
 
-  private static void require(@Nullable Object provider, String what) {
+  private static void require(@Nullable Object provider, String purpose) {
     if (provider == null) {
       throw new IllegalStateException(
-          "gRPC cannot find a provider for " + what + " in META-INF/services");
+          "gRPC cannot find a provider for " + purpose + " in META-INF/services");
     }
   }
 
-  private static Throwable root(Throwable failure) {
-    Throwable root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
+  private static Throwable rootCause(Throwable failure) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
     }
-    return root;
+    return cause;
   }
 }

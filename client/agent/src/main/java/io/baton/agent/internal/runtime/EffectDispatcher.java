@@ -36,48 +36,48 @@ final class EffectDispatcher implements CoreEffects {
   /**
    * The exit code of a halted process. It is EX_TEMPFAIL, so that a supervisor restarts the process.
    */
-  private static final int HALT_STATUS = 75;
+  private static final int HALT_EXIT_CODE = 75;
 
   /**
    * Receives the results of effects, and the core's notifications that the engine has to act on.
    */
   interface Inputs extends SessionStream.Receiver {
-    void returned(LeaseLifecycle tenure, CallbackType which, @Nullable String error);
+    void callbackReturned(LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error);
 
-    void stoppedByForce(LeaseLifecycle tenure, String reason);
+    void stoppedByForce(LeaseLifecycle lifecycle, String reason);
 
-    void renewed(long tookNanos);
+    void keepAliveAcknowledged(long latencyNanos);
 
-    void joined(String group);
+    void groupJoined(String group);
 
-    void left(String group);
+    void membershipEnded(String group);
 
-    void answered(String group, long number, long promisedMillis);
+    void promiseReceived(String group, long number, long promisedMillis);
 
     void checksChanged(String group, List<GroupCheck> checks);
   }
 
   private final Inputs inputs;
-  private final GroupRuntimes seats;
-  private final AgentCounters tally;
+  private final GroupRuntimes groupRuntimes;
+  private final AgentCounters counters;
   private final AgentClock clock;
   private final SessionTransport transport;
   private final SerialExecutor outbox;
   private final PeerRequester peers;
-  private final Executor observing;
-  private final Executor emergencies;
+  private final Executor observerExecutor;
+  private final Executor emergencyExecutor;
   private final EmergencyHook emergencyHook;
   private final AsyncLog log;
   private final List<ObserverMailbox> observers = new ArrayList<>();
-  private final ProblemReporter troubles;
+  private final ProblemReporter problems;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean gaveUp;
 
   EffectDispatcher(
-      Inputs inputs, GroupRuntimes seats, SharedRuntime runtime, AgentSettings settings) {
+      Inputs inputs, GroupRuntimes groupRuntimes, SharedRuntime runtime, AgentSettings settings) {
     this.inputs = inputs;
-    this.seats = seats;
-    this.tally = new AgentCounters(seats.names());
+    this.groupRuntimes = groupRuntimes;
+    this.counters = new AgentCounters(groupRuntimes.names());
     this.clock = runtime.clock();
     this.outbox = new SerialExecutor(runtime.io(), runtime.log());
     this.transport =
@@ -85,12 +85,12 @@ final class EffectDispatcher implements CoreEffects {
             ? new LocalTransport(runtime, outbox, inputs)
             : new GrpcTransport(runtime.channels(), inputs);
     this.peers = new PeerRequester(runtime.channels(), runtime.log());
-    this.observing = runtime.observers();
-    this.emergencies =
+    this.observerExecutor = runtime.observers();
+    this.emergencyExecutor =
         new ThreadPerTaskExecutor(RuntimeThreads.named("baton-emergency"), runtime.spare());
     this.emergencyHook = settings.emergencyHook();
     this.log = runtime.log();
-    this.troubles = new ProblemReporter(log);
+    this.problems = new ProblemReporter(log);
   }
 
   /**
@@ -129,81 +129,81 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void giveUpStream(long number) {
+  public void abandonStream(long number) {
     outbox.execute(() -> transport.abandon(number));
   }
 
   @Override
-  public void ask(long number, Peer peer, PromiseRequest ask) {
+  public void requestPromise(long number, Peer peer, PromiseRequest request) {
     outbox.execute(
-        () -> peers.ask(peer, ask, millis -> inputs.answered(ask.group(), number, millis)));
+        () -> peers.requestPromise(peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
   }
 
   // ------------------------------------------------------------------ callbacks
 
   @Override
-  public void runOnActive(List<LeaseLifecycle> tenures) {
-    LeaseLifecycle first = tenures.get(0);
-    seat(first).runOnActive(tenures, timed(first, CallbackType.ON_ACTIVE));
+  public void runOnActive(List<LeaseLifecycle> lifecycles) {
+    LeaseLifecycle first = lifecycles.get(0);
+    groupRuntime(first).runOnActive(lifecycles, resultReceiver(first, CallbackType.ON_ACTIVE));
   }
 
   @Override
-  public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
-    LeaseLifecycle first = tenures.get(0);
-    seat(first).runOnPassive(tenures, cause, timed(first, CallbackType.ON_PASSIVE));
+  public void runOnPassive(List<LeaseLifecycle> lifecycles, Cause cause) {
+    LeaseLifecycle first = lifecycles.get(0);
+    groupRuntime(first).runOnPassive(lifecycles, cause, resultReceiver(first, CallbackType.ON_PASSIVE));
   }
 
   /**
    * Returns the receiver for the result of a call that is due now. It passes the result to the core first, and then records the call's duration.
    */
-  private Consumer<@Nullable String> timed(LeaseLifecycle first, CallbackType which) {
-    DurationRecorder calls = tally.of(first.group()).calls(which);
+  private Consumer<@Nullable String> resultReceiver(LeaseLifecycle first, CallbackType callback) {
+    DurationRecorder calls = counters.forGroup(first.group()).callbackDurations(callback);
     long due = clock.nanos();
     return error -> {
-      long took = clock.nanos() - due;
-      String forced = which == CallbackType.ON_PASSIVE ? seat(first).forcedStop() : null;
+      long elapsedNanos = clock.nanos() - due;
+      String forced = callback == CallbackType.ON_PASSIVE ? groupRuntime(first).forcedStopReason() : null;
       if (forced == null) {
-        inputs.returned(first, which, error);
+        inputs.callbackReturned(first, callback, error);
       } else {
         inputs.stoppedByForce(first, forced);
       }
-      calls.record(took);
+      calls.record(elapsedNanos);
     };
   }
 
   @Override
-  public void interrupt(LeaseLifecycle tenure) {
-    seat(tenure).interrupt();
-    log.warn(tenure + ": a callback did not return in time and was interrupted");
+  public void interrupt(LeaseLifecycle lifecycle) {
+    groupRuntime(lifecycle).interrupt();
+    log.warn(lifecycle + ": a callback did not return in time and was interrupted");
   }
 
   @Override
-  public void interruptTasks(LeaseLifecycle tenure) {
-    String line = tenure + ": a task did not finish in time and was interrupted";
-    seat(tenure).interruptTasks(tenure, () -> log.warn(line));
+  public void interruptTasks(LeaseLifecycle lifecycle) {
+    String line = lifecycle + ": a task did not finish in time and was interrupted";
+    groupRuntime(lifecycle).interruptTasks(lifecycle, () -> log.warn(line));
   }
 
   @Override
-  public boolean hasTasksInFlight(LeaseLifecycle tenure) {
-    return seat(tenure).lease(tenure).hasTasksInFlight();
+  public boolean hasTasksInFlight(LeaseLifecycle lifecycle) {
+    return groupRuntime(lifecycle).lease(lifecycle).hasTasksInFlight();
   }
 
   @Override
-  public void admissionChanged(LeaseLifecycle tenure) {
-    seat(tenure).admissionChanged(tenure);
+  public void admissionChanged(LeaseLifecycle lifecycle) {
+    groupRuntime(lifecycle).admissionChanged(lifecycle);
     log.info(
-        tenure
-            + (tenure.isReleaseRequested()
+        lifecycle
+            + (lifecycle.isReleaseRequested()
                 ? ": releasing the lease; no new work is admitted"
                 : ": the release request was withdrawn; resuming work"));
   }
 
   @Override
-  public void emergency(LeaseLifecycle tenure) {
-    HeldLease lease = seat(tenure).lease(tenure);
-    seat(tenure).stuck();
-    emergencies.execute(() -> stop(lease));
-    log.error(tenure + ": a callback is still running after its interrupt; running the emergency hook");
+  public void runEmergencyHook(LeaseLifecycle lifecycle) {
+    HeldLease lease = groupRuntime(lifecycle).lease(lifecycle);
+    groupRuntime(lifecycle).stuck();
+    emergencyExecutor.execute(() -> stop(lease));
+    log.error(lifecycle + ": a callback is still running after its interrupt; running the emergency hook");
   }
 
   private void stop(HeldLease lease) {
@@ -218,44 +218,44 @@ final class EffectDispatcher implements CoreEffects {
    * Halts the process without logging, because logging might hang.
    */
   @Override
-  public void halt(LeaseLifecycle tenure) {
-    Runtime.getRuntime().halt(HALT_STATUS);
+  public void halt(LeaseLifecycle lifecycle) {
+    Runtime.getRuntime().halt(HALT_EXIT_CODE);
   }
 
   @Override
-  public void moved(LeaseLifecycle tenure) {
-    seat(tenure).moved(tenure);
-    tally.of(tenure.group()).moved(tenure);
-    if (tenure.phase() == LeaseLifecycle.Phase.STOPPED && tenure.forcedBy() != null) {
-      log.warn(tenure + ": forced stop: " + tenure.forcedBy());
+  public void phaseChanged(LeaseLifecycle lifecycle) {
+    groupRuntime(lifecycle).onPhaseChanged(lifecycle);
+    counters.forGroup(lifecycle.group()).recordPhaseChange(lifecycle);
+    if (lifecycle.phase() == LeaseLifecycle.Phase.STOPPED && lifecycle.forcedReason() != null) {
+      log.warn(lifecycle + ": forced stop: " + lifecycle.forcedReason());
     } else {
-      log.info(tenure.toString());
+      log.info(lifecycle.toString());
     }
   }
 
-  private GroupRuntime seat(LeaseLifecycle tenure) {
-    return seats.get(tenure.group());
+  private GroupRuntime groupRuntime(LeaseLifecycle lifecycle) {
+    return groupRuntimes.get(lifecycle.group());
   }
 
   // ------------------------------------------------------------------ notifications
 
   @Override
-  public void renewed(long tookNanos) {
-    inputs.renewed(tookNanos);
+  public void keepAliveAcknowledged(long latencyNanos) {
+    inputs.keepAliveAcknowledged(latencyNanos);
   }
 
-  AgentCounters tally() {
-    return tally;
-  }
-
-  @Override
-  public void joined(String group) {
-    inputs.joined(group);
+  AgentCounters counters() {
+    return counters;
   }
 
   @Override
-  public void left(String group) {
-    inputs.left(group);
+  public void groupJoined(String group) {
+    inputs.groupJoined(group);
+  }
+
+  @Override
+  public void membershipEnded(String group) {
+    inputs.membershipEnded(group);
   }
 
   @Override
@@ -265,33 +265,33 @@ final class EffectDispatcher implements CoreEffects {
 
   @Override
   public void viewChanged(String group, int slots, List<ActiveMember> active) {
-    seats.get(group).view(slots, active);
+    groupRuntimes.get(group).updateView(slots, active);
     for (ObserverMailbox observer : observers) {
       observer.changed(group, active);
     }
   }
 
   void observe(ActiveObserver observer) {
-    ObserverMailbox slot = new ObserverMailbox(observer, observing, log);
-    observers.add(slot);
-    for (String group : seats.names()) {
-      slot.changed(group, seats.get(group).picture().active());
+    ObserverMailbox mailbox = new ObserverMailbox(observer, observerExecutor, log);
+    observers.add(mailbox);
+    for (String group : groupRuntimes.names()) {
+      mailbox.changed(group, groupRuntimes.get(group).membersView().active());
     }
   }
 
   @Override
-  public void problem(@Nullable String group, @Nullable String text) {
-    troubles.said(group, text);
+  public void reportProblem(@Nullable String group, @Nullable String text) {
+    problems.report(group, text);
   }
 
   @Override
-  public String failed(LeaseLifecycle tenure, String what) {
-    seat(tenure).failed(what);
-    return what;
+  public String leaseFailed(LeaseLifecycle lifecycle, String reason) {
+    groupRuntime(lifecycle).recordFailure(reason);
+    return reason;
   }
 
-  ProblemReporter troubles() {
-    return troubles;
+  ProblemReporter problems() {
+    return problems;
   }
 
   @Override
@@ -300,7 +300,7 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void gaveUp(String unfinished) {
+  public void closeTimedOut(String unfinished) {
     gaveUp = true;
     log.error(
         "close() timed out while these were still in use: " + unfinished + ". They are not released and no longer renewed, so another member can take them once the TTL has expired, even if the work is still running. Raise the close timeout if the work needs more time");
@@ -309,7 +309,7 @@ final class EffectDispatcher implements CoreEffects {
   /**
    * Returns whether the close timeout passed while leases or locks were still in use.
    */
-  boolean hasGivenUp() {
+  boolean hasCloseTimedOut() {
     return gaveUp;
   }
 
@@ -322,7 +322,7 @@ final class EffectDispatcher implements CoreEffects {
     return closed.getCount() == 0;
   }
 
-  CountDownLatch whenClosed() {
+  CountDownLatch closedLatch() {
     return closed;
   }
 }

@@ -11,7 +11,7 @@ final class ExitDetector {
   /**
    * Returns whether the thread is inside {@link System#exit}.
    */
-  static boolean isIn(@Nullable Thread thread) {
+  static boolean isInExit(@Nullable Thread thread) {
     if (thread != null) {
       for (StackTraceElement frame : thread.getStackTrace()) {
         if (frame.getClassName().equals("java.lang.Runtime")

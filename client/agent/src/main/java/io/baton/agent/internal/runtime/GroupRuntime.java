@@ -35,24 +35,24 @@ final class GroupRuntime {
   private final GroupSettings settings;
   private final AgentClock clock;
   private final CallbackDispatcher calls;
-  private final Consumer<Runnable> afterwards;
+  private final Consumer<Runnable> deferred;
   private final Supplier<MemberHealth> health;
   private final Runnable tasksReturned;
   private final ActiveLeases active = new ActiveLeases();
   private final TaskGate gate = new TaskGate();
   private final Map<LeaseLifecycle, HeldLease> leases = new HashMap<>();
-  private final Map<Integer, HeldLease> holding = new ConcurrentSkipListMap<>();
-  private final Map<HeldLease, Boolean> called = new ConcurrentHashMap<>();
+  private final Map<Integer, HeldLease> heldLeases = new ConcurrentSkipListMap<>();
+  private final Map<HeldLease, Boolean> notifiedLeases = new ConcurrentHashMap<>();
   private volatile boolean stuck;
   private String failure = "";
   private @Nullable Throwable cause;
-  private volatile ActiveMembersView picture = ActiveMembersView.UNKNOWN;
+  private volatile ActiveMembersView membersView = ActiveMembersView.UNKNOWN;
   private MemberProgress progress = MemberProgress.NONE;
-  private ReadinessEvaluator fitness;
+  private ReadinessEvaluator readinessEvaluator;
 
   /**
    * Creates the state of a group.
-   * @param afterwards accepts actions to run once the agent's lock has been released
+   * @param deferred accepts actions to run once the agent's lock has been released
    * @param health supplies the member's health checks; not called before the first lease starts
    * @param tasksReturned notifies the core that the last task of a lease that is being released has returned
    */
@@ -60,42 +60,42 @@ final class GroupRuntime {
       GroupSettings settings,
       AgentClock clock,
       CallbackDispatcher calls,
-      Consumer<Runnable> afterwards,
+      Consumer<Runnable> deferred,
       Supplier<MemberHealth> health,
       Runnable tasksReturned) {
     this.settings = settings;
     this.clock = clock;
     this.calls = calls;
-    this.afterwards = afterwards;
+    this.deferred = deferred;
     this.health = health;
     this.tasksReturned = tasksReturned;
-    HealthSettings checked = settings.health();
-    this.fitness =
+    HealthSettings healthSettings = settings.health();
+    this.readinessEvaluator =
         new ReadinessEvaluator(
             settings.readiness(),
             settings.reasonFor(settings.readiness(), ""),
-            checked.whileActive() || (checked.checks().isEmpty() && checked.movements().isEmpty())
+            healthSettings.whileActive() || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
                 ? Verdict.WELL
                 : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
-            checked.resync() != null);
+            healthSettings.resync() != null);
   }
 
   GroupSettings settings() {
     return settings;
   }
 
-  MemberConfig config(String incarnation, String directory, List<String> dead) {
+  MemberConfig config(String incarnation, String directory, List<String> deadIncarnations) {
     return new MemberConfig(
         settings.group(),
         settings.member(),
         incarnation,
         directory,
-        dead,
+        deadIncarnations,
         settings.address(),
         settings.metadata(),
         settings.site(),
-        fitness.told().readiness(),
-        settings.together(),
+        readinessEvaluator.evaluate().readiness(),
+        settings.batched(),
         settings.health().resync() != null);
   }
 
@@ -107,55 +107,55 @@ final class GroupRuntime {
     return gate;
   }
 
-  HeldLease lease(LeaseLifecycle tenure) {
-    return leases.computeIfAbsent(tenure, t -> new HeldLease(t, clock));
+  HeldLease lease(LeaseLifecycle lifecycle) {
+    return leases.computeIfAbsent(lifecycle, t -> new HeldLease(t, clock));
   }
 
-  ActiveMembersView picture() {
-    return picture;
+  ActiveMembersView membersView() {
+    return membersView;
   }
 
-  void view(int slots, List<ActiveMember> present) {
-    picture = new ActiveMembersView(slots, present);
+  void updateView(int slots, List<ActiveMember> activeMembers) {
+    membersView = new ActiveMembersView(slots, activeMembers);
   }
 
   /**
    * Returns the slot's lease if it is currently valid and not being released. Thread-safe.
    */
-  Optional<HeldLease> holding(int slot) {
-    return Optional.ofNullable(holding.get(slot)).filter(HeldLease::isActive);
+  Optional<HeldLease> heldLeases(int slot) {
+    return Optional.ofNullable(heldLeases.get(slot)).filter(HeldLease::isActive);
   }
 
   /**
    * Returns the slot's lease, whether or not it is valid, or null if there is none or it is being released. Thread-safe.
    */
-  @Nullable HeldLease present(int slot) {
-    return holding.get(slot);
+  @Nullable HeldLease leaseOf(int slot) {
+    return heldLeases.get(slot);
   }
 
   /**
    * Returns the leases that are currently valid and not being released, ordered by slot. Thread-safe.
    */
-  List<HeldLease> holding() {
-    return holding.values().stream().filter(HeldLease::isActive).toList();
+  List<HeldLease> heldLeases() {
+    return heldLeases.values().stream().filter(HeldLease::isActive).toList();
   }
 
-  MemberProgress position(long position) {
-    progress = new MemberProgress(position, progress.resyncPermille());
+  MemberProgress updatePosition(long newPosition) {
+    progress = new MemberProgress(newPosition, progress.resyncPermille());
     return progress;
   }
 
-  MemberProgress resync(int permille) {
+  MemberProgress updateResyncProgress(int permille) {
     progress = new MemberProgress(progress.position(), permille);
     return progress;
   }
 
-  ReadinessEvaluator fitness() {
-    return fitness;
+  ReadinessEvaluator readinessEvaluator() {
+    return readinessEvaluator;
   }
 
-  void fitness(ReadinessEvaluator next) {
-    fitness = next;
+  void readinessEvaluator(ReadinessEvaluator next) {
+    readinessEvaluator = next;
   }
 
   // ------------------------------------------------------------------ callbacks
@@ -163,31 +163,31 @@ final class GroupRuntime {
   /**
    * Schedules {@code onActive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run.
    */
-  void runOnActive(List<LeaseLifecycle> tenures, Consumer<@Nullable String> returned) {
-    List<HeldLease> begun = leases(tenures);
+  void runOnActive(List<LeaseLifecycle> lifecycles, Consumer<@Nullable String> onResult) {
+    List<HeldLease> starting = leases(lifecycles);
     run(
         new CallbackRun(
-            () -> onActive(begun),
-            () -> begun.stream().allMatch(HeldLease::hasEnded), // only has to report the failure
-            returned));
+            () -> onActive(starting),
+            () -> starting.stream().allMatch(HeldLease::hasEnded), // only has to report the failure
+            onResult));
   }
 
   /**
    * Schedules {@code onPassive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run. All memory for the call is allocated here, because running out of memory inside the call would be mistaken for the listener's return.
    */
   void runOnPassive(
-      List<LeaseLifecycle> tenures, Cause cause, Consumer<@Nullable String> returned) {
-    List<HeldLease> ended = leases(tenures);
-    List<Lease> told = ended.stream().filter(called::containsKey).map(Lease.class::cast).toList();
-    run(new CallbackRun(() -> onPassive(ended, told, cause), () -> true, returned));
+      List<LeaseLifecycle> lifecycles, Cause cause, Consumer<@Nullable String> onResult) {
+    List<HeldLease> ended = leases(lifecycles);
+    List<Lease> toNotify = ended.stream().filter(notifiedLeases::containsKey).map(Lease.class::cast).toList();
+    run(new CallbackRun(() -> onPassive(ended, toNotify, cause), () -> true, onResult));
   }
 
-  private List<HeldLease> leases(List<LeaseLifecycle> tenures) {
-    return tenures.stream().map(this::lease).toList();
+  private List<HeldLease> leases(List<LeaseLifecycle> lifecycles) {
+    return lifecycles.stream().map(this::lease).toList();
   }
 
   private void run(CallbackRun next) {
-    calls.begin(next, clock.nanos());
+    calls.submit(next, clock.nanos());
   }
 
   CallbackDispatcher calls() {
@@ -197,25 +197,25 @@ final class GroupRuntime {
   /**
    * Calls the listener. Leases that ended before a thread became available are not started, and get no {@code onPassive}. A lease that has not ended is never skipped, because it would count as started. If such a lease is not held, the whole call fails instead.
    */
-  private CompletionStage<?> onActive(List<HeldLease> begun) throws Exception {
-    List<HeldLease> live = begun.stream().filter(lease -> !lease.hasEnded()).toList();
+  private CompletionStage<?> onActive(List<HeldLease> starting) throws Exception {
+    List<HeldLease> live = starting.stream().filter(lease -> !lease.hasEnded()).toList();
     live.forEach(HeldLease::assertHeld);
     if (live.isEmpty()) {
-      begun.get(0).assertHeld();
+      starting.get(0).assertHeld();
     }
-    live.forEach(lease -> called.put(lease, true));
+    live.forEach(lease -> notifiedLeases.put(lease, true));
     CompletionStage<?> started = settings.listener().onAssigned(List.copyOf(live));
     return started.thenCompose(
-        unused -> health.get().begun(() -> live.stream().allMatch(HeldLease::hasEnded)));
+        unused -> health.get().onActivated(() -> live.stream().allMatch(HeldLease::hasEnded)));
   }
 
-  private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> told, Cause cause)
+  private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> toNotify, Cause cause)
       throws Exception {
     for (int i = 0; i < ended.size(); i++) { // an iterator would allocate
       gate.awaitExit(ended.get(i));
-      called.remove(ended.get(i));
+      notifiedLeases.remove(ended.get(i));
     }
-    return told.isEmpty() ? DONE : settings.listener().onRevoked(told, cause);
+    return toNotify.isEmpty() ? DONE : settings.listener().onRevoked(toNotify, cause);
   }
 
   /**
@@ -251,48 +251,48 @@ final class GroupRuntime {
   /**
    * Records a failure of the member, along with the last call's exception if there is one.
    */
-  void failed(String what) {
-    failure = what;
-    CallbackRun last = calls.present();
+  void recordFailure(String reason) {
+    failure = reason;
+    CallbackRun last = calls.currentCall();
     cause = last == null ? null : last.thrown();
   }
 
   /**
    * Returns the exception that caused the given failure, or null if there is none.
    */
-  @Nullable Throwable causeOf(String what) {
-    return what.equals(failure) ? cause : null;
+  @Nullable Throwable causeOf(String reason) {
+    return reason.equals(failure) ? cause : null;
   }
 
   /**
    * Returns whether the calling thread is inside the group's listener or one of its tasks. Thread-safe.
    */
   boolean runsOnThisThread() {
-    CallbackRun present = calls.present();
-    return gate.isWorker() || (present != null && present.isOnThisThread());
+    CallbackRun call = calls.currentCall();
+    return gate.isInTask() || (call != null && call.isOnThisThread());
   }
 
   /**
    * Returns whether one of the group's callbacks or tasks is blocked in {@code System.exit}.
    */
   boolean isExiting() {
-    CallbackRun present = calls.present();
-    return gate.isExiting() || (present != null && present.isExiting());
+    CallbackRun call = calls.currentCall();
+    return gate.isExiting() || (call != null && call.isExiting());
   }
 
   /**
    * Returns whether no callback is running, and no started lease still awaits its {@code onPassive}.
    */
   boolean isIdle() {
-    CallbackRun present = calls.present();
-    return called.isEmpty() && (present == null || present.isOver());
+    CallbackRun call = calls.currentCall();
+    return notifiedLeases.isEmpty() && (call == null || call.isCompleted());
   }
 
   /**
    * Returns whether the member's leases have ended or are being released, and {@code onPassive} is still outstanding.
    */
   boolean isStopping() {
-    return holding.isEmpty() && !called.isEmpty();
+    return heldLeases.isEmpty() && !notifiedLeases.isEmpty();
   }
 
   /**
@@ -309,9 +309,9 @@ final class GroupRuntime {
   /**
    * Interrupts the lease's tasks once the lock has been released, and then runs {@code ifAny} if there were any.
    */
-  void interruptTasks(LeaseLifecycle tenure, Runnable ifAny) {
-    HeldLease lease = lease(tenure);
-    afterwards.accept(
+  void interruptTasks(LeaseLifecycle lifecycle, Runnable ifAny) {
+    HeldLease lease = lease(lifecycle);
+    deferred.accept(
         () -> {
           if (gate.interruptAll(lease)) {
             ifAny.run();
@@ -322,8 +322,8 @@ final class GroupRuntime {
   /**
    * Returns the reason if the latest call threw a {@link ForcedStopException}, and null otherwise.
    */
-  @Nullable String forcedStop() {
-    CallbackRun last = calls.present();
+  @Nullable String forcedStopReason() {
+    CallbackRun last = calls.currentCall();
     Throwable thrown = last == null ? null : last.thrown();
     if (thrown instanceof CompletionException) {
       thrown = thrown.getCause();
@@ -332,49 +332,49 @@ final class GroupRuntime {
   }
 
   void interrupt() {
-    CallbackRun present = calls.present();
-    if (present != null) {
-      afterwards.accept(present::interrupt);
+    CallbackRun call = calls.currentCall();
+    if (call != null) {
+      deferred.accept(call::interrupt);
     }
   }
 
   /**
    * Stops or resumes admitting work, because a release of a valid lease has begun or was withdrawn.
    */
-  void admissionChanged(LeaseLifecycle tenure) {
-    HeldLease lease = lease(tenure);
-    if (tenure.isReleaseRequested()) {
-      admitNoWork(lease);
+  void admissionChanged(LeaseLifecycle lifecycle) {
+    HeldLease lease = lease(lifecycle);
+    if (lifecycle.isReleaseRequested()) {
+      stopAdmittingWork(lease);
       return;
     }
-    holding.put(tenure.slot(), lease);
-    if (tenure.phase() == LeaseLifecycle.Phase.ACTIVE) {
+    heldLeases.put(lifecycle.slot(), lease);
+    if (lifecycle.phase() == LeaseLifecycle.Phase.ACTIVE) {
       active.add(lease);
     }
-    afterwards.accept(() -> health.get().resumed(holding::isEmpty));
+    deferred.accept(() -> health.get().onResumed(heldLeases::isEmpty));
   }
 
-  private void admitNoWork(HeldLease lease) {
-    holding.remove(lease.slot(), lease);
+  private void stopAdmittingWork(HeldLease lease) {
+    heldLeases.remove(lease.slot(), lease);
     active.remove(lease);
-    afterwards.accept(() -> gate.ended(lease));
-    if (holding.isEmpty()) {
-      afterwards.accept(() -> health.get().ended(holding::isEmpty));
+    deferred.accept(() -> gate.interruptEndless(lease));
+    if (heldLeases.isEmpty()) {
+      deferred.accept(() -> health.get().onDeactivated(heldLeases::isEmpty));
     }
   }
 
-  void moved(LeaseLifecycle tenure) {
-    switch (tenure.phase()) {
+  void onPhaseChanged(LeaseLifecycle lifecycle) {
+    switch (lifecycle.phase()) {
       case WAITING -> {}
-      case STARTING -> holding.put(tenure.slot(), lease(tenure));
+      case STARTING -> heldLeases.put(lifecycle.slot(), lease(lifecycle));
       case ACTIVE -> {
-        if (!tenure.isReleaseRequested()) {
-          active.add(lease(tenure));
+        if (!lifecycle.isReleaseRequested()) {
+          active.add(lease(lifecycle));
         }
       }
-      case STOPPING -> admitNoWork(lease(tenure));
+      case STOPPING -> stopAdmittingWork(lease(lifecycle));
       case STOPPED -> {
-        leases.remove(tenure);
+        leases.remove(lifecycle);
         stuck = false;
       }
     }

@@ -10,25 +10,25 @@ import java.util.Set;
  * The agent's groups, in the order in which they were configured. Not modified once the agent has started.
  */
 final class GroupRuntimes {
-  private final Map<String, GroupRuntime> seats = new LinkedHashMap<>();
+  private final Map<String, GroupRuntime> byName = new LinkedHashMap<>();
 
-  void add(String group, GroupRuntime seat) {
-    seats.put(group, seat);
+  void add(String group, GroupRuntime groupRuntime) {
+    byName.put(group, groupRuntime);
   }
 
   GroupRuntime get(String group) {
-    GroupRuntime seat = seats.get(group);
-    if (seat == null) {
+    GroupRuntime groupRuntime = byName.get(group);
+    if (groupRuntime == null) {
       throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
-    return seat;
+    return groupRuntime;
   }
 
   Collection<GroupRuntime> all() {
-    return seats.values();
+    return byName.values();
   }
 
   Set<String> names() {
-    return Collections.unmodifiableSet(seats.keySet());
+    return Collections.unmodifiableSet(byName.keySet());
   }
 }

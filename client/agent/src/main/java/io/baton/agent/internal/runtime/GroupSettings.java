@@ -8,14 +8,14 @@ import java.util.Map;
 
 /**
  * The validated settings of one of an agent's groups, as collected by the builder.
- * @param together whether the listener takes several leases in one call
+ * @param batched whether the listener takes several leases in one call
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  */
 public record GroupSettings(
     String group,
     String member,
     AsyncShardListener listener,
-    boolean together,
+    boolean batched,
     String address,
     Map<String, String> metadata,
     ReportedLocation site,

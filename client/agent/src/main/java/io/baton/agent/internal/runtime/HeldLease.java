@@ -11,28 +11,28 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}.
  */
 final class HeldLease implements Lease {
-  private final LeaseLifecycle tenure;
+  private final LeaseLifecycle lifecycle;
   private final AgentClock clock;
   private final AtomicInteger tasksInFlight = new AtomicInteger();
 
-  HeldLease(LeaseLifecycle tenure, AgentClock clock) {
-    this.tenure = tenure;
+  HeldLease(LeaseLifecycle lifecycle, AgentClock clock) {
+    this.lifecycle = lifecycle;
     this.clock = clock;
   }
 
   @Override
   public String group() {
-    return tenure.group();
+    return lifecycle.group();
   }
 
   @Override
   public int slot() {
-    return tenure.slot();
+    return lifecycle.slot();
   }
 
   @Override
   public long epoch() {
-    return tenure.epoch();
+    return lifecycle.epoch();
   }
 
   @Override
@@ -55,37 +55,37 @@ final class HeldLease implements Lease {
    * Returns whether the lease has ended permanently. A lease that is merely not held may still be confirmed. Meaningful only after the lease was started.
    */
   boolean hasEnded() {
-    return tenure.hasEnded();
+    return lifecycle.hasEnded();
   }
 
   @Override
   public boolean isHeld() {
-    return tenure.isHeldAt(clock.nanos());
+    return lifecycle.isHeldAt(clock.nanos());
   }
 
   @Override
   public boolean isActive() {
-    return tenure.isValidAt(clock.nanos());
+    return lifecycle.isValidAt(clock.nanos());
   }
 
   @Override
   public Duration remaining() {
-    return Duration.ofNanos(tenure.remainingAt(clock.nanos()));
+    return Duration.ofNanos(lifecycle.remainingAt(clock.nanos()));
   }
 
   @Override
   public boolean isReleaseRequested() {
-    return tenure.isReleaseRequested() || tenure.hasEnded();
+    return lifecycle.isReleaseRequested() || lifecycle.hasEnded();
   }
 
   @Override
   public Duration remainingToStop() {
-    return Duration.ofNanos(tenure.remainingToStopAt(clock.nanos()));
+    return Duration.ofNanos(lifecycle.remainingToStopAt(clock.nanos()));
   }
 
   @Override
   public Duration demoteDeadline() {
-    return Duration.ofNanos(tenure.demoteNanos());
+    return Duration.ofNanos(lifecycle.demoteNanos());
   }
 
   /**
@@ -99,7 +99,7 @@ final class HeldLease implements Lease {
    * Uncounts a task, and returns whether a release may have been waiting for this task alone.
    */
   boolean taskEnded() {
-    return tasksInFlight.decrementAndGet() == 0 && tenure.isReleaseRequested();
+    return tasksInFlight.decrementAndGet() == 0 && lifecycle.isReleaseRequested();
   }
 
   boolean hasTasksInFlight() {

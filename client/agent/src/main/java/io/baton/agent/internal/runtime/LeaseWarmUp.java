@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Runs one lease through its whole lifecycle in simulated time, before the first real lease. This loads all classes that are needed to end a lease. Loading them later could fail at the worst moment, if the service's files have been replaced or the process has run out of file descriptors.
  */
 final class LeaseWarmUp implements AgentClock, RoleListener {
-  private static final AtomicBoolean HELD = new AtomicBoolean();
+  private static final AtomicBoolean STARTED = new AtomicBoolean();
   private static final String GROUP = "drill";
   private static final long SESSION = 1;
   private static final long TTL_MILLIS = 5_000;
-  private static final int MOST_LOOKS = 1_000;
+  private static final int MAX_TICKS = 1_000;
 
   private long nanos;
   private boolean ended;
@@ -37,9 +37,9 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
   /**
    * Runs the warm-up, but only on the first call in this process.
    */
-  static void hold(CoordinatorChannels unused) {
-    if (HELD.compareAndSet(false, true)) {
-      new LeaseWarmUp().run(unused);
+  static void runOnce(CoordinatorChannels channels) {
+    if (STARTED.compareAndSet(false, true)) {
+      new LeaseWarmUp().run(channels);
     }
   }
 
@@ -47,17 +47,17 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
    * Runs the warm-up entirely on the calling thread. Its pools have no threads, and its log is never written.
    */
   private void run(CoordinatorChannels network) {
-    ScheduledThreadPoolExecutor nobody = new ScheduledThreadPoolExecutor(0);
-    nobody.shutdown();
-    AsyncLog silence = new AsyncLog(task -> null);
+    ScheduledThreadPoolExecutor noThreads = new ScheduledThreadPoolExecutor(0);
+    noThreads.shutdown();
+    AsyncLog silentLog = new AsyncLog(task -> null);
     SharedRuntime runtime =
         new SharedRuntime(
             this,
-            silence,
-            new DeadlineWatchdog(this, silence),
-            new RuntimeThreads(nobody, nobody, nobody, nobody, nobody),
+            silentLog,
+            new DeadlineWatchdog(this, silentLog),
+            new RuntimeThreads(noThreads, noThreads, noThreads, noThreads, noThreads),
             network,
-            (end, millis) -> pass(millis));
+            (end, millis) -> advance(millis));
     RunningAgent agent =
         (RunningAgent)
             RunningAgent.start(
@@ -69,28 +69,28 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
                     Duration.ofSeconds(1),
                     runtime));
     AgentEngine engine = agent.engine();
-    hear(
+    deliver(
         engine,
         new InboundMessage.Welcome(
             GROUP, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
-    hear(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
+    deliver(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
     InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS);
-    hear(engine, new InboundMessage.Ack(SESSION, 1, 1, List.of(covered)));
-    CallbackRun onActive = engine.seats().get(GROUP).calls().present();
+    deliver(engine, new InboundMessage.Ack(SESSION, 1, 1, List.of(covered)));
+    CallbackRun onActive = engine.groupRuntimes().get(GROUP).calls().currentCall();
     if (onActive != null) {
       onActive.run();
     }
-    hear(engine, grant(Cause.SWITCHOVER));
-    pass(TTL_MILLIS);
-    for (int i = 0; i < MOST_LOOKS && !ended; i++) {
+    deliver(engine, grant(Cause.SWITCHOVER));
+    advance(TTL_MILLIS);
+    for (int i = 0; i < MAX_TICKS && !ended; i++) {
       engine.tick();
-      pass(1);
+      advance(1);
     }
     agent.close();
   }
 
-  private static void hear(AgentEngine engine, InboundMessage message) {
-    engine.drive((core, now) -> core.received(now, 1, message));
+  private static void deliver(AgentEngine engine, InboundMessage message) {
+    engine.drive((core, now) -> core.onMessage(now, 1, message));
   }
 
   private static InboundMessage.Assignment grant(@Nullable Cause release) {
@@ -105,7 +105,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         0,
         CoordinatorLossPolicy.STOP,
         InboundMessage.Peers.NONE,
-        List.of(new InboundMessage.Order(0, 1, null, release)),
+        List.of(new InboundMessage.AssignedLease(0, 1, null, release)),
         null,
         List.of(),
         true);
@@ -135,7 +135,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
 
   // ------------------------------------------------------------------ clock
 
-  private void pass(long millis) {
+  private void advance(long millis) {
     nanos += millis * 1_000_000;
   }
 

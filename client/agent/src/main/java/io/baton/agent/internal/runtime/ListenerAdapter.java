@@ -19,7 +19,7 @@ public final class ListenerAdapter {
   /**
    * A listener that does nothing.
    */
-  public static final AsyncShardListener NOBODY =
+  public static final AsyncShardListener NO_OP =
       new AsyncShardListener() {
         @Override
         public CompletionStage<?> onAssigned(List<Lease> leases) {

@@ -16,8 +16,8 @@ final class ObserverMailbox {
   private final ActiveObserver observer;
   private final Executor threads;
   private final AsyncLog log;
-  private final Map<String, List<ActiveMember>> untold = new LinkedHashMap<>();
-  private boolean telling;
+  private final Map<String, List<ActiveMember>> pending = new LinkedHashMap<>();
+  private boolean delivering;
 
   ObserverMailbox(ActiveObserver observer, Executor threads, AsyncLog log) {
     this.observer = observer;
@@ -28,9 +28,9 @@ final class ObserverMailbox {
   /**
    * Submits a view. If no thread is available, the view waits for the next change or {@link #retry}.
    */
-  void changed(String group, List<ActiveMember> present) {
-    synchronized (untold) {
-      untold.put(group, present);
+  void changed(String group, List<ActiveMember> activeMembers) {
+    synchronized (pending) {
+      pending.put(group, activeMembers);
     }
     boolean unused = retry();
   }
@@ -39,24 +39,24 @@ final class ObserverMailbox {
    * Schedules the delivery of pending views. Returns false if there still is no thread available.
    */
   boolean retry() {
-    synchronized (untold) {
-      if (telling || untold.isEmpty()) {
+    synchronized (pending) {
+      if (delivering || pending.isEmpty()) {
         return true;
       }
-      telling = true;
+      delivering = true;
     }
     try {
-      threads.execute(this::tell);
+      threads.execute(this::deliver);
       return true;
     } catch (RuntimeException | Error e) {
-      synchronized (untold) {
-        telling = false;
+      synchronized (pending) {
+        delivering = false;
       }
       return false;
     }
   }
 
-  private void tell() {
+  private void deliver() {
     for (Map.Entry<String, List<ActiveMember>> view = next(); view != null; view = next()) {
       try {
         observer.changed(view.getKey(), view.getValue());
@@ -68,13 +68,13 @@ final class ObserverMailbox {
   }
 
   private Map.@Nullable Entry<String, List<ActiveMember>> next() {
-    synchronized (untold) {
-      telling = !untold.isEmpty();
-      if (!telling) {
+    synchronized (pending) {
+      delivering = !pending.isEmpty();
+      if (!delivering) {
         return null;
       }
-      String group = untold.keySet().iterator().next();
-      return Map.entry(group, untold.remove(group));
+      String group = pending.keySet().iterator().next();
+      return Map.entry(group, pending.remove(group));
     }
   }
 }

@@ -18,12 +18,12 @@ final class ProblemReporter {
   /**
    * How long a member may be not ready yet, or drained, before that is logged.
    */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long LOG_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final AsyncLog log;
-  private final Map<String, String> refused = new HashMap<>();
-  private final Map<String, Standing> ofGroups = new LinkedHashMap<>();
-  private String ofAll = "";
+  private final Map<String, String> rejections = new HashMap<>();
+  private final Map<String, Problem> groupProblems = new LinkedHashMap<>();
+  private String agentProblem = "";
 
   ProblemReporter(AsyncLog log) {
     this.log = log;
@@ -31,22 +31,22 @@ final class ProblemReporter {
 
   /**
    * The current problem of the member in one group.
-   * @param known whether this text has been logged
-   * @param mentioned whether any problem has been logged since the member last had none
+   * @param logged whether this text has been logged
+   * @param anyLogged whether any problem has been logged since the member last had none
    */
-  private record Standing(String text, long sinceNanos, boolean known, boolean mentioned) {}
+  private record Problem(String text, long sinceNanos, boolean logged, boolean anyLogged) {}
 
   /**
    * Records that the coordinators are unreachable, or have rejected the agent or one of its members.
    * @param group the affected group, or null for the whole agent
    * @param text the problem, or null if it has been resolved
    */
-  void said(@Nullable String group, @Nullable String text) {
+  void report(@Nullable String group, @Nullable String text) {
     String next = text == null ? "" : text;
     if (group != null) {
-      refused.put(group, next);
-    } else if (!next.equals(ofAll)) {
-      ofAll = next;
+      rejections.put(group, next);
+    } else if (!next.equals(agentProblem)) {
+      agentProblem = next;
       if (next.isEmpty()) {
         log.info("the previously reported problem is resolved");
       } else {
@@ -59,39 +59,39 @@ final class ProblemReporter {
    * Updates what prevents the member from becoming active in a group. It may be the same as in the last call.
    * @param causes maps the text of a problem to the exception that caused it
    */
-  void look(
+  void update(
       String group,
-      ReadinessBlocker obstacle,
+      ReadinessBlocker blocker,
       Function<String, @Nullable Throwable> causes,
       long nanos) {
-    String refusal = refused.getOrDefault(group, "");
-    String text = refusal.isEmpty() ? obstacle.text() : refusal;
-    Standing before = ofGroups.get(group);
+    String refusal = rejections.getOrDefault(group, "");
+    String text = refusal.isEmpty() ? blocker.text() : refusal;
+    Problem before = groupProblems.get(group);
     if (text.isEmpty()) {
       if (before != null) {
-        over(group, before);
+        resolve(group, before);
       }
       return;
     }
-    Standing same = before != null && before.text.equals(text) ? before : null;
-    if (same != null && same.known) {
+    Problem unchanged = before != null && before.text.equals(text) ? before : null;
+    if (unchanged != null && unchanged.logged) {
       return;
     }
     long since = before == null ? nanos : before.sinceNanos;
-    boolean due = !refusal.isEmpty() || obstacle.sudden() || nanos - since >= PATIENCE_NANOS;
+    boolean due = !refusal.isEmpty() || blocker.unexpected() || nanos - since >= LOG_DELAY_NANOS;
     if (due) {
-      warn(of(group) + text, causes.apply(text));
+      warn(prefix(group) + text, causes.apply(text));
     }
-    boolean mentioned = due || (before != null && before.mentioned);
-    if (same == null || due) {
-      ofGroups.put(group, new Standing(text, since, due, mentioned));
+    boolean anyLogged = due || (before != null && before.anyLogged);
+    if (unchanged == null || due) {
+      groupProblems.put(group, new Problem(text, since, due, anyLogged));
     }
   }
 
-  private void over(String group, Standing before) {
-    ofGroups.remove(group);
-    if (before.mentioned) {
-      log.info(of(group) + "the previously reported problem is resolved");
+  private void resolve(String group, Problem before) {
+    groupProblems.remove(group);
+    if (before.anyLogged) {
+      log.info(prefix(group) + "the previously reported problem is resolved");
     }
   }
 
@@ -103,7 +103,7 @@ final class ProblemReporter {
     }
   }
 
-  private static String of(String group) {
+  private static String prefix(String group) {
     return "group " + group + ": ";
   }
 
@@ -111,14 +111,14 @@ final class ProblemReporter {
    * Returns the problem of the whole agent if there is one, and otherwise the problems of its groups.
    */
   Optional<String> text() {
-    if (!ofAll.isEmpty()) {
-      return Optional.of(ofAll);
+    if (!agentProblem.isEmpty()) {
+      return Optional.of(agentProblem);
     }
-    return ofGroups.isEmpty()
+    return groupProblems.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ofGroups.entrySet().stream()
-                .map(each -> of(each.getKey()) + each.getValue().text)
+            groupProblems.entrySet().stream()
+                .map(each -> prefix(each.getKey()) + each.getValue().text)
                 .collect(Collectors.joining("; ")));
   }
 }

@@ -67,7 +67,7 @@ public final class RunningAgent implements Agent {
     try {
       runtime.add(shutdown);
       if (settings.shutdownHook()) {
-        shutdown.onExit();
+        shutdown.registerShutdownHook();
       }
       engine.start();
     } catch (RuntimeException | Error e) {
@@ -94,7 +94,7 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Set<String> groups() {
-    return engine.seats().names();
+    return engine.groupRuntimes().names();
   }
 
   @Override
@@ -104,22 +104,22 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Optional<Lease> lease(String group) {
-    return engine.seats().get(group).active().held().map(lease -> lease);
+    return engine.groupRuntimes().get(group).active().held().map(lease -> lease);
   }
 
   @Override
   public List<Lease> leases(String group) {
-    return List.copyOf(engine.seats().get(group).holding());
+    return List.copyOf(engine.groupRuntimes().get(group).heldLeases());
   }
 
   @Override
   public Optional<Lease> lease(String group, int slot) {
-    return engine.seats().get(group).holding(slot).map(lease -> lease);
+    return engine.groupRuntimes().get(group).heldLeases(slot).map(lease -> lease);
   }
 
   @Override
   public Lease assertOwns(String group, int slot) {
-    HeldLease lease = engine.seats().get(group).present(slot);
+    HeldLease lease = engine.groupRuntimes().get(group).leaseOf(slot);
     if (lease == null) {
       throw new NotActiveException(group, slot, 0);
     }
@@ -129,18 +129,18 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Optional<ActiveMember> ownerOf(String group, String key) {
-    return engine.seats().get(group).picture().ownerOf(key);
+    return engine.groupRuntimes().get(group).membersView().ownerOf(key);
   }
 
   @Override
   public Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException {
-    return engine.seats().get(group).active().await(timeout.toNanos()).map(lease -> lease);
+    return engine.groupRuntimes().get(group).active().await(timeout.toNanos()).map(lease -> lease);
   }
 
   @Override
   public void runWhileActive(String group, ActiveTask task) throws InterruptedException {
     new TaskLoop(
-            engine.seats().get(group),
+            engine.groupRuntimes().get(group),
             engine.log(),
             (lease, failed, detail) ->
                 engine.drive((c, now) -> c.resign(now, group, lease.epoch(), failed, detail)))
@@ -149,20 +149,20 @@ public final class RunningAgent implements Agent {
 
   @Override
   public <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
-    GroupRuntime seat = engine.seats().get(group);
-    return seat.runUnder(seat.active().held().orElse(null), task);
+    GroupRuntime groupRuntime = engine.groupRuntimes().get(group);
+    return groupRuntime.runUnder(groupRuntime.active().held().orElse(null), task);
   }
 
   @Override
   public <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
       throws E {
-    GroupRuntime seat = engine.seats().get(group);
-    return seat.runUnder(seat.holding(slot).orElse(null), task);
+    GroupRuntime groupRuntime = engine.groupRuntimes().get(group);
+    return groupRuntime.runUnder(groupRuntime.heldLeases(slot).orElse(null), task);
   }
 
   @Override
-  public void resign(String group, String why) {
-    engine.drive((c, now) -> c.resign(now, group, false, why));
+  public void resign(String group, String detail) {
+    engine.drive((c, now) -> c.resign(now, group, false, detail));
   }
 
   @Override
@@ -171,14 +171,14 @@ public final class RunningAgent implements Agent {
   }
 
   @Override
-  public void setReadiness(String group, Readiness readiness, String why) {
-    String reason = engine.seats().get(group).settings().reasonFor(readiness, why);
-    engine.fitness(group, fitness -> fitness.said(readiness, reason));
+  public void setReadiness(String group, Readiness readiness, String detail) {
+    String reason = engine.groupRuntimes().get(group).settings().reasonFor(readiness, detail);
+    engine.updateReadiness(group, evaluator -> evaluator.serviceReadiness(readiness, reason));
   }
 
   @Override
   public void progress(String group, String loop) {
-    engine.healthOf(group).moved(loop);
+    engine.healthOf(group).recordHeartbeat(loop);
   }
 
   @Override
@@ -193,19 +193,19 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Locks locks(String group) {
-    String own = engine.seats().get(group).settings().group();
+    String own = engine.groupRuntimes().get(group).settings().group();
     return locks.computeIfAbsent(own, name -> new GroupLocks(engine, name));
   }
 
   @Override
   public List<ActiveMember> activeMembers(String group) {
-    return engine.seats().get(group).picture().active();
+    return engine.groupRuntimes().get(group).membersView().active();
   }
 
   @Override
   public void observe(ActiveObserver observer) {
     synchronized (engine) {
-      engine.outputs().observe(observer);
+      engine.effects().observe(observer);
     }
   }
 

@@ -29,7 +29,7 @@ public class SharedRuntime implements AutoCloseable {
   private final RuntimeThreads threads;
   private final CoordinatorChannels channels;
   private final LeaderWatches leaderWatches;
-  private final Patience patience;
+  private final CloseWaiter closeWaiter;
   private final Set<AgentShutdown> agents = new LinkedHashSet<>();
   private boolean closing;
   private boolean freed;
@@ -37,8 +37,8 @@ public class SharedRuntime implements AutoCloseable {
   /**
    * The way in which a closing thread waits for an agent to shut down.
    */
-  interface Patience {
-    void await(CountDownLatch end, long millis) throws InterruptedException;
+  interface CloseWaiter {
+    void await(CountDownLatch closed, long millis) throws InterruptedException;
   }
 
   /**
@@ -83,10 +83,10 @@ public class SharedRuntime implements AutoCloseable {
         threads,
         new CoordinatorChannels(
             threads.io(), threads.blocking(), credentials.renewing(log::info, log::warn)),
-        (end, millis) -> {
-          boolean unused = end.await(millis, TimeUnit.MILLISECONDS);
+        (closed, millis) -> {
+          boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
         });
-    LeaseWarmUp.hold(channels);
+    LeaseWarmUp.runOnce(channels);
   }
 
   /**
@@ -107,7 +107,7 @@ public class SharedRuntime implements AutoCloseable {
       DeadlineWatchdog watchdog,
       RuntimeThreads threads,
       @Nullable CoordinatorChannels network,
-      Patience patience) {
+      CloseWaiter closeWaiter) {
     this.clock = clock;
     this.log = log;
     this.watchdog = watchdog;
@@ -115,7 +115,7 @@ public class SharedRuntime implements AutoCloseable {
     this.channels =
         network == null ? new CoordinatorChannels(threads.io(), threads.blocking()) : network;
     this.leaderWatches = new LeaderWatches(channels, threads.io());
-    this.patience = patience;
+    this.closeWaiter = closeWaiter;
   }
 
   public AgentClock clock() {
@@ -159,8 +159,8 @@ public class SharedRuntime implements AutoCloseable {
     return threads.observers();
   }
 
-  Patience patience() {
-    return patience;
+  CloseWaiter closeWaiter() {
+    return closeWaiter;
   }
 
   public CoordinatorChannels channels() {
@@ -190,7 +190,7 @@ public class SharedRuntime implements AutoCloseable {
     synchronized (this) {
       agents.remove(agent);
     }
-    freeUnused();
+    freeIfUnused();
   }
 
   /**
@@ -205,10 +205,10 @@ public class SharedRuntime implements AutoCloseable {
     }
     open.forEach(AgentShutdown::begin);
     open.forEach(AgentShutdown::close);
-    freeUnused();
+    freeIfUnused();
   }
 
-  private void freeUnused() {
+  private void freeIfUnused() {
     synchronized (this) {
       if (!closing || freed || !agents.isEmpty()) {
         return;

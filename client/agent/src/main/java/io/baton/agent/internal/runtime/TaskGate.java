@@ -15,7 +15,7 @@ final class TaskGate {
   private static final ThreadLocal<@Nullable Task> INNERMOST = new ThreadLocal<>();
 
   private final List<Task> tasks = new ArrayList<>();
-  private boolean claimed;
+  private boolean reserved;
 
   /**
    * A running task.
@@ -36,19 +36,19 @@ final class TaskGate {
   /**
    * Reserves the gate for the calling thread's {@code runWhileActive} loop.
    */
-  synchronized void claim(String group) {
-    if (isWorker()) {
+  synchronized void reserve(String group) {
+    if (isInTask()) {
       throw new IllegalStateException(
           "runWhileActive cannot be called from within a task of group " + group);
     }
-    if (claimed) {
+    if (reserved) {
       throw new IllegalStateException("another thread is already in runWhileActive for group " + group);
     }
-    claimed = true;
+    reserved = true;
   }
 
-  synchronized void disclaim() {
-    claimed = false;
+  synchronized void unreserve() {
+    reserved = false;
   }
 
   /**
@@ -77,8 +77,8 @@ final class TaskGate {
     }
     if (task.interrupted) {
       Thread.interrupted();
-      for (Task around = task.outer; around != null; around = around.outer) {
-        if (around.interrupted) {
+      for (Task enclosing = task.outer; enclosing != null; enclosing = enclosing.outer) {
+        if (enclosing.interrupted) {
           Thread.currentThread().interrupt();
         }
       }
@@ -90,7 +90,7 @@ final class TaskGate {
   /**
    * Returns whether a task is running on the calling thread.
    */
-  synchronized boolean isWorker() {
+  synchronized boolean isInTask() {
     return tasks.stream().anyMatch(task -> task.worker == Thread.currentThread());
   }
 
@@ -98,13 +98,13 @@ final class TaskGate {
    * Returns whether a task is blocked in {@code System.exit}.
    */
   synchronized boolean isExiting() {
-    return tasks.stream().anyMatch(task -> ExitDetector.isIn(task.worker));
+    return tasks.stream().anyMatch(task -> ExitDetector.isInExit(task.worker));
   }
 
   /**
    * Interrupts the endless task of a lease that has ended or is being released, at most once. Does not wait.
    */
-  synchronized void ended(Lease lease) {
+  synchronized void interruptEndless(Lease lease) {
     interruptTasks(lease, true);
   }
 
@@ -119,12 +119,12 @@ final class TaskGate {
   /**
    * Waits until no task runs under the lease. An interrupt of the waiting thread is meant for the tasks and is forwarded to them, so {@code onPassive} starts without a pending interrupt. Does not allocate.
    */
-  synchronized void awaitExit(Lease ended) {
-    while (hasTask(ended)) {
+  synchronized void awaitExit(Lease endedLease) {
+    while (hasTask(endedLease)) {
       try {
         wait();
       } catch (InterruptedException e) {
-        interruptTasks(ended, false);
+        interruptTasks(endedLease, false);
       }
     }
   }

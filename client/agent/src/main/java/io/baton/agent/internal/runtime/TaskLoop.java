@@ -17,26 +17,26 @@ final class TaskLoop {
     void resign(Lease lease, boolean failed, String detail);
   }
 
-  private final GroupRuntime seat;
+  private final GroupRuntime groupRuntime;
   private final AsyncLog log;
   private final Resignation resignation;
 
-  TaskLoop(GroupRuntime seat, AsyncLog log, Resignation resignation) {
-    this.seat = seat;
+  TaskLoop(GroupRuntime groupRuntime, AsyncLog log, Resignation resignation) {
+    this.groupRuntime = groupRuntime;
     this.log = log;
     this.resignation = resignation;
   }
 
   void run(String group, ActiveTask task) throws InterruptedException {
-    seat.gate().claim(group);
+    groupRuntime.gate().reserve(group);
     try {
-      HeldLease lease = seat.active().awaitAfter(0);
+      HeldLease lease = groupRuntime.active().awaitAfter(0);
       while (lease != null) {
         boolean done = runUnder(lease, task);
-        lease = seat.active().awaitAfter(done ? lease.epoch() : lease.epoch() - 1);
+        lease = groupRuntime.active().awaitAfter(done ? lease.epoch() : lease.epoch() - 1);
       }
     } finally {
-      seat.gate().disclaim();
+      groupRuntime.gate().unreserve();
     }
   }
 
@@ -44,7 +44,7 @@ final class TaskLoop {
    * Runs the task once. Returns false if the task may have to run again under the same lease: a lease that is past its deadline may still be confirmed, and a release request may be withdrawn.
    */
   private boolean runUnder(HeldLease lease, ActiveTask task) throws InterruptedException {
-    TaskGate.Task entered = seat.gate().enter(lease, true);
+    TaskGate.Task entered = groupRuntime.gate().enter(lease, true);
     if (entered == null) {
       return false;
     }
@@ -54,9 +54,9 @@ final class TaskLoop {
     } catch (Throwable e) {
       thrown = e;
     }
-    boolean lost = seat.gate().exit(entered);
+    boolean lost = groupRuntime.gate().exit(entered);
     if (!lost) {
-      returned(lease, thrown);
+      onTaskFinished(lease, thrown);
     } else if (thrown != null && isFailure(thrown)) {
       log.warn(lease + ": the task failed after the lease had ended", thrown);
     }
@@ -73,7 +73,7 @@ final class TaskLoop {
   /**
    * Handles a task that finished by itself. The lease is released first, because the other steps may be slow.
    */
-  private void returned(HeldLease lease, @Nullable Throwable thrown) throws InterruptedException {
+  private void onTaskFinished(HeldLease lease, @Nullable Throwable thrown) throws InterruptedException {
     boolean interrupted = thrown instanceof InterruptedException;
     boolean failed = thrown != null && isFailure(thrown);
     String detail = thrown == null ? "the task returned" : CallbackRun.describe(thrown);

@@ -28,7 +28,7 @@ public class CoordinatorChannels implements AutoCloseable {
    */
   private static final int CONNECT_TIMEOUT_MILLIS = 1_800;
 
-  private static final int LARGEST_MESSAGE_BYTES = 16 * 1024 * 1024;
+  private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
   private static final int NETWORK_THREADS = 2;
 
   /**
@@ -41,38 +41,38 @@ public class CoordinatorChannels implements AutoCloseable {
   /**
    * The minimum time between two reconnections to an unresponsive address. It is shorter than any stream timeout.
    */
-  private static final long DISTRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final long MIN_RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Set<ManagedChannel> dropped = ConcurrentHashMap.newKeySet();
   private final EventLoopGroup network =
       new MultiThreadIoEventLoopGroup(
           NETWORK_THREADS, new DefaultThreadFactory("baton-net", true), NioIoHandler.newFactory());
-  private final Map<String, Long> distrusted = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastReconnectAt = new ConcurrentHashMap<>();
   private final Executor executor;
-  private final Executor lookUps;
+  private final Executor resolverExecutor;
   private final Credentials credentials;
   private final Dialer dialer;
-  private final Set<ManagedChannel> plain = ConcurrentHashMap.newKeySet();
+  private final Set<ManagedChannel> plaintextChannels = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /**
    * Creates channels that use plaintext.
    */
-  public CoordinatorChannels(Executor executor, Executor lookUps) {
-    this(executor, lookUps, Credentials.NONE);
+  public CoordinatorChannels(Executor executor, Executor resolverExecutor) {
+    this(executor, resolverExecutor, Credentials.NONE);
   }
 
   /**
    * Creates channels that use the given credentials.
    * @param executor runs the listeners of calls; must not be blocked
-   * @param lookUps runs DNS lookups, which may be slow
+   * @param resolverExecutor runs DNS lookups, which may be slow
    */
-  public CoordinatorChannels(Executor executor, Executor lookUps, Credentials credentials) {
+  public CoordinatorChannels(Executor executor, Executor resolverExecutor, Credentials credentials) {
     this.credentials = credentials;
     this.dialer = new Dialer(credentials);
     this.executor = executor;
-    this.lookUps = lookUps;
+    this.resolverExecutor = resolverExecutor;
   }
 
   public Credentials credentials() {
@@ -82,11 +82,11 @@ public class CoordinatorChannels implements AutoCloseable {
   /**
    * Returns the channel to the address, ready to connect immediately. A channel that is backing off after a failure is reset. After {@link #close}, calls on the returned channel fail, because there are no threads to connect it.
    */
-  public ManagedChannel to(String address) {
+  public ManagedChannel channelTo(String address) {
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
-    if (credentials.isSecure() && plain.remove(channel)) {
+    if (credentials.isSecure() && plaintextChannels.remove(channel)) {
       drop(address);
-      return to(address);
+      return channelTo(address);
     }
     if (closed) {
       return channel.shutdownNow();
@@ -100,23 +100,23 @@ public class CoordinatorChannels implements AutoCloseable {
   /**
    * Reconnects because a stream to the address has timed out. If many agents report that at once, they get a single new connection, because the coordinator may merely be overloaded by them.
    */
-  void distrust(String address, long now) {
+  void reconnectAfterTimeout(String address, long now) {
     ManagedChannel channel = channels.get(address);
     if (channel == null
         || (credentials.isSecure() && channel.getState(false) == ConnectivityState.CONNECTING)) {
       return; // on a busy machine, a handshake that keeps restarting never completes
     }
 
-    if (distrusted.merge(address, now, (last, next) -> next - last < DISTRUST_NANOS ? last : next)
+    if (lastReconnectAt.merge(address, now, (last, next) -> next - last < MIN_RECONNECT_INTERVAL_NANOS ? last : next)
         == now) {
-      connectAfresh(address);
+      resetConnection(address);
     }
   }
 
   /**
    * Makes later calls to the address use a new connection. Existing calls stay on theirs.
    */
-  private void connectAfresh(String address) {
+  private void resetConnection(String address) {
     ManagedChannel channel = channels.get(address);
     if (channel != null) {
       channel.enterIdle();
@@ -126,14 +126,14 @@ public class CoordinatorChannels implements AutoCloseable {
   /**
    * Stops gRPC's automatic reconnection after a failure, until the address is requested again. It waits for the state change, because calls fail shortly before the channel reports the failure.
    */
-  public void rest(String address) {
+  public void stopReconnecting(String address) {
     ManagedChannel channel = channels.get(address);
     if (channel != null) {
       channel.notifyWhenStateChanged(
           ConnectivityState.CONNECTING,
           () -> {
-            if (isTroubled(address)) {
-              connectAfresh(address);
+            if (isReconnecting(address)) {
+              resetConnection(address);
             }
           });
     }
@@ -142,7 +142,7 @@ public class CoordinatorChannels implements AutoCloseable {
   /**
    * Returns whether gRPC is reconnecting automatically after a failure.
    */
-  boolean isTroubled(String address) {
+  boolean isReconnecting(String address) {
     ManagedChannel channel = channels.get(address);
     return channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
   }
@@ -151,11 +151,11 @@ public class CoordinatorChannels implements AutoCloseable {
    * Closes the connection once its current calls have finished.
    */
   void drop(String address) {
-    distrusted.remove(address);
+    lastReconnectAt.remove(address);
     dropped.removeIf(ManagedChannel::isTerminated);
     ManagedChannel channel = channels.remove(address);
     if (channel != null) {
-      plain.remove(channel);
+      plaintextChannels.remove(channel);
       dropped.add(channel);
       channel.shutdown();
     }
@@ -170,16 +170,16 @@ public class CoordinatorChannels implements AutoCloseable {
             .eventLoopGroup(network)
             .channelType(NioSocketChannel.class)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-            .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
+            .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .executor(executor)
-            .offloadExecutor(lookUps)
+            .offloadExecutor(resolverExecutor)
             .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .keepAliveWithoutCalls(true)
             .disableRetry();
     ManagedChannel channel = dialer.open(builder);
     if (!secure) {
-      plain.add(channel);
+      plaintextChannels.add(channel);
     }
     return channel;
   }

@@ -18,7 +18,7 @@ public final class GrpcTransport implements SessionTransport {
   @Override
   public void open(long number, String address, OutboundMessage.Open open) {
     closeCurrent();
-    stream = SessionStream.open(number, channels.to(address), receiver);
+    stream = SessionStream.open(number, channels.channelTo(address), receiver);
     streamAddress = address;
     stream.send(open);
   }
@@ -41,7 +41,7 @@ public final class GrpcTransport implements SessionTransport {
   public void abandon(long number) {
     if (stream != null && stream.number() == number) {
       closeCurrent();
-      channels.distrust(streamAddress, System.nanoTime());
+      channels.reconnectAfterTimeout(streamAddress, System.nanoTime());
     }
   }
 

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * Keeps a leader watch open to every coordinator that any agent of the runtime uses, so that each agent learns of a leader change from whichever coordinator detects it first. <p>An unreachable coordinator is retried with exponential backoff, and immediately when a new leader is announced. The connection to an address is closed once no agent uses it. Thread-safe. Listeners are called outside the lock.
  */
 public final class LeaderWatches implements AutoCloseable {
-  private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
    * The maximum backoff, which limits the retries to a removed coordinator or a wrong address.
    */
-  private static final long LONGEST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final CoordinatorChannels channels;
   private final ScheduledExecutorService io;
@@ -44,7 +44,7 @@ public final class LeaderWatches implements AutoCloseable {
   /**
    * Subscribes a listener to the hints of the given coordinators, and replaces its previous subscriptions.
    */
-  public void listen(Consumer<LeaderHint> listener, Set<String> addresses) {
+  public void subscribe(Consumer<LeaderHint> listener, Set<String> addresses) {
     Set<Watch> replay = new HashSet<>();
     synchronized (this) {
       for (String address : addresses) {
@@ -58,42 +58,42 @@ public final class LeaderWatches implements AutoCloseable {
           watch.listeners.remove(listener);
         }
       }
-      dropUnheard();
+      dropUnused();
     }
     for (Watch watch : replay) {
-      watch.startOrRepeat(listener);
+      watch.startOrReplay(listener);
     }
   }
 
-  public void forget(Consumer<LeaderHint> listener) {
-    listen(listener, Set.of());
+  public void unsubscribe(Consumer<LeaderHint> listener) {
+    subscribe(listener, Set.of());
   }
 
   /**
    * Returns whether there are no subscriptions.
    */
-  public synchronized boolean isUnheard() {
+  public synchronized boolean isEmpty() {
     return watches.isEmpty();
   }
 
-  private void dropUnheard() {
+  private void dropUnused() {
     watches
         .values()
         .removeIf(
             watch -> {
-              boolean unheard = watch.listeners.isEmpty();
-              if (unheard) {
-                watch.end();
+              boolean unused = watch.listeners.isEmpty();
+              if (unused) {
+                watch.cancel();
                 channels.drop(watch.address);
               }
-              return unheard;
+              return unused;
             });
   }
 
   @Override
   public synchronized void close() {
     closed = true;
-    watches.values().forEach(Watch::end);
+    watches.values().forEach(Watch::cancel);
     watches.clear();
   }
 
@@ -107,13 +107,13 @@ public final class LeaderWatches implements AutoCloseable {
     private @Nullable LeaderHint latest;
     private @Nullable ScheduledFuture<?> retry;
     private final Backoff backoff =
-        new Backoff(new SplittableRandom(), SHORTEST_RETRY_NANOS, LONGEST_RETRY_NANOS);
+        new Backoff(new SplittableRandom(), MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
 
     Watch(String address) {
       this.address = address;
     }
 
-    void startOrRepeat(Consumer<LeaderHint> listener) {
+    void startOrReplay(Consumer<LeaderHint> listener) {
       LeaderHint hint;
       synchronized (LeaderWatches.this) {
         hint = latest;
@@ -132,16 +132,16 @@ public final class LeaderWatches implements AutoCloseable {
       }
       ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> next =
           channels
-              .to(address)
+              .channelTo(address)
               .newCall(SessionServiceGrpc.getWatchLeaderMethod(), CallOptions.DEFAULT);
       call = next;
-      next.start(new Hints(this, next), new Metadata());
+      next.start(new HintListener(this, next), new Metadata());
       next.request(1);
       next.sendMessage(WatchLeaderRequest.getDefaultInstance());
       next.halfClose();
     }
 
-    void end() {
+    void cancel() {
       if (call != null) {
         call.cancel("no listeners remain", null);
         call = null;
@@ -151,24 +151,24 @@ public final class LeaderWatches implements AutoCloseable {
       }
     }
 
-    private void heard(LeaderHint hint) {
-      Set<Consumer<LeaderHint>> told;
+    private void onHint(LeaderHint hint) {
+      Set<Consumer<LeaderHint>> recipients;
       synchronized (LeaderWatches.this) {
-        boolean news = !hint.equals(latest) && !hint.address().isEmpty();
+        boolean newLeader = !hint.equals(latest) && !hint.address().isEmpty();
         latest = hint;
         backoff.reset();
-        if (news) {
-          watches.values().forEach(Watch::hurry);
+        if (newLeader) {
+          watches.values().forEach(Watch::retryNow);
         }
-        told = new HashSet<>(listeners);
+        recipients = new HashSet<>(listeners);
       }
-      told.forEach(listener -> listener.accept(hint));
+      recipients.forEach(listener -> listener.accept(hint));
     }
 
-    private void failed(ClientCall<?, ?> which) {
+    private void onFailure(ClientCall<?, ?> failedCall) {
       synchronized (LeaderWatches.this) {
-        if (call == which && !closed) {
-          channels.rest(address);
+        if (call == failedCall && !closed) {
+          channels.stopReconnecting(address);
           retry = io.schedule(this::restart, backoff.next(), TimeUnit.NANOSECONDS);
         }
       }
@@ -186,7 +186,7 @@ public final class LeaderWatches implements AutoCloseable {
     /**
      * Retries immediately, because a new leader was announced and it may be this coordinator.
      */
-    private void hurry() {
+    private void retryNow() {
       if (retry != null && retry.cancel(false)) {
         backoff.reset();
         restart();
@@ -197,24 +197,24 @@ public final class LeaderWatches implements AutoCloseable {
   /**
    * Forwards the events of a gRPC call to its watch.
    */
-  private static final class Hints extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
+  private static final class HintListener extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
     private final Watch watch;
     private final ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;
 
-    Hints(Watch watch, ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call) {
+    HintListener(Watch watch, ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call) {
       this.watch = watch;
       this.call = call;
     }
 
     @Override
     public void onMessage(io.baton.proto.v1.LeaderHint message) {
-      watch.heard(InboundCodec.hint(message));
+      watch.onHint(InboundCodec.hint(message));
       call.request(1);
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      watch.failed(call);
+      watch.onFailure(call);
     }
   }
 }

@@ -24,7 +24,7 @@ public final class SessionStream {
   public interface Receiver {
     void received(long streamNumber, InboundMessage message);
 
-    void ended(long streamNumber, StreamCloseReason end);
+    void ended(long streamNumber, StreamCloseReason closeReason);
 
     /**
      * Called with the gRPC status of a closed stream, before {@link #ended}.
@@ -34,7 +34,7 @@ public final class SessionStream {
 
   private final long number;
   private final ClientCall<AgentMessage, CoordinatorMessage> call;
-  private boolean over;
+  private boolean closed;
 
   private SessionStream(long number, ClientCall<AgentMessage, CoordinatorMessage> call) {
     this.number = number;
@@ -58,14 +58,14 @@ public final class SessionStream {
    * Passes a message to gRPC, which sends it asynchronously.
    */
   void send(OutboundMessage message) {
-    if (!over) {
-      call.sendMessage(message.accept(OutboundCodec.TO_WIRE));
+    if (!closed) {
+      call.sendMessage(message.accept(OutboundCodec.INSTANCE));
     }
   }
 
   void close() {
-    if (!over) {
-      over = true;
+    if (!closed) {
+      closed = true;
       call.cancel("the agent closed the stream", null);
     }
   }
@@ -89,7 +89,7 @@ public final class SessionStream {
     @Override
     public void onClose(Status status, Metadata trailers) {
       receiver.closedWith(status);
-      receiver.ended(number, InboundCodec.streamEnd(status, trailers));
+      receiver.ended(number, InboundCodec.closeReason(status, trailers));
     }
   }
 }

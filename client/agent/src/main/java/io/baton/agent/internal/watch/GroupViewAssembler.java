@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupViewAssembler {
   private final String group;
-  private final List<WatchGroupResponse> unfinished = new ArrayList<>();
+  private final List<WatchGroupResponse> buffered = new ArrayList<>();
   private final TreeMap<Integer, ActiveSlot> actives = new TreeMap<>();
   private final TreeMap<String, PresentMember> members = new TreeMap<>();
   private @Nullable GroupOutline outline;
@@ -39,16 +39,16 @@ final class GroupViewAssembler {
   /**
    * Handles the next message of a stream, and returns whether it completed an update of the view.
    */
-  boolean take(WatchGroupResponse message) {
+  boolean accept(WatchGroupResponse message) {
     if (!message.hasBookmark()) {
-      unfinished.add(message);
+      buffered.add(message);
     }
     if (message.getMore()) {
       return false;
     }
-    boolean changed = !unfinished.isEmpty();
-    unfinished.forEach(this::apply);
-    unfinished.clear();
+    boolean changed = !buffered.isEmpty();
+    buffered.forEach(this::apply);
+    buffered.clear();
     revision = changed ? message.getRevision() : Math.max(revision, message.getRevision());
     return changed;
   }
@@ -56,8 +56,8 @@ final class GroupViewAssembler {
   /**
    * Discards the incomplete update of a stream that has been closed.
    */
-  void forgetUnfinished() {
-    unfinished.clear();
+  void discardBuffered() {
+    buffered.clear();
   }
 
   private void apply(WatchGroupResponse message) {

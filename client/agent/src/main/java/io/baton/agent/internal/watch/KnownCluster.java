@@ -16,10 +16,10 @@ public final class KnownCluster {
   /**
    * Returns whether updates from the given cluster are accepted, and binds to it if it is the first. A cluster that has not been bootstrapped yet has an empty id.
    */
-  synchronized boolean admits(String told) {
+  synchronized boolean admit(String clusterId) {
     if (id.isEmpty()) {
-      id = told;
+      id = clusterId;
     }
-    return told.isEmpty() || told.equals(id);
+    return clusterId.isEmpty() || clusterId.equals(id);
   }
 }

@@ -14,8 +14,8 @@ final class ListenerMailbox {
   private final GroupListener listener;
   private final Executor threads;
   private final AsyncLog log;
-  private @Nullable GroupSnapshot untold;
-  private boolean telling;
+  private @Nullable GroupSnapshot pending;
+  private boolean delivering;
   private boolean closed;
 
   ListenerMailbox(GroupListener listener, Executor threads, AsyncLog log) {
@@ -29,7 +29,7 @@ final class ListenerMailbox {
    */
   void changed(GroupSnapshot latest) {
     synchronized (this) {
-      untold = latest;
+      pending = latest;
     }
     retry();
   }
@@ -39,16 +39,16 @@ final class ListenerMailbox {
    */
   void retry() {
     synchronized (this) {
-      if (telling || closed || untold == null) {
+      if (delivering || closed || pending == null) {
         return;
       }
-      telling = true;
+      delivering = true;
     }
     try {
-      threads.execute(this::tell);
+      threads.execute(this::deliver);
     } catch (RuntimeException | Error e) {
       synchronized (this) {
-        telling = false;
+        delivering = false;
       }
     }
   }
@@ -57,7 +57,7 @@ final class ListenerMailbox {
     closed = true;
   }
 
-  private void tell() {
+  private void deliver() {
     for (GroupSnapshot next = next(); next != null; next = next()) {
       try {
         listener.changed(next);
@@ -68,9 +68,9 @@ final class ListenerMailbox {
   }
 
   private synchronized @Nullable GroupSnapshot next() {
-    GroupSnapshot next = closed ? null : untold;
-    untold = null;
-    telling = next != null;
+    GroupSnapshot next = closed ? null : pending;
+    pending = null;
+    delivering = next != null;
     return next;
   }
 }

@@ -30,42 +30,42 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GroupWatch} with one stream at a time, to any coordinator. <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the highest revision seen, or has no leader. Thread-safe. The listener is called on a separate thread.
  */
 public final class RunningGroupWatch implements GroupWatch {
-  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final long LOOK_MILLIS = 250;
-  private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long LONGEST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long STALL_CHECK_MILLIS = 250;
+  private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final WatchSettings settings;
   private final SharedRuntime runtime;
   private final KnownCluster cluster;
-  private final ListenerMailbox lane;
+  private final ListenerMailbox mailbox;
   private final List<String> endpoints;
-  private final GroupViewAssembler states;
-  private final CountDownLatch first = new CountDownLatch(1);
-  private final ScheduledFuture<?> looks;
+  private final GroupViewAssembler assembler;
+  private final CountDownLatch firstView = new CountDownLatch(1);
+  private final ScheduledFuture<?> stallCheckTask;
   private final Backoff backoff =
-      new Backoff(new SplittableRandom(), SHORTEST_RETRY_NANOS, LONGEST_RETRY_NANOS);
+      new Backoff(new SplittableRandom(), MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
 
   private @Nullable ClientCall<WatchGroupRequest, WatchGroupResponse> call;
-  private int turn;
+  private int endpointIndex;
 
   /**
    * Whether the next stream must start with a snapshot, because the history has been compacted past the last revision seen.
    */
-  private boolean anew;
+  private boolean needsSnapshot;
 
   /**
    * The highest revision of a complete view from any coordinator.
    */
-  private long highest;
+  private long highestRevision;
 
   /**
    * Whether the view has changed since it was last published.
    */
-  private boolean unshown;
+  private boolean unpublished;
 
-  private long countedNanos;
-  private boolean counts;
+  private long lastProgressNanos;
+  private boolean confirmed;
   private boolean closed;
   private volatile GroupSnapshot latest;
   private volatile @Nullable String problem;
@@ -74,15 +74,15 @@ public final class RunningGroupWatch implements GroupWatch {
     this.settings = settings;
     this.runtime = runtime;
     this.cluster = cluster;
-    this.lane = new ListenerMailbox(settings.listener(), runtime.observers(), runtime.log());
+    this.mailbox = new ListenerMailbox(settings.listener(), runtime.observers(), runtime.log());
     this.endpoints = new ArrayList<>(settings.endpoints());
     Collections.shuffle(endpoints);
-    this.states = new GroupViewAssembler(settings.group());
+    this.assembler = new GroupViewAssembler(settings.group());
     this.latest = GroupSnapshot.unknown(settings.group());
-    this.looks =
+    this.stallCheckTask =
         runtime
             .io()
-            .scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            .scheduleWithFixedDelay(this::checkForStall, STALL_CHECK_MILLIS, STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -99,7 +99,7 @@ public final class RunningGroupWatch implements GroupWatch {
     SharedRuntime shared = settings.runtime();
     RunningGroupWatch watch =
         new RunningGroupWatch(settings, shared == null ? new AgentRuntime() : shared, cluster);
-    WatchWarmUp.hold(watch.runtime.blocking());
+    WatchWarmUp.runOnce(watch.runtime.blocking());
     watch.connect();
     return watch;
   }
@@ -110,93 +110,93 @@ public final class RunningGroupWatch implements GroupWatch {
     if (closed) {
       return;
     }
-    String address = endpoints.get(turn);
+    String address = endpoints.get(endpointIndex);
     ClientCall<WatchGroupRequest, WatchGroupResponse> next =
         runtime
             .channels()
-            .to(address)
+            .channelTo(address)
             .newCall(WatchServiceGrpc.getWatchGroupMethod(), CallOptions.DEFAULT);
     call = next;
-    countedNanos = System.nanoTime();
-    next.start(new Messages(next, address), new Metadata());
+    lastProgressNanos = System.nanoTime();
+    next.start(new ResponseListener(next, address), new Metadata());
     next.request(1);
     next.sendMessage(request());
     next.halfClose();
   }
 
   private WatchGroupRequest request() {
-    boolean snapshot = anew || states.revision() == 0;
+    boolean snapshot = needsSnapshot || assembler.revision() == 0;
     return WatchGroupRequest.newBuilder()
         .setGroup(settings.group())
-        .setFromRevision(snapshot ? 0 : states.revision() + 1)
+        .setFromRevision(snapshot ? 0 : assembler.revision() + 1)
         .setClusterId(cluster.id())
         .build();
   }
 
-  private synchronized void heard(ClientCall<?, ?> which, WatchGroupResponse message) {
-    if (call != which) {
+  private synchronized void onResponse(ClientCall<?, ?> source, WatchGroupResponse message) {
+    if (call != source) {
       return;
     }
-    if (!cluster.admits(message.getSnapshot().getClusterId())) {
-      leave(endpoints.get(turn) + " belongs to another cluster");
-      which.cancel("the coordinator belongs to another cluster", null);
+    if (!cluster.admit(message.getSnapshot().getClusterId())) {
+      switchCoordinator(endpoints.get(endpointIndex) + " belongs to another cluster");
+      source.cancel("the coordinator belongs to another cluster", null);
       return;
     }
-    boolean fresh = !message.getMore() && message.getRevision() >= highest;
-    if (states.take(message)) {
-      anew = false;
-      unshown = true;
+    boolean fresh = !message.getMore() && message.getRevision() >= highestRevision;
+    if (assembler.accept(message)) {
+      needsSnapshot = false;
+      unpublished = true;
     }
     if (fresh) {
-      highest = message.getRevision();
-      show();
+      highestRevision = message.getRevision();
+      publish();
     }
     if (!message.hasBookmark() || (fresh && message.getBookmark().getLeaderKnown())) {
-      countedNanos = System.nanoTime();
-      counts = message.getMore() ? counts : fresh;
+      lastProgressNanos = System.nanoTime();
+      confirmed = message.getMore() ? confirmed : fresh;
       problem = null;
       backoff.reset();
     } else if (!message.getBookmark().getLeaderKnown()) {
-      problem = endpoints.get(turn) + " reports no leader";
+      problem = endpoints.get(endpointIndex) + " reports no leader";
     }
   }
 
-  private void show() {
-    if (unshown) {
-      unshown = false;
-      latest = states.snapshot();
-      first.countDown();
-      lane.changed(latest);
+  private void publish() {
+    if (unpublished) {
+      unpublished = false;
+      latest = assembler.snapshot();
+      firstView.countDown();
+      mailbox.changed(latest);
     }
   }
 
   /**
    * Abandons the stream if it has delivered nothing useful for too long.
    */
-  private synchronized void look() {
-    lane.retry();
-    ClientCall<?, ?> present = call;
-    if (present != null && System.nanoTime() - countedNanos > SILENCE_NANOS) {
-      String why = problem;
-      leave(why == null ? endpoints.get(turn) + " has stopped sending current updates" : why);
-      present.cancel("no current updates within the timeout", null);
+  private synchronized void checkForStall() {
+    mailbox.retry();
+    ClientCall<?, ?> current = call;
+    if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
+      String reason = problem;
+      switchCoordinator(reason == null ? endpoints.get(endpointIndex) + " has stopped sending current updates" : reason);
+      current.cancel("no current updates within the timeout", null);
     }
   }
 
-  private synchronized void ended(ClientCall<?, ?> which, String why, boolean compacted) {
-    if (call == which) {
-      anew |= compacted;
-      runtime.channels().rest(endpoints.get(turn));
-      leave(why);
+  private synchronized void onStreamClosed(ClientCall<?, ?> source, String reason, boolean compacted) {
+    if (call == source) {
+      needsSnapshot |= compacted;
+      runtime.channels().stopReconnecting(endpoints.get(endpointIndex));
+      switchCoordinator(reason);
     }
   }
 
-  private void leave(String why) {
+  private void switchCoordinator(String reason) {
     call = null;
-    counts = false;
-    problem = why;
-    states.forgetUnfinished();
-    turn = (turn + 1) % endpoints.size();
+    confirmed = false;
+    problem = reason;
+    assembler.discardBuffered();
+    endpointIndex = (endpointIndex + 1) % endpoints.size();
     if (!closed) {
       ScheduledFuture<?> unused =
           runtime.io().schedule(this::connect, backoff.next(), TimeUnit.NANOSECONDS);
@@ -206,30 +206,30 @@ public final class RunningGroupWatch implements GroupWatch {
   /**
    * Forwards the events of a gRPC call to the watch.
    */
-  private final class Messages extends ClientCall.Listener<WatchGroupResponse> {
-    private final ClientCall<WatchGroupRequest, WatchGroupResponse> own;
+  private final class ResponseListener extends ClientCall.Listener<WatchGroupResponse> {
+    private final ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall;
     private final String address;
 
-    Messages(ClientCall<WatchGroupRequest, WatchGroupResponse> own, String address) {
-      this.own = own;
+    ResponseListener(ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall, String address) {
+      this.watchCall = watchCall;
       this.address = address;
     }
 
     @Override
     public void onMessage(WatchGroupResponse message) {
-      heard(own, message);
-      own.request(1);
+      onResponse(watchCall, message);
+      watchCall.request(1);
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
       ErrorDetail detail = InboundCodec.detail(trailers);
       boolean compacted = detail != null && detail.getCode() == ErrorCode.ERROR_CODE_COMPACTED;
-      String words =
+      String description =
           detail == null
               ? status.getCode() + " " + status.getDescription()
               : InboundCodec.describe(detail);
-      ended(own, address + ": " + words, compacted);
+      onStreamClosed(watchCall, address + ": " + description, compacted);
     }
   }
 
@@ -242,21 +242,21 @@ public final class RunningGroupWatch implements GroupWatch {
 
   @Override
   public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
-    boolean unused = first.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    GroupSnapshot present = latest;
-    return present.revision() == 0 ? Optional.empty() : Optional.of(present);
+    boolean unused = firstView.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    GroupSnapshot current = latest;
+    return current.revision() == 0 ? Optional.empty() : Optional.of(current);
   }
 
   @Override
   public synchronized boolean isConnected() {
-    return counts && System.nanoTime() - countedNanos <= SILENCE_NANOS;
+    return confirmed && System.nanoTime() - lastProgressNanos <= STALL_TIMEOUT_NANOS;
   }
 
   @Override
   public Optional<String> problem() {
     String known = problem;
-    GroupSnapshot present = latest;
-    return known == null && present.revision() > 0 && !present.exists()
+    GroupSnapshot current = latest;
+    return known == null && current.revision() > 0 && !current.exists()
         ? Optional.of("there is no group " + settings.group())
         : Optional.ofNullable(known);
   }
@@ -268,15 +268,15 @@ public final class RunningGroupWatch implements GroupWatch {
         return;
       }
       closed = true;
-      counts = false;
-      looks.cancel(false);
+      confirmed = false;
+      stallCheckTask.cancel(false);
       if (call != null) {
         call.cancel("closed", null);
         call = null;
       }
     }
-    lane.close();
-    first.countDown();
+    mailbox.close();
+    firstView.countDown();
     if (settings.runtime() == null) {
       runtime.close();
     }

@@ -16,18 +16,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Warms up the watch code by processing synthetic updates repeatedly. The first handover may come after weeks without changes. A router then has only milliseconds to react, so the code should already be loaded and compiled.
  */
 final class WatchWarmUp {
-  private static final int TIMES = 500;
-  private static final AtomicBoolean HELD = new AtomicBoolean();
+  private static final int ITERATIONS = 500;
+  private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   private WatchWarmUp() {}
 
   /**
    * Runs the warm-up on the executor, but only on the first call in this process. It takes less than half a second.
    */
-  static void hold(Executor elsewhere) {
-    if (HELD.compareAndSet(false, true)) {
+  static void runOnce(Executor executor) {
+    if (STARTED.compareAndSet(false, true)) {
       try {
-        elsewhere.execute(WatchWarmUp::run);
+        executor.execute(WatchWarmUp::run);
       } catch (RejectedExecutionException closed) {
         // The runtime is closed, so there is nothing to warm up for.
       }
@@ -35,12 +35,12 @@ final class WatchWarmUp {
   }
 
   private static void run() {
-    GroupViewAssembler states = new GroupViewAssembler("rehearsal");
+    GroupViewAssembler assembler = new GroupViewAssembler("rehearsal");
     try {
-      for (int i = 1; i <= TIMES; i++) {
-        boolean whole = states.take(WatchGroupResponse.parseFrom(message(i).toByteArray()));
-        assert whole;
-        var unused = states.snapshot().ownerOf(0);
+      for (int i = 1; i <= ITERATIONS; i++) {
+        boolean complete = assembler.accept(WatchGroupResponse.parseFrom(message(i).toByteArray()));
+        assert complete;
+        var unused = assembler.snapshot().ownerOf(0);
       }
     } catch (InvalidProtocolBufferException impossible) {
       throw new IllegalStateException(impossible);

@@ -22,7 +22,7 @@ class ProcUptimeTest {
   private Path file;
 
   @BeforeEach
-  void inTheDirectory() {
+  void setUp() {
     file = directory.resolve("uptime");
   }
 
@@ -32,7 +32,7 @@ class ProcUptimeTest {
   }
 
   @Test
-  void everyNumberOfDecimalsIsRead() throws IOException {
+  void parsesAnyNumberOfDecimals() throws IOException {
     assertThat(open("350735.47 234388.90\n").nanos()).isEqualTo(350_735_470 * MILLI);
     assertThat(open("350735.4 234388.9\n").nanos()).isEqualTo(350_735_400 * MILLI);
     assertThat(open("350735 234388\n").nanos()).isEqualTo(350_735_000 * MILLI);
@@ -41,14 +41,14 @@ class ProcUptimeTest {
   }
 
   @Test
-  void whatIsNoNumberCanNotBeRead() {
+  void rejectsTextThatIsNotANumber() {
     for (String text : new String[] {"", " 1 2", "-1 2", "up 3 days", "1.2.3 4"}) {
       assertThatThrownBy(() -> open(text)).as(text).isInstanceOf(IOException.class);
     }
   }
 
   @Test
-  void theStepIsLearntFromWhatIsThereNotFromItsDecimals() throws IOException {
+  void infersTheResolutionFromTheValuesRatherThanTheFormat() throws IOException {
     ProcUptime uptime = open("100.00 0.00\n");
     assertThat(uptime.toleranceNanos()).isEqualTo(1_020 * MILLI);
     Files.writeString(file, "101.50 0.00\n");
@@ -64,7 +64,7 @@ class ProcUptimeTest {
    * a real suspension must be added to the time.
    */
   @Test
-  void noStepLooksLikeASuspension() throws IOException {
+  void aCoarseResolutionIsNotMistakenForASuspension() throws IOException {
     for (long step : new long[] {10, 100, 1_000}) {
       AtomicLong monotonic = new AtomicLong(777 * MILLI);
       AtomicLong slept = new AtomicLong();

@@ -42,7 +42,7 @@ class SampledBootTimeTest {
       };
 
   @Test
-  void whatTheSourceGainsIsSeenSoon() throws IOException {
+  void aJumpOfTheSourceIsSeenSoon() throws IOException {
     SampledBootTime time = new SampledBootTime(source, monotonic::get);
     assertThat(time.nanos()).isEqualTo(50_000 * MILLI);
     boot.addAndGet(60_000 * MILLI);
@@ -51,7 +51,7 @@ class SampledBootTimeTest {
   }
 
   @Test
-  void aSourceThatHangsHoldsNobodyUpAndCanNotBeReadAnyMore() throws IOException {
+  void aHangingSourceFailsReadsInsteadOfBlockingThem() throws IOException {
     SampledBootTime time = new SampledBootTime(source, monotonic::get);
     hanging = true;
     assertThatThrownBy(
@@ -72,7 +72,7 @@ class SampledBootTimeTest {
    * Regression test: a pause between reading the two clocks used to be mistaken for a suspension.
    */
   @Test
-  void aReaderThatIsHeldUpLooksAgain() throws IOException {
+  void aDelayedSampleIsRetried() throws IOException {
     AtomicInteger pauses = new AtomicInteger(2);
     BootTime slow =
         new BootTime() {
@@ -97,7 +97,7 @@ class SampledBootTimeTest {
   }
 
   @Test
-  void aProcessThatStoodStillBlamesNobody() throws IOException {
+  void aProcessPauseIsNotMistakenForAHangingSource() throws IOException {
     SampledBootTime time = new SampledBootTime(source, monotonic::get);
     monotonic.addAndGet(60_000 * MILLI);
     assertThat(time.nanos()).isEqualTo(110_000 * MILLI);

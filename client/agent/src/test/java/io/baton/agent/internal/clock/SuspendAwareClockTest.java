@@ -44,7 +44,7 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void theStepsOfTheBootClockAreNoSuspension() {
+  void bootClockStepsAreNotSuspensions() {
     for (int i = 0; i < 10_000; i++) {
       monotonic.addAndGet(MILLI + i % 7_000);
       assertThat(clock.reading().suspensions()).isZero();
@@ -52,7 +52,7 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void aPauseBetweenTheReadingsIsNoSuspension() {
+  void aPauseBetweenTheReadingsIsNotASuspension() {
     pauseWhileReading = 2_000 * MILLI;
     assertThat(clock.reading().suspensions()).isZero();
     pauseWhileReading = 0;
@@ -60,7 +60,7 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void theClockOfThisMachineRunsAtItsMonotonicPace() {
+  void theRealClockAdvancesAtTheMonotonicRate() {
     SuspendAwareClock real = SuspendAwareClock.ofThisMachine(line -> {});
     long before = System.nanoTime();
     long first = real.nanos();
@@ -72,16 +72,16 @@ class SuspendAwareClockTest {
   // ------------------------------------------------------------------ clock failures
 
   /** The offset in nanoseconds by which the wall clock has been adjusted. */
-  private final AtomicLong set = new AtomicLong();
+  private final AtomicLong wallClockOffset = new AtomicLong();
 
-  private final List<String> news = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private boolean broken;
   private boolean closed;
 
-  private SuspendAwareClock witnessed(BootTime measure) {
+  private SuspendAwareClock withWallClock(BootTime reference) {
     BootTime wall =
-        new BootTime.WallTime(() -> (monotonic.get() + slept.get() + set.get()) / MILLI);
-    return new SuspendAwareClock(monotonic::get, measure, wall, news::add);
+        new BootTime.WallTime(() -> (monotonic.get() + slept.get() + wallClockOffset.get()) / MILLI);
+    return new SuspendAwareClock(monotonic::get, reference, wall, warnings::add);
   }
 
   private BootTime breakable() {
@@ -107,35 +107,35 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void wallTimeTakesThePlaceOfOneThatCouldNeverBeRead() {
+  void fallsBackToTheWallClockIfTheBootClockIsUnreadableAtStartup() {
     broken = true;
-    SuspendAwareClock witnessed = witnessed(breakable());
+    SuspendAwareClock withWallClock = withWallClock(breakable());
 
-    assertThat(news)
+    assertThat(warnings)
         .containsExactly(
             "cannot read the clock that detects suspensions, falling back to the wall clock");
     slept.addAndGet(60_000 * MILLI);
-    assertThat(witnessed.reading().suspensions()).isEqualTo(1);
+    assertThat(withWallClock.reading().suspensions()).isEqualTo(1);
   }
 
   @Test
-  void aMeasureThatCanNotBeReadIsADoubtOnceAndWallTimeTakesItsPlace() {
-    SuspendAwareClock witnessed = witnessed(breakable());
-    long before = witnessed.nanos();
+  void aBootClockFailureCountsAsOneUnmeasuredSuspensionAndFallsBackToTheWallClock() {
+    SuspendAwareClock withWallClock = withWallClock(breakable());
+    long before = withWallClock.nanos();
     broken = true;
-    assertThat(witnessed.nanos()).isEqualTo(before);
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(before, 1, 1));
-    assertThat(news).singleElement().asString().contains("not connected");
+    assertThat(withWallClock.nanos()).isEqualTo(before);
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(before, 1, 1));
+    assertThat(warnings).singleElement().asString().contains("not connected");
     assertThat(closed).as("the failed clock source is closed").isTrue();
 
     slept.addAndGet(5_000 * MILLI);
 
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(before + 5_000 * MILLI, 2, 1));
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(before + 5_000 * MILLI, 2, 1));
   }
 
   @Test
-  void withoutAnyMeasureMonotonicTimeIsLeft() {
-    SuspendAwareClock alone = new SuspendAwareClock(monotonic::get, breakable(), null, news::add);
+  void usesOnlyMonotonicTimeIfThereIsNoFallback() {
+    SuspendAwareClock alone = new SuspendAwareClock(monotonic::get, breakable(), null, warnings::add);
     broken = true;
     monotonic.addAndGet(7 * MILLI);
     assertThat(alone.reading()).isEqualTo(new AgentInstant(7 * MILLI, 1, 1));
@@ -143,27 +143,27 @@ class SuspendAwareClockTest {
   }
 
   @Test
-  void wallTimeThatIsSetForwardIsADoubtAndTakesNothingFromALease() {
-    SuspendAwareClock witnessed = witnessed(bootTime);
-    set.addAndGet(3_600_000 * MILLI);
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
-    set.addAndGet(-3_600_000 * MILLI);
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+  void aWallClockJumpCountsAsAnUnmeasuredSuspensionAndAddsNoTime() {
+    SuspendAwareClock withWallClock = withWallClock(bootTime);
+    wallClockOffset.addAndGet(3_600_000 * MILLI);
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+    wallClockOffset.addAndGet(-3_600_000 * MILLI);
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(0, 1, 1));
   }
 
   @Test
-  void theSmallStepsOfTimeServersAreNoDoubt() {
-    SuspendAwareClock witnessed = witnessed(bootTime);
-    set.addAndGet(200 * MILLI);
-    assertThat(witnessed.reading().doubts()).isZero();
+  void ignoresSmallWallClockAdjustments() {
+    SuspendAwareClock withWallClock = withWallClock(bootTime);
+    wallClockOffset.addAndGet(200 * MILLI);
+    assertThat(withWallClock.reading().unmeasuredSuspensions()).isZero();
   }
 
   @Test
-  void aSuspensionThatBothClocksShowIsCountedOnceAndIsNoDoubt() {
-    SuspendAwareClock witnessed = witnessed(bootTime);
+  void aSuspensionSeenByBothClocksIsMeasuredAndCountedOnce() {
+    SuspendAwareClock withWallClock = withWallClock(bootTime);
     slept.addAndGet(60_000 * MILLI);
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
-    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
+    assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
   }
 }

@@ -21,7 +21,7 @@ class AsyncLogTest {
   }
 
   @Test
-  void whatDoesNotFitIsDroppedAndCounted() throws InterruptedException {
+  void dropsAndCountsLinesWhenTheQueueIsFull() throws InterruptedException {
     CountDownLatch logHangs = new CountDownLatch(1);
     CountDownLatch logWorks = new CountDownLatch(1);
     try (AsyncLog log = new AsyncLog(Thread::new)) {

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
  */
 class SerialExecutorTest {
   @Test
-  void aTaskThatWasRefusedAThreadRunsBeforeTheNextOne() {
+  void aRejectedTaskRunsBeforeTheNextOne() {
     AtomicBoolean exhausted = new AtomicBoolean(true);
     List<String> ran = new ArrayList<>();
     try (AsyncLog log = new AsyncLog(Thread::new)) {
-      SerialExecutor lane =
+      SerialExecutor executor =
           new SerialExecutor(
               task -> {
                 if (exhausted.get()) {
@@ -26,11 +26,11 @@ class SerialExecutorTest {
                 task.run();
               },
               log);
-      lane.execute(() -> ran.add("first"));
-      assertThat(lane.retry()).isFalse();
+      executor.execute(() -> ran.add("first"));
+      assertThat(executor.retry()).isFalse();
       exhausted.set(false);
-      lane.execute(() -> ran.add("second"));
-      assertThat(lane.retry()).isTrue();
+      executor.execute(() -> ran.add("second"));
+      assertThat(executor.retry()).isTrue();
     }
     assertThat(ran).containsExactly("first", "second");
   }

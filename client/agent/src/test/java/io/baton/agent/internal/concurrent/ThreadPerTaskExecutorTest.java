@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ThreadPerTaskExecutorTest {
   @Test
-  void aSpareThreadRunsWhatNoneCanBeStartedFor() {
+  void usesASpareThreadIfNoThreadCanBeStarted() {
     ManualThreads spare = new ManualThreads();
     ThreadPerTaskExecutor threads =
         new ThreadPerTaskExecutor(

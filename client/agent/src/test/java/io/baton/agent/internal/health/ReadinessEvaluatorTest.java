@@ -29,14 +29,14 @@ final class ReadinessEvaluatorTest {
     "UNHEALTHY, WELL,    false, UNHEALTHY, service",
     "UNHEALTHY, ILL,     true,  UNHEALTHY, service",
   })
-  void toldIs(Readiness said, Verdict.State checks, boolean resyncing, Readiness told, String why) {
-    ReadinessEvaluator fitness =
+  void reportsTheWorstInput(Readiness serviceReadiness, Verdict.State checks, boolean resyncing, Readiness expected, String detail) {
+    ReadinessEvaluator evaluator =
         new ReadinessEvaluator(SYNCING, "", Verdict.WELL, false)
-            .said(said, "service")
+            .serviceReadiness(serviceReadiness, "service")
             .checks(new Verdict(checks, "checks"))
             .resyncing(resyncing);
 
-    assertThat(fitness.told()).isEqualTo(new ReadinessEvaluator.Told(told, why));
-    assertThat(told).isIn(READY, SYNCING, UNHEALTHY);
+    assertThat(evaluator.evaluate()).isEqualTo(new ReadinessEvaluator.Result(expected, detail));
+    assertThat(expected).isIn(READY, SYNCING, UNHEALTHY);
   }
 }

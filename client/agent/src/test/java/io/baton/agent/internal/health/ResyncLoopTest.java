@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(30)
 class ResyncLoopTest {
-  private static final Resync.Progress NOBODY =
+  private static final Resync.Progress IGNORE_PROGRESS =
       new Resync.Progress() {
         @Override
         public void done(double fraction) {}
@@ -28,8 +28,8 @@ class ResyncLoopTest {
       };
 
   private final AgentRuntime runtime = new AgentRuntime();
-  private final AtomicInteger begun = new AtomicInteger();
-  private final List<Long> told = new CopyOnWriteArrayList<>();
+  private final AtomicInteger runs = new AtomicInteger();
+  private final List<Long> completed = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void close() {
@@ -41,55 +41,55 @@ class ResyncLoopTest {
    * membership ends.
    */
   @Test
-  void oneThatIsOutdatedAfterItsEndAndBeforeItsWordIsHeardDoesNotCount() throws Exception {
-    CountDownLatch onItsWay = new CountDownLatch(1);
-    CountDownLatch heard = new CountDownLatch(1);
+  void aResyncInvalidatedBeforeItsResultIsDeliveredIsIgnored() throws Exception {
+    CountDownLatch notifying = new CountDownLatch(1);
+    CountDownLatch mayDeliver = new CountDownLatch(1);
     ResyncLoop loop =
         loop(
-            progress -> begun.incrementAndGet(),
+            progress -> runs.incrementAndGet(),
             generation -> {
-              onItsWay.countDown();
-              awaitQuietly(heard);
-              told.add(generation);
+              notifying.countDown();
+              awaitQuietly(mayDeliver);
+              completed.add(generation);
             });
     loop.run();
-    onItsWay.await();
+    notifying.await();
 
-    loop.outdate();
-    heard.countDown();
-    await().until(() -> told.size() == 1);
-    assertThat(told).doesNotContain(loop.generation());
+    loop.invalidate();
+    mayDeliver.countDown();
+    await().until(() -> completed.size() == 1);
+    assertThat(completed).doesNotContain(loop.generation());
 
     loop.run();
-    await().until(() -> told.contains(loop.generation()));
-    assertThat(begun).hasValue(2);
+    await().until(() -> completed.contains(loop.generation()));
+    assertThat(runs).hasValue(2);
   }
 
   @Test
-  void oneThatIsOutdatedWhileItRunsIsFollowedByAnother() throws Exception {
+  void aResyncInvalidatedWhileItRunsIsRepeated() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch proceed = new CountDownLatch(1);
     ResyncLoop loop =
         loop(
             progress -> {
-              begun.incrementAndGet();
+              runs.incrementAndGet();
               running.countDown();
-              goOn.await();
+              proceed.await();
             },
-            told::add);
+            completed::add);
     loop.run();
     running.await();
 
-    loop.outdate();
-    goOn.countDown();
+    loop.invalidate();
+    proceed.countDown();
 
-    await().until(() -> told.size() == 1);
-    assertThat(told).containsExactly(loop.generation());
-    assertThat(begun).hasValue(2);
+    await().until(() -> completed.size() == 1);
+    assertThat(completed).containsExactly(loop.generation());
+    assertThat(runs).hasValue(2);
   }
 
-  private ResyncLoop loop(Resync resync, ResyncLoop.Done done) {
-    return new ResyncLoop("g", resync, NOBODY, runtime, done);
+  private ResyncLoop loop(Resync resync, ResyncLoop.SuccessListener done) {
+    return new ResyncLoop("g", resync, IGNORE_PROGRESS, runtime, done);
   }
 
   private static void awaitQuietly(CountDownLatch latch) {

@@ -33,7 +33,7 @@ final class HostNameTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aNameIsOnlyChangedAsFarAsTheCoordinatorsNeedIt() {
+  void normalizesANameOnlyAsFarAsTheCoordinatorsRequire() {
     assertThat(HostName.normalize("DB_1.Example.org\n")).isEqualTo("DB_1.Example.org");
     assertThat(HostName.normalize("x".repeat(300))).hasSize(253);
     assertThat(HostName.normalize("(none)\n")).isEmpty();

@@ -21,9 +21,9 @@ class StateDirectoryTest {
   @TempDir Path temp;
 
   @Test
-  void aRestartNamesThePredecessorsOfTheSameFile() {
-    String first = liveAndDie(temp);
-    String second = liveAndDie(temp);
+  void aRestartListsThePredecessorsRecordedInTheSameFile() {
+    String first = openAndClose(temp);
+    String second = openAndClose(temp);
     try (StateDirectory third = StateDirectory.open(temp, true)) {
       assertThat(third.identity()).isNotEmpty();
       assertThat(third.predecessors()).containsExactly(first, second);
@@ -31,15 +31,15 @@ class StateDirectoryTest {
     }
   }
 
-  private static String liveAndDie(Path path) {
+  private static String openAndClose(Path path) {
     try (StateDirectory directory = StateDirectory.open(path, true)) {
       return directory.incarnation();
     }
   }
 
   @Test
-  void aStartThatProvesNoDeathErasesItsPredecessorsForGood() {
-    liveAndDie(temp);
+  void aStartWithoutProofOfDeathErasesItsPredecessorsPermanently() {
+    openAndClose(temp);
     String unproven;
     try (StateDirectory directory = StateDirectory.open(temp, false)) {
       assertThat(directory.predecessors()).isEmpty();
@@ -52,7 +52,7 @@ class StateDirectoryTest {
 
   @Test
   void predecessorsAreForgottenOnceTheJoinsAreAcknowledged() {
-    liveAndDie(temp);
+    openAndClose(temp);
     String last;
     try (StateDirectory directory = StateDirectory.open(temp, true)) {
       directory.forgetPredecessors();
@@ -64,7 +64,7 @@ class StateDirectoryTest {
   }
 
   @Test
-  void anAttemptOnAFileThisProcessHoldsLeavesItsLockAlone() throws Exception {
+  void aFailedOpenDoesNotReleaseALockThatThisProcessHolds() throws Exception {
     Path file = temp.resolve("incarnations");
     try (FileChannel other =
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -76,10 +76,10 @@ class StateDirectoryTest {
   }
 
   @Test
-  void aCopyProvesNothing() throws IOException {
+  void aCopiedFileListsNoPredecessors() throws IOException {
     Path original = temp.resolve("original");
     Path copy = Files.createDirectory(temp.resolve("copy"));
-    liveAndDie(original);
+    openAndClose(original);
     Files.copy(original.resolve("incarnations"), copy.resolve("incarnations"));
     try (StateDirectory directory = StateDirectory.open(copy, true)) {
       assertThat(directory.predecessors()).isEmpty();
@@ -87,8 +87,8 @@ class StateDirectoryTest {
   }
 
   @Test
-  void anotherBootProvesNothing() throws IOException {
-    liveAndDie(temp);
+  void aFileFromAnotherBootListsNoPredecessors() throws IOException {
+    openAndClose(temp);
     Path file = temp.resolve("incarnations");
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     String other = boot.startsWith("0") ? "1" + boot.substring(1) : "0" + boot.substring(1);
@@ -99,8 +99,8 @@ class StateDirectoryTest {
   }
 
   @Test
-  void tornAndForeignLinesArePassedOver() throws IOException {
-    String first = liveAndDie(temp);
+  void skipsTruncatedAndMalformedLines() throws IOException {
+    String first = openAndClose(temp);
     Path file = temp.resolve("incarnations");
     Files.writeString(file, Files.readString(file) + "garbage\n" + "half a li");
     try (StateDirectory directory = StateDirectory.open(temp, true)) {
@@ -142,11 +142,11 @@ class StateDirectoryTest {
             .redirectErrorStream(true)
             .start();
     try {
-      String said =
+      String output =
           new String(
               process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
       assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-      return said.strip();
+      return output.strip();
     } finally {
       process.destroyForcibly();
     }

@@ -42,11 +42,11 @@ class PeerServerTest {
   }
 
   @Test
-  void strangersCrowdOutOnlyStrangers() throws IOException {
+  void unverifiedConnectionsEvictOnlyUnverifiedConnections() throws IOException {
     start(Duration.ofHours(1));
     ManagedChannel member = member();
-    Socket first = silent();
-    Socket second = silent();
+    Socket first = connectIdle();
+    Socket second = connectIdle();
 
     assertThat(audit()).singleElement().asString().contains("too many unverified connections");
     assertThat(member.getState(false)).isEqualTo(ConnectivityState.READY);
@@ -57,10 +57,10 @@ class PeerServerTest {
   }
 
   @Test
-  void whoDoesNotAskIsClosed() throws IOException {
+  void closesAConnectionThatSendsNoRequest() throws IOException {
     start(Duration.ofMillis(50));
 
-    assertThat(silent().getInputStream().read()).isEqualTo(-1);
+    assertThat(connectIdle().getInputStream().read()).isEqualTo(-1);
     assertThat(audit).singleElement().asString().contains("no authorized request within");
   }
 
@@ -70,7 +70,7 @@ class PeerServerTest {
   }
 
   /** Starts a server that allows one unverified connection and one member connection. */
-  private void start(Duration patience) throws IOException {
+  private void start(Duration verificationTimeout) throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
@@ -79,13 +79,13 @@ class PeerServerTest {
     opened.push(
         PeerServer.start(
             new PeerSettings(address, address, false),
-            new PeerAuthorizer(Credentials.NONE, () -> PortAccessPolicy.NOBODY, lines),
-            new PeerConnections(1, 1, patience, lines),
+            new PeerAuthorizer(Credentials.NONE, () -> PortAccessPolicy.DENY_ALL, lines),
+            new PeerConnections(1, 1, verificationTimeout, lines),
             Runnable::run,
-            ask -> new PromiseResponse(1, "")));
+            request -> new PromiseResponse(1, "")));
   }
 
-  private Socket silent() throws IOException {
+  private Socket connectIdle() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     opened.push(socket);
     socket.setSoTimeout(20_000);

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PortAccessPolicyTest {
-  private final PortAccessPolicy audience =
+  private final PortAccessPolicy policy =
       new PortAccessPolicy(
           "1",
           true,
@@ -26,34 +26,34 @@ final class PortAccessPolicyTest {
   }
 
   @Test
-  void viewersAndTheGroupsAgentsRead() {
+  void viewersAndAgentsOfTheGroupMayRead() {
     List<String> names = List.of("dashboard", "dashboards", "web-stolen", "shared", "web-1", "web");
     assertThat(names)
-        .filteredOn(name -> audience.mayRead(name, "web"))
+        .filteredOn(name -> policy.mayRead(name, "web"))
         .containsExactly("dashboard", "shared", "web-1");
     assertThat(names)
-        .filteredOn(name -> audience.mayRead(name, "mail"))
+        .filteredOn(name -> policy.mayRead(name, "mail"))
         .containsExactly("dashboard", "shared");
   }
 
   @Test
-  void aMemberAsksOnlyAsItself() {
+  void anAgentMayActOnlyAsTheMembersOfItsAccount() {
     List<String> members = List.of("web-1", "web-2", "dashboard", "abc", "acbcbc", "abcb", "ac");
     assertThat(members)
-        .filteredOn(id -> audience.mayBe("web-1", "web", id))
+        .filteredOn(id -> policy.mayActAs("web-1", "web", id))
         .containsExactly("web-1");
     assertThat(members)
-        .filteredOn(id -> audience.mayBe("shared", "web", id))
+        .filteredOn(id -> policy.mayActAs("shared", "web", id))
         .containsExactly("abc", "acbcbc");
     assertThat(members)
         .noneMatch(
-            id -> audience.mayBe("dashboard", "web", id) || audience.mayBe("web-1", "mail", id));
+            id -> policy.mayActAs("dashboard", "web", id) || policy.mayActAs("web-1", "mail", id));
   }
 
   @Test
-  void nobodyIsServedBeforeTheClusterHasSpokenAndAllWhereRolesAreOff() {
-    assertThat(PortAccessPolicy.NOBODY.mayRead("dashboard", "web")).isFalse();
-    assertThat(new PortAccessPolicy("1", false, List.of()).mayBe("stranger", "web", "web-1"))
+  void deniesAllInitiallyAndAllowsAllIfAuthorizationIsDisabled() {
+    assertThat(PortAccessPolicy.DENY_ALL.mayRead("dashboard", "web")).isFalse();
+    assertThat(new PortAccessPolicy("1", false, List.of()).mayActAs("stranger", "web", "web-1"))
         .isTrue();
   }
 }

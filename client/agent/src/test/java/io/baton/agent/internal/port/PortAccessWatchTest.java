@@ -57,25 +57,25 @@ class PortAccessWatchTest {
   }
 
   @Test
-  void aDenialEndsWhatAnOutageDoesNot() {
+  void aDenialClearsThePolicyButAnOutageDoesNot() {
     for (Status denial : new Status[] {Status.PERMISSION_DENIED, Status.UNAUTHENTICATED}) {
-      answerThatAllMayRead();
+      respondWithAllowAll();
       fail(Status.UNAVAILABLE);
-      assertThat(watch.audience().mayRead("anybody", "web")).isTrue();
+      assertThat(watch.policy().mayRead("anybody", "web")).isTrue();
       fail(denial);
-      assertThat(watch.audience()).isEqualTo(PortAccessPolicy.NOBODY);
+      assertThat(watch.policy()).isEqualTo(PortAccessPolicy.DENY_ALL);
     }
   }
 
   @Test
-  void anAnswerThatADenialHasOvertakenOpensNothing() {
-    answerThatAllMayRead();
-    watch.forgetIfDenied(Status.PERMISSION_DENIED);
-    answerThatAllMayRead();
-    assertThat(watch.audience()).isEqualTo(PortAccessPolicy.NOBODY);
+  void ignoresAResponseToARequestSentBeforeADenial() {
+    respondWithAllowAll();
+    watch.clearIfDenied(Status.PERMISSION_DENIED);
+    respondWithAllowAll();
+    assertThat(watch.policy()).isEqualTo(PortAccessPolicy.DENY_ALL);
   }
 
-  private void answerThatAllMayRead() {
+  private void respondWithAllowAll() {
     call.onNext(GetAudienceResponse.newBuilder().setVersion("1").build());
     call.onCompleted();
     call = nextCall();
@@ -96,7 +96,7 @@ class PortAccessWatchTest {
         .pollInterval(Duration.ofMillis(10))
         .until(
             () -> {
-              watch.ask();
+              watch.poll();
               return !calls.isEmpty();
             });
     return calls.remove();

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 final class RoleEndpointsTest {
-  private static final RoleSnapshot PASSIVE = look(0, false, true, false, Readiness.READY);
-  private static final RoleSnapshot ACTIVE = look(17, false, true, false, Readiness.READY);
+  private static final RoleSnapshot PASSIVE = snapshot(0, false, true, false, Readiness.READY);
+  private static final RoleSnapshot ACTIVE = snapshot(17, false, true, false, Readiness.READY);
 
   @Test
-  void onlyTheActiveIsSentWhatTheActiveDoes() {
+  void activeAndPassiveEndpointsReflectTheRole() {
     assertThat(status(ACTIVE, "/active")).isEqualTo(200);
     assertThat(status(ACTIVE, "/passive")).isEqualTo(503);
     assertThat(status(PASSIVE, "/active")).isEqualTo(503);
@@ -24,22 +24,22 @@ final class RoleEndpointsTest {
   }
 
   @Test
-  void whoStandsByIsAsReadyAsTheActive() {
+  void readyEndpointDoesNotDependOnTheRole() {
     assertThat(status(ACTIVE, "/ready")).isEqualTo(200);
     assertThat(status(PASSIVE, "/ready")).isEqualTo(200);
-    assertThat(status(look(0, false, true, false, Readiness.SYNCING), "/ready")).isEqualTo(503);
-    assertThat(status(look(0, false, false, false, Readiness.READY), "/ready")).isEqualTo(503);
+    assertThat(status(snapshot(0, false, true, false, Readiness.SYNCING), "/ready")).isEqualTo(503);
+    assertThat(status(snapshot(0, false, false, false, Readiness.READY), "/ready")).isEqualTo(503);
   }
 
   @Test
-  void onlyWhoIsStuckNeedsANewProcess() {
-    assertThat(status(look(0, true, true, true, Readiness.READY), "/live")).isEqualTo(503);
-    assertThat(status(look(0, false, false, false, Readiness.UNHEALTHY), "/live")).isEqualTo(200);
+  void liveEndpointFailsOnlyIfACallbackIsStuck() {
+    assertThat(status(snapshot(0, true, true, true, Readiness.READY), "/live")).isEqualTo(503);
+    assertThat(status(snapshot(0, false, false, false, Readiness.UNHEALTHY), "/live")).isEqualTo(200);
   }
 
   @Test
-  void whoStopsMayKeepItsConnectionsWhereThatIsAskedFor() {
-    RoleSnapshot stopping = look(0, true, true, false, Readiness.READY);
+  void aStoppingMemberReturnsTheDrainingStatusIfRequested() {
+    RoleSnapshot stopping = snapshot(0, true, true, false, Readiness.READY);
 
     assertThat(status(stopping, "/active")).isEqualTo(503);
     assertThat(status(stopping, "/active?draining=404")).isEqualTo(404);
@@ -48,12 +48,12 @@ final class RoleEndpointsTest {
 
   @Test
   void aMemberThatIsStillStoppingIsNotAStandby() {
-    assertThat(status(look(0, true, true, false, Readiness.READY), "/passive")).isEqualTo(503);
+    assertThat(status(snapshot(0, true, true, false, Readiness.READY), "/passive")).isEqualTo(503);
   }
 
   @Test
-  void aRoleIsToldWhateverItIs() {
-    assertThat(pages(ACTIVE, Set.of("jobs")).answer("GET", URI.create("/role")).body())
+  void roleEndpointReturnsTheRoleAsJson() {
+    assertThat(endpoints(ACTIVE, Set.of("jobs")).respond("GET", URI.create("/role")).body())
         .isEqualTo(
             "{\"group\":\"jobs\",\"member\":\"a\",\"role\":\"active\",\"epoch\":17,"
                 + "\"remaining_millis\":900,\"ready\":true,\"why\":\"it says \\\"hi\\\"\","
@@ -62,33 +62,33 @@ final class RoleEndpointsTest {
   }
 
   @Test
-  void ofSeveralGroupsOneHasToBeNamed() {
-    RoleEndpoints pages = pages(ACTIVE, new TreeSet<>(Set.of("jobs", "mails")));
+  void requiresAGroupInThePathIfThereAreSeveral() {
+    RoleEndpoints endpoints = endpoints(ACTIVE, new TreeSet<>(Set.of("jobs", "mails")));
 
-    assertThat(pages.answer("HEAD", URI.create("/groups/jobs/active")).status()).isEqualTo(200);
-    assertThat(pages.answer("GET", URI.create("/groups/others/active")).status()).isEqualTo(404);
-    assertThat(pages.answer("GET", URI.create("/active")).body())
+    assertThat(endpoints.respond("HEAD", URI.create("/groups/jobs/active")).status()).isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/groups/others/active")).status()).isEqualTo(404);
+    assertThat(endpoints.respond("GET", URI.create("/active")).body())
         .isEqualTo("{\"error\":\"name a group\",\"groups\":[\"jobs\",\"mails\"]}\n");
   }
 
   @Test
-  void nothingIsDoneHere() {
-    assertThat(pages(ACTIVE, Set.of("jobs")).answer("POST", URI.create("/active")).status())
+  void rejectsUnsupportedMethodsAndUnknownPaths() {
+    assertThat(endpoints(ACTIVE, Set.of("jobs")).respond("POST", URI.create("/active")).status())
         .isEqualTo(405);
     assertThat(status(ACTIVE, "/actve")).isEqualTo(404);
-    assertThat(pages(ACTIVE, Set.of("jobs")).answer("OPTIONS", URI.create("*")).status())
+    assertThat(endpoints(ACTIVE, Set.of("jobs")).respond("OPTIONS", URI.create("*")).status())
         .isEqualTo(404);
   }
 
-  private static int status(RoleSnapshot look, String path) {
-    return pages(look, Set.of("jobs")).answer("GET", URI.create(path)).status();
+  private static int status(RoleSnapshot snapshot, String path) {
+    return endpoints(snapshot, Set.of("jobs")).respond("GET", URI.create(path)).status();
   }
 
-  private static RoleEndpoints pages(RoleSnapshot look, Set<String> groups) {
-    return new RoleEndpoints(groups, group -> look);
+  private static RoleEndpoints endpoints(RoleSnapshot snapshot, Set<String> groups) {
+    return new RoleEndpoints(groups, group -> snapshot);
   }
 
-  private static RoleSnapshot look(
+  private static RoleSnapshot snapshot(
       long epoch, boolean stopping, boolean joined, boolean stuck, Readiness readiness) {
     return new RoleSnapshot(
         "jobs",

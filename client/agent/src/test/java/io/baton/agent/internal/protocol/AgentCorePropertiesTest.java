@@ -7,7 +7,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
-import io.baton.agent.internal.protocol.InboundMessage.Order;
+import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,27 +36,27 @@ import org.jspecify.annotations.Nullable;
 @Tag("long")
 class AgentCorePropertiesTest {
   @Property(tries = 2_000)
-  void thePromisesHoldInEveryHistory(@ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
+  void invariantsHoldInEveryHistory(@ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
     play(new World(seed), steps);
   }
 
   /** Injects errors into the core's effects, as if memory, a thread or a class were unavailable. */
   @Property(tries = 2_000)
-  void theyHoldWhereWhatTheCoreWantsDoneFails(
+  void invariantsHoldWhenEffectsFail(
       @ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
     World world = new World(seed);
-    world.failures = 10;
+    world.failurePercent = 10;
     play(world, steps);
   }
 
   /** Starts from an active lease, since few random histories get as far as a release. */
   @Property(tries = 2_000, seed = "3")
-  void theyHoldWhileLeasesAreReleased(
+  void invariantsHoldWhileLeasesAreReleased(
       @ForAll long seed, @ForAll boolean failing, @ForAll @Size(max = 120) List<Byte> steps) {
     World world = new World(seed);
     world.acceptsReleasing = true;
     world.settle();
-    world.failures = failing ? 10 : 0;
+    world.failurePercent = failing ? 10 : 0;
     for (byte step : steps) {
       world.step(Math.floorMod(step, 32));
       world.check();
@@ -67,7 +67,7 @@ class AgentCorePropertiesTest {
   /** Replays a history in which the report that ends a candidacy backoff fails to be sent. */
   @Example
   void aReportThatCouldNotBeSentIsSentAgain() {
-    theyHoldWhereWhatTheCoreWantsDoneFails(
+    invariantsHoldWhenEffectsFail(
         377,
         Stream.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 5, 9, 0, 11, 17, 14, 0, 3, 19)
             .map(Integer::byteValue)
@@ -91,22 +91,22 @@ class AgentCorePropertiesTest {
     private long nanos = 1_000_000_000L;
 
     /** The percentage of effects that fail. */
-    private int failures;
+    private int failurePercent;
 
     private long retryAt = Long.MAX_VALUE;
-    private final Queue<Runnable> returns = new ArrayDeque<>();
+    private final Queue<Runnable> callbackResults = new ArrayDeque<>();
     private int suspensions;
     private int doubts;
 
     // Cluster state
     private long stream;
-    private long served;
-    private long broken;
+    private long welcomedStream;
+    private long brokenStream;
     private long revision = 100;
     private long session;
     private long joinRevision;
     private long ttl = 5_000;
-    private final List<Order> orders = new ArrayList<>();
+    private final List<AssignedLease> assignedLeases = new ArrayList<>();
     private final Map<Long, Long> sentAt = new HashMap<>();
     private final List<Long> unacknowledged = new ArrayList<>();
     private OutboundMessage.@Nullable Join pendingJoin;
@@ -116,7 +116,7 @@ class AgentCorePropertiesTest {
 
     // Service state
     private @Nullable LeaseLifecycle running;
-    private @Nullable CallbackType which;
+    private @Nullable CallbackType runningType;
     private final Set<Long> started = new HashSet<>();
     private final Set<Long> stopped = new HashSet<>();
     private @Nullable LeaseLifecycle open;
@@ -160,9 +160,9 @@ class AgentCorePropertiesTest {
     private boolean input(Runnable input) {
       retryAt = Long.MAX_VALUE;
       try {
-        for (Runnable next = returns.peek(); next != null; next = returns.peek()) {
+        for (Runnable next = callbackResults.peek(); next != null; next = callbackResults.peek()) {
           next.run();
-          returns.remove();
+          callbackResults.remove();
         }
         input.run();
         return true;
@@ -173,7 +173,7 @@ class AgentCorePropertiesTest {
     }
 
     private void mayFail() {
-      if (random.nextInt(100) < failures) {
+      if (random.nextInt(100) < failurePercent) {
         throw new OutOfMemoryError("injected failure");
       }
     }
@@ -183,15 +183,15 @@ class AgentCorePropertiesTest {
     }
 
     private void breakStream() {
-      broken = stream;
+      brokenStream = stream;
       boolean unused =
-          input(() -> core.streamClosed(now(), stream, new StreamCloseReason.Broken("reset")));
+          input(() -> core.onStreamClosed(now(), stream, new StreamCloseReason.Broken("reset")));
     }
 
     void step(int kind) {
       switch (kind) {
-        case 0, 1 -> pass(random.nextLong(1, 300));
-        case 2 -> pass(random.nextLong(300, 6_000));
+        case 0, 1 -> advance(random.nextLong(1, 300));
+        case 2 -> advance(random.nextLong(300, 6_000));
         case 3 -> nanos += random.nextLong(1, 9_000) * 1_000_000;
         case 4 -> {
           nanos += random.nextLong(30, 3_000) * 1_000_000;
@@ -201,30 +201,30 @@ class AgentCorePropertiesTest {
         }
         case 5, 6 -> welcome();
         case 7, 8 -> acknowledge();
-        case 9 -> answerJoin();
+        case 9 -> respondToJoin();
         case 10, 11 -> grant();
         case 12 -> revoke();
         case 13 -> forgetStopped();
         case 14, 15, 16 -> returnCallback(null);
         case 17 -> returnCallback("boom");
         case 18 -> breakStream();
-        case 19 -> sometimes();
+        case 19 -> rareStep();
         case 20, 21, 22 -> request(Cause.SWITCHOVER);
         case 23, 24 -> request(null);
         case 25, 26 -> beginTask();
         case 27 -> endTasks();
         case 28 -> input(() -> core.resign(now(), GROUP, false, ""));
         case 29 -> input(() -> core.fail(now(), GROUP, "crashed"));
-        case 30, 31 -> passRenewed(random.nextInt(1, 8));
+        case 30, 31 -> advanceRenewing(random.nextInt(1, 8));
         default -> throw new IllegalStateException();
       }
     }
 
-    private void sometimes() {
+    private void rareStep() {
       switch (random.nextInt(5)) {
         case 0 -> {
-          orders.clear();
-          tell();
+          assignedLeases.clear();
+          sendAssignment();
         }
         case 3 -> {
           suspensions++;
@@ -243,7 +243,7 @@ class AgentCorePropertiesTest {
         }
         case 2 -> input(() -> core.resign(now(), GROUP, random.nextBoolean(), ""));
         default ->
-            input(() -> core.leaderHint(now(), new LeaderHint(++revision, "n3:1", List.of())));
+            input(() -> core.onLeaderHint(now(), new LeaderHint(++revision, "n3:1", List.of())));
       }
     }
 
@@ -251,10 +251,10 @@ class AgentCorePropertiesTest {
       session = 0;
       joinRevision = 0;
       pendingJoin = null;
-      orders.clear();
+      assignedLeases.clear();
     }
 
-    private void pass(long millis) {
+    private void advance(long millis) {
       long end = nanos + millis * 1_000_000;
       while (nextWake() <= end) {
         nanos = Math.max(nanos, nextWake());
@@ -266,9 +266,9 @@ class AgentCorePropertiesTest {
       nanos = end;
     }
 
-    private void passRenewed(int seconds) {
+    private void advanceRenewing(int seconds) {
       for (int i = 0; i < seconds; i++) {
-        pass(1_000);
+        advance(1_000);
         welcome();
         while (!unacknowledged.isEmpty() && isServing()) {
           acknowledge();
@@ -277,20 +277,20 @@ class AgentCorePropertiesTest {
     }
 
     private void receive(InboundMessage message) {
-      if (!input(() -> core.received(now(), stream, message))) {
+      if (!input(() -> core.onMessage(now(), stream, message))) {
         breakStream(); // gRPC cancels the stream if a message handler throws
       }
     }
 
     private boolean isServing() {
-      return served == stream && broken != stream;
+      return welcomedStream == stream && brokenStream != stream;
     }
 
     private void welcome() {
-      if (served == stream || broken == stream) {
+      if (welcomedStream == stream || brokenStream == stream) {
         return;
       }
-      served = stream;
+      welcomedStream = stream;
       if (session == 0) {
         session = ++revision;
       }
@@ -312,13 +312,13 @@ class AgentCorePropertiesTest {
           0,
           CoordinatorLossPolicy.STOP,
           InboundMessage.Peers.NONE,
-          List.copyOf(orders),
+          List.copyOf(assignedLeases),
           null,
           List.of(),
           acceptsReleasing);
     }
 
-    private void tell() {
+    private void sendAssignment() {
       revision++;
       if (isServing() && joinRevision != 0) {
         receive(assignment());
@@ -339,7 +339,7 @@ class AgentCorePropertiesTest {
       receive(new InboundMessage.Ack(session, revision, number, covered));
     }
 
-    private void answerJoin() {
+    private void respondToJoin() {
       OutboundMessage.Join join = pendingJoin;
       if (join == null || !isServing()) {
         return;
@@ -378,28 +378,28 @@ class AgentCorePropertiesTest {
     }
 
     private void grant() {
-      if (joinRevision != 0 && orders.isEmpty() && reported == Readiness.READY) {
-        orders.add(new Order(0, ++revision, null));
-        tell();
+      if (joinRevision != 0 && assignedLeases.isEmpty() && reported == Readiness.READY) {
+        assignedLeases.add(new AssignedLease(0, ++revision, null));
+        sendAssignment();
       }
     }
 
     private void revoke() {
-      orders.replaceAll(order -> new Order(0, order.epoch(), Cause.SWITCHOVER, order.release()));
-      tell();
+      assignedLeases.replaceAll(assigned -> new AssignedLease(0, assigned.epoch(), Cause.SWITCHOVER, assigned.release()));
+      sendAssignment();
     }
 
     /** Requests a release with the given cause, or withdraws the request if the cause is null. */
     private void request(@Nullable Cause cause) {
-      orders.replaceAll(
-          order -> order.revoked() == null ? new Order(0, order.epoch(), null, cause) : order);
-      tell();
+      assignedLeases.replaceAll(
+          assigned -> assigned.revoked() == null ? new AssignedLease(0, assigned.epoch(), null, cause) : assigned);
+      sendAssignment();
     }
 
     private void beginTask() {
-      core.tenures().stream()
-          .filter(tenure -> tenure.isValidAt(nanos) && !tenure.isReleaseRequested())
-          .forEach(tenure -> tasks.add(tenure.epoch()));
+      core.leases().stream()
+          .filter(lease -> lease.isValidAt(nanos) && !lease.isReleaseRequested())
+          .forEach(lease -> tasks.add(lease.epoch()));
     }
 
     private void endTasks() {
@@ -408,50 +408,50 @@ class AgentCorePropertiesTest {
     }
 
     private void forgetStopped() {
-      if (orders.removeIf(order -> stopped.contains(order.epoch()))) {
-        tell();
+      if (assignedLeases.removeIf(assigned -> stopped.contains(assigned.epoch()))) {
+        sendAssignment();
       }
     }
 
     private void returnCallback(@Nullable String error) {
-      LeaseLifecycle tenure = running;
-      CallbackType callback = which;
-      if (tenure == null || callback == null) {
+      LeaseLifecycle lease = running;
+      CallbackType callback = runningType;
+      if (lease == null || callback == null) {
         return;
       }
       running = null;
-      which = null;
+      runningType = null;
       if (callback == CallbackType.ON_PASSIVE) {
         open = null;
       }
-      returns.add(() -> core.callbackReturned(now(), GROUP, 0, tenure.epoch(), callback, error));
+      callbackResults.add(() -> core.onCallbackReturned(now(), GROUP, 0, lease.epoch(), callback, error));
       boolean unused = input(() -> core.tick(now()));
     }
 
     // ---------------------------------------------------------------- invariants
 
     void check() {
-      long valid = core.tenures().stream().filter(tenure -> tenure.isValidAt(nanos)).count();
+      long valid = core.leases().stream().filter(lease -> lease.isValidAt(nanos)).count();
       assertThat(valid).as("at most one valid lease per slot").isLessThanOrEqualTo(1);
       long length = ttl * 1_000_000;
       long deadline = confirmedFrom + length - length / 100 - Math.max(250_000_000L, length / 10);
       if (valid > 0) {
         assertThat(nanos).as("never active past the deadline").isLessThan(deadline);
       }
-      for (LeaseLifecycle tenure : core.tenures()) {
-        long left = tenure.remainingToStopAt(nanos);
-        if (left > 0 && tenure.isRenewed()) {
+      for (LeaseLifecycle lease : core.leases()) {
+        long left = lease.remainingToStopAt(nanos);
+        if (left > 0 && lease.isRenewed()) {
           assertThat(nanos + left)
               .as("no stop outlasts the deadline")
               .isLessThanOrEqualTo(deadline);
         }
-        if (passive.contains(tenure.epoch())) {
-          assertThat(tenure.isValidAt(nanos)).as("never revived after onPassive").isFalse();
+        if (passive.contains(lease.epoch())) {
+          assertThat(lease.isValidAt(nanos)).as("never revived after onPassive").isFalse();
         }
-        if (tenure.isRenewed()) {
+        if (lease.isRenewed()) {
           assertThat(core.nextWakeNanos())
               .as("the watchdog follows the renewed deadline")
-              .isLessThanOrEqualTo(tenure.until());
+              .isLessThanOrEqualTo(lease.expiryTime());
         }
       }
     }
@@ -461,7 +461,7 @@ class AgentCorePropertiesTest {
      * becomes active.
      */
     void settle() {
-      failures = 0;
+      failurePercent = 0;
       for (int i = 0; i < 400; i++) {
         welcome();
         if (!tasks.isEmpty()) {
@@ -469,7 +469,7 @@ class AgentCorePropertiesTest {
         }
         returnCallback(null);
         if (pendingJoin != null) {
-          answerJoin();
+          respondToJoin();
         }
         while (!unacknowledged.isEmpty() && isServing()) {
           acknowledge();
@@ -477,13 +477,13 @@ class AgentCorePropertiesTest {
         unacknowledged.clear();
         forgetStopped();
         grant();
-        pass(200);
+        advance(200);
         check();
       }
-      assertThat(orders).as("the cluster could grant again").isNotEmpty();
-      assertThat(core.tenures())
+      assertThat(assignedLeases).as("the cluster could grant again").isNotEmpty();
+      assertThat(core.leases())
           .as("the member becomes active")
-          .anySatisfy(tenure -> assertThat(tenure.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE));
+          .anySatisfy(lease -> assertThat(lease.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE));
     }
 
     // ---------------------------------------------------------------- effects
@@ -529,77 +529,77 @@ class AgentCorePropertiesTest {
       mayFail();
     }
 
-    private static LeaseLifecycle only(List<LeaseLifecycle> tenures) {
-      assertThat(tenures).hasSize(1);
-      return tenures.get(0);
+    private static LeaseLifecycle only(List<LeaseLifecycle> leases) {
+      assertThat(leases).hasSize(1);
+      return leases.get(0);
     }
 
     @Override
-    public void runOnActive(List<LeaseLifecycle> tenures) {
+    public void runOnActive(List<LeaseLifecycle> leases) {
       mayFail();
-      LeaseLifecycle tenure = only(tenures);
+      LeaseLifecycle lease = only(leases);
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isNull();
-      assertThat(started.add(tenure.epoch())).as("never started twice under one epoch").isTrue();
-      running = tenure;
-      open = tenure;
-      which = CallbackType.ON_ACTIVE;
+      assertThat(started.add(lease.epoch())).as("never started twice under one epoch").isTrue();
+      running = lease;
+      open = lease;
+      runningType = CallbackType.ON_ACTIVE;
     }
 
     @Override
-    public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
+    public void runOnPassive(List<LeaseLifecycle> leases, Cause cause) {
       mayFail();
-      LeaseLifecycle tenure = only(tenures);
+      LeaseLifecycle lease = only(leases);
       assertThat(running).as("one callback at a time").isNull();
-      assertThat(open).as("callbacks are paired").isSameAs(tenure);
-      assertThat(tenure.isValidAt(nanos)).as("invalid before onPassive").isFalse();
-      if (tenure.isRenewed() && tenure.forcedBy() == null) {
-        assertThat(tasks).as("a graceful stop waits for tasks").doesNotContain(tenure.epoch());
+      assertThat(open).as("callbacks are paired").isSameAs(lease);
+      assertThat(lease.isValidAt(nanos)).as("invalid before onPassive").isFalse();
+      if (lease.isRenewed() && lease.forcedReason() == null) {
+        assertThat(tasks).as("a graceful stop waits for tasks").doesNotContain(lease.epoch());
       }
-      passive.add(tenure.epoch());
-      running = tenure;
-      which = CallbackType.ON_PASSIVE;
+      passive.add(lease.epoch());
+      running = lease;
+      runningType = CallbackType.ON_PASSIVE;
     }
 
     @Override
-    public void interrupt(LeaseLifecycle tenure) {
+    public void interrupt(LeaseLifecycle lease) {
       mayFail();
-      assertThat(tenure.isRenewed() && which == CallbackType.ON_PASSIVE)
+      assertThat(lease.isRenewed() && runningType == CallbackType.ON_PASSIVE)
           .as("a graceful onPassive is not interrupted")
           .isFalse();
-      interrupted.add(tenure.epoch());
+      interrupted.add(lease.epoch());
     }
 
     @Override
-    public boolean hasTasksInFlight(LeaseLifecycle tenure) {
-      return tasks.contains(tenure.epoch());
+    public boolean hasTasksInFlight(LeaseLifecycle lease) {
+      return tasks.contains(lease.epoch());
     }
 
     @Override
-    public void admissionChanged(LeaseLifecycle tenure) {
+    public void admissionChanged(LeaseLifecycle lease) {
       mayFail();
     }
 
     @Override
-    public void emergency(LeaseLifecycle tenure) {
+    public void runEmergencyHook(LeaseLifecycle lease) {
       mayFail();
     }
 
     @Override
-    public void halt(LeaseLifecycle tenure) {
+    public void halt(LeaseLifecycle lease) {
       mayFail();
     }
 
     @Override
-    public void ask(long number, Peer peer, PromiseRequest ask) {}
+    public void requestPromise(long number, Peer peer, PromiseRequest ask) {}
 
     @Override
-    public void moved(LeaseLifecycle tenure) {
+    public void phaseChanged(LeaseLifecycle lease) {
       mayFail();
     }
 
     @Override
-    public void joined(String group) {
+    public void groupJoined(String group) {
       mayFail();
     }
 
@@ -609,7 +609,7 @@ class AgentCorePropertiesTest {
     }
 
     @Override
-    public void problem(@Nullable String group, @Nullable String text) {
+    public void reportProblem(@Nullable String group, @Nullable String text) {
       mayFail();
     }
 

@@ -10,26 +10,26 @@ import org.junit.jupiter.api.Test;
  * reports in the meantime.
  */
 class CandidacyBackoffTest {
-  private final CandidacyBackoff holdBack = new CandidacyBackoff();
+  private final CandidacyBackoff backoff = new CandidacyBackoff();
 
   @Test
-  void whoResignsIsShownAsCatchingUpForASecond() {
-    holdBack.resigned(0);
+  void reportsSyncingForASecondAfterAResignation() {
+    backoff.recordResignation(0);
 
-    assertThat(shownAt(0)).isEqualTo(Readiness.SYNCING);
-    assertThat(shownAt(1)).isEqualTo(Readiness.READY);
+    assertThat(readinessAt(0)).isEqualTo(Readiness.SYNCING);
+    assertThat(readinessAt(1)).isEqualTo(Readiness.READY);
   }
 
   @Test
-  void aResignationDoesNotHideAFailureWhoseDelayRuns() {
-    holdBack.failed(0, 0);
-    holdBack.resigned(NanoTimes.SECOND / 2);
+  void aResignationDoesNotOverrideAFailureBackoff() {
+    backoff.recordFailure(0, 0);
+    backoff.recordResignation(NanoTimes.SECOND / 2);
 
-    assertThat(shownAt(1)).isEqualTo(Readiness.UNHEALTHY);
-    assertThat(shownAt(2)).isEqualTo(Readiness.READY);
+    assertThat(readinessAt(1)).isEqualTo(Readiness.UNHEALTHY);
+    assertThat(readinessAt(2)).isEqualTo(Readiness.READY);
   }
 
-  private Readiness shownAt(long seconds) {
-    return holdBack.apply(Readiness.READY, seconds * NanoTimes.SECOND);
+  private Readiness readinessAt(long seconds) {
+    return backoff.apply(Readiness.READY, seconds * NanoTimes.SECOND);
   }
 }

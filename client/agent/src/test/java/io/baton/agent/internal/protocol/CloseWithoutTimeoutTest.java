@@ -23,40 +23,40 @@ class CloseWithoutTimeoutTest {
 
   private void close() {
     script.core.closeWithoutTimeout(script.now(), INTERRUPT_AFTER * NanoTimes.MILLI);
-    script.news();
+    script.takeEffects();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aLeaseIsRenewedUntilItsInterruptedTaskReturns(boolean featureLevel3) {
     script.acceptsReleasing = featureLevel3;
-    LeaseLifecycle tenure = script.joined().active(30);
+    LeaseLifecycle lease = script.joined().activate(30);
     script.tasks.add(30L);
     close();
 
-    script.passRenewed(INTERRUPT_AFTER - 1);
-    assertThat(script.valid(tenure)).isTrue();
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    script.advanceRenewing(INTERRUPT_AFTER - 1);
+    assertThat(script.isValid(lease)).isTrue();
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
 
-    script.passRenewed(TEN_MINUTES);
-    assertThat(script.news())
+    script.advanceRenewing(TEN_MINUTES);
+    assertThat(script.takeEffects())
         .filteredOn(line -> !line.equals("send KeepAlive") && !line.equals("send Report"))
         .containsExactly("interrupt tasks 30", "onPassive 30 CLOSING");
-    assertThat(tenure.remainingToStopAt(script.now().nanos())).isPositive();
+    assertThat(lease.remainingToStopAt(script.now().nanos())).isPositive();
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.lapsed().isEmpty() && report.stopped().isEmpty());
 
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
-    assertThat(script.news()).contains("send CloseSession");
+    assertThat(script.takeEffects()).contains("send CloseSession");
   }
 
   @Test
   void aClusterBelowFeatureLevel3LearnsOfTheReleaseAsALapseAtItsEnd() {
     script.acceptsReleasing = false;
-    script.joined().active(30);
+    script.joined().activate(30);
     close();
-    script.passRenewed(20_000);
+    script.advanceRenewing(20_000);
 
     script.onPassiveReturns(30);
 
@@ -74,13 +74,13 @@ class CloseWithoutTimeoutTest {
     close();
     script.core.close(script.now());
 
-    script.passRenewed(TEN_MINUTES);
+    script.advanceRenewing(TEN_MINUTES);
     assertThat(lock.isValidAt(script.now().nanos())).isTrue();
-    assertThat(script.news()).containsOnly("send KeepAlive");
+    assertThat(script.takeEffects()).containsOnly("send KeepAlive");
 
     script.core.release(script.now(), GROUP, lock);
-    assertThat(script.news()).containsExactly("send Release", "send Leave", "send CloseSession");
-    script.pass(2_000);
-    assertThat(script.news()).contains("closed");
+    assertThat(script.takeEffects()).containsExactly("send Release", "send Leave", "send CloseSession");
+    script.advance(2_000);
+    assertThat(script.takeEffects()).contains("closed");
   }
 }

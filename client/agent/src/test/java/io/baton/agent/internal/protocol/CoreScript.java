@@ -5,7 +5,7 @@ import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
-import io.baton.agent.internal.protocol.InboundMessage.Order;
+import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,21 +33,21 @@ final class CoreScript implements CoreEffects {
   final AgentCore core;
   final List<String> lines = new ArrayList<>();
   final List<OutboundMessage> sent = new ArrayList<>();
-  long ttl = 10_000;
-  long keepalive;
-  CoordinatorLossPolicy onLoss = CoordinatorLossPolicy.STOP;
+  long ttlMillis = 10_000;
+  long keepaliveMillis;
+  CoordinatorLossPolicy lossPolicy = CoordinatorLossPolicy.STOP;
   InboundMessage.Peers peers = InboundMessage.Peers.NONE;
   final Map<Long, Peer> asked = new LinkedHashMap<>();
   List<GroupCheck> checks = List.of();
-  long promote = 30_000;
-  long demote = 5_000;
+  long promoteMillis = 30_000;
+  long demoteMillis = 5_000;
   long revision = JOIN_REVISION;
   long stream;
   String address = "";
   OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0);
   private long millis = 1_000;
   private int suspensions;
-  private int doubts;
+  private int unmeasuredSuspensions;
 
   /** Whether the cluster is at feature level 3. */
   boolean acceptsReleasing;
@@ -56,10 +56,10 @@ final class CoreScript implements CoreEffects {
   final Set<Long> tasks = new HashSet<>();
 
   /** Whether effects that need a thread throw {@code OutOfMemoryError}. */
-  boolean exhausted;
+  boolean threadsExhausted;
 
   /** The group whose lease phase changes throw an exception, or "" for none. */
-  String failing = "";
+  String failingGroup = "";
 
   CoreScript() {
     this(false);
@@ -70,12 +70,12 @@ final class CoreScript implements CoreEffects {
   }
 
   /** Creates a script for a group whose listener takes several leases in one call. */
-  static CoreScript together() {
+  static CoreScript batched() {
     return new CoreScript(false, true);
   }
 
-  private CoreScript(boolean haltWhenStuck, boolean together) {
-    this(haltWhenStuck, List.of(member(GROUP, together)), CLOSE_NANOS);
+  private CoreScript(boolean haltWhenStuck, boolean batched) {
+    this(haltWhenStuck, List.of(member(GROUP, batched)), CLOSE_NANOS);
   }
 
   /** Creates a script for an agent that belongs to the given groups. */
@@ -88,14 +88,14 @@ final class CoreScript implements CoreEffects {
    * Creates a script at feature level 3, for an agent that halts when it is stuck and has the
    * default close timeout.
    */
-  static CoreScript releasing(boolean together) {
+  static CoreScript releasing(boolean batched) {
     CoreScript script =
-        new CoreScript(true, List.of(member(GROUP, together)), CoreConfig.DEFAULT_CLOSE);
+        new CoreScript(true, List.of(member(GROUP, batched)), CoreConfig.DEFAULT_CLOSE_TIMEOUT);
     script.acceptsReleasing = true;
     return script;
   }
 
-  private static MemberConfig member(String group, boolean together) {
+  private static MemberConfig member(String group, boolean batched) {
     return new MemberConfig(
         group,
         "m",
@@ -106,7 +106,7 @@ final class CoreScript implements CoreEffects {
         Map.of(),
         ReportedLocation.UNKNOWN,
         Readiness.READY,
-        together,
+        batched,
         false);
   }
 
@@ -120,7 +120,7 @@ final class CoreScript implements CoreEffects {
   // ------------------------------------------------------------------ time
 
   AgentInstant now() {
-    return new AgentInstant(millis * 1_000_000, suspensions, doubts);
+    return new AgentInstant(millis * 1_000_000, suspensions, unmeasuredSuspensions);
   }
 
   long millis() {
@@ -128,8 +128,8 @@ final class CoreScript implements CoreEffects {
   }
 
   /** Advances the clock, and ticks the core at each wake-up time that it requests. */
-  void pass(long length) {
-    long end = millis + length;
+  void advance(long durationMillis) {
+    long end = millis + durationMillis;
     while (core.nextWakeNanos() <= end * 1_000_000) {
       long wake = core.nextWakeNanos();
       millis = Math.max(millis, (wake + 999_999) / 1_000_000);
@@ -142,22 +142,22 @@ final class CoreScript implements CoreEffects {
   }
 
   /** Advances the clock without ticking the core. */
-  void sleepThrough(long length) {
-    millis += length;
+  void advanceWithoutTick(long durationMillis) {
+    millis += durationMillis;
   }
 
   /** Simulates a suspension of the machine, which the core detects at its next input. */
-  void suspend(long length) {
-    millis += length;
+  void suspend(long durationMillis) {
+    millis += durationMillis;
     suspensions++;
   }
 
   /**
    * Simulates a possible suspension of unknown length, which the core detects at its next input.
    */
-  void doubt() {
+  void suspendUnmeasured() {
     suspensions++;
-    doubts++;
+    unmeasuredSuspensions++;
   }
 
   // ------------------------------------------------------------------ cluster inputs
@@ -166,7 +166,7 @@ final class CoreScript implements CoreEffects {
   CoreScript joined() {
     core.start(now());
     welcome();
-    answerJoin();
+    acceptJoin();
     return this;
   }
 
@@ -181,18 +181,18 @@ final class CoreScript implements CoreEffects {
     receive(new InboundMessage.CompleteSet(session, ++revision, List.of(present)));
   }
 
-  void answerJoin() {
+  void acceptJoin() {
     receive(
         new InboundMessage.JoinAnswer(
             SESSION,
             revision,
             lastJoin().joinId(),
             GROUP,
-            new Coverage(GROUP, JOIN_REVISION, ttl),
+            new Coverage(GROUP, JOIN_REVISION, ttlMillis),
             null));
   }
 
-  void refuseJoin(InboundMessage.JoinRefused.Reason reason) {
+  void rejectJoin(InboundMessage.JoinRefused.Reason reason) {
     receive(
         new InboundMessage.JoinAnswer(
             SESSION,
@@ -204,114 +204,114 @@ final class CoreScript implements CoreEffects {
   }
 
   void receive(InboundMessage message) {
-    core.received(now(), stream, message);
+    core.onMessage(now(), stream, message);
   }
 
   void ack(long number) {
     receive(
         new InboundMessage.Ack(
-            SESSION, revision, number, List.of(new Coverage(GROUP, JOIN_REVISION, ttl))));
+            SESSION, revision, number, List.of(new Coverage(GROUP, JOIN_REVISION, ttlMillis))));
   }
 
   void ackLatest() {
     ack(lastKeepAlive());
   }
 
-  Assignment set(Order... orders) {
-    return set(++revision, orders);
+  Assignment assignment(AssignedLease... assigned) {
+    return assignment(++revision, assigned);
   }
 
-  Assignment set(long at, Order... orders) {
-    return set(GROUP, at, orders);
+  Assignment assignment(long at, AssignedLease... assigned) {
+    return assignment(GROUP, at, assigned);
   }
 
-  Assignment set(String group, long at, Order... orders) {
+  Assignment assignment(String group, long at, AssignedLease... assigned) {
     return new Assignment(
         SESSION,
         at,
         group,
         JOIN_REVISION,
-        ttl,
-        promote,
-        demote,
-        keepalive,
-        onLoss,
+        ttlMillis,
+        promoteMillis,
+        demoteMillis,
+        keepaliveMillis,
+        lossPolicy,
         peers,
-        List.of(orders),
+        List.of(assigned),
         null,
         checks,
         acceptsReleasing);
   }
 
-  Assignment ended(Cause cause, Order... orders) {
+  Assignment endedAssignment(Cause cause, AssignedLease... assigned) {
     return new Assignment(
         SESSION,
         ++revision,
         GROUP,
         JOIN_REVISION,
-        ttl,
-        promote,
-        demote,
-        keepalive,
-        onLoss,
+        ttlMillis,
+        promoteMillis,
+        demoteMillis,
+        keepaliveMillis,
+        lossPolicy,
         peers,
-        List.of(orders),
+        List.of(assigned),
         cause,
         List.of(),
         acceptsReleasing);
   }
 
-  static Order hold(int slot, long epoch) {
-    return new Order(slot, epoch, null);
+  static AssignedLease hold(int slot, long epoch) {
+    return new AssignedLease(slot, epoch, null);
   }
 
-  static Order stop(int slot, long epoch, Cause cause) {
-    return new Order(slot, epoch, cause);
+  static AssignedLease stop(int slot, long epoch, Cause cause) {
+    return new AssignedLease(slot, epoch, cause);
   }
 
-  static Order hold(long epoch) {
-    return new Order(0, epoch, null);
+  static AssignedLease hold(long epoch) {
+    return new AssignedLease(0, epoch, null);
   }
 
-  static Order stop(long epoch) {
-    return new Order(0, epoch, Cause.SWITCHOVER);
+  static AssignedLease stop(long epoch) {
+    return new AssignedLease(0, epoch, Cause.SWITCHOVER);
   }
 
-  static Order requested(int slot, long epoch) {
-    return new Order(slot, epoch, null, Cause.SWITCHOVER);
+  static AssignedLease requested(int slot, long epoch) {
+    return new AssignedLease(slot, epoch, null, Cause.SWITCHOVER);
   }
 
-  static Order requested(long epoch) {
+  static AssignedLease requested(long epoch) {
     return requested(0, epoch);
   }
 
-  static Order forced(long epoch) {
-    return new Order(0, epoch, Cause.SWITCHOVER, Cause.SWITCHOVER);
+  static AssignedLease forced(long epoch) {
+    return new AssignedLease(0, epoch, Cause.SWITCHOVER, Cause.SWITCHOVER);
   }
 
   /** Advances the clock and acknowledges the latest keepalive every 500 ms. */
-  void passRenewed(long length) {
-    for (long left = length; left > 0; left -= 500) {
-      pass(Math.min(left, 500));
+  void advanceRenewing(long durationMillis) {
+    for (long left = durationMillis; left > 0; left -= 500) {
+      advance(Math.min(left, 500));
       ackLatest();
     }
   }
 
   /** Grants a lease with the given epoch and lets {@code onActive} return. */
-  LeaseLifecycle active(long epoch) {
-    receive(set(hold(epoch)));
+  LeaseLifecycle activate(long epoch) {
+    receive(assignment(hold(epoch)));
     onActiveReturns(epoch, null);
-    return tenure(epoch);
+    return lease(epoch);
   }
 
   // ------------------------------------------------------------------ service inputs
 
   void onActiveReturns(long epoch, @Nullable String error) {
-    core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_ACTIVE, error);
+    core.onCallbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_ACTIVE, error);
   }
 
   void onPassiveReturns(long epoch) {
-    core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_PASSIVE, null);
+    core.onCallbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_PASSIVE, null);
   }
 
   // ------------------------------------------------------------------ peer inputs
@@ -321,35 +321,35 @@ final class CoreScript implements CoreEffects {
    * which are dropped.
    */
   void promiseAllBut(String... members) {
-    Map<Long, Peer> questions = new LinkedHashMap<>(asked);
+    Map<Long, Peer> requests = new LinkedHashMap<>(asked);
     asked.clear();
-    questions.forEach(
+    requests.forEach(
         (number, peer) -> {
           if (!List.of(members).contains(peer.member())) {
-            core.answered(now(), GROUP, number, GivenPromises.MILLIS);
+            core.onPromiseResponse(now(), GROUP, number, GivenPromises.PROMISE_MILLIS);
           }
         });
   }
 
   PromiseResponse asked(String cluster, String group, String incarnation, long epoch) {
-    return core.asked(now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
+    return core.onPromiseRequest(now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
   }
 
   // ------------------------------------------------------------------ queries
 
-  LeaseLifecycle tenure(long epoch) {
-    return core.tenures().stream().filter(t -> t.epoch() == epoch).findFirst().orElseThrow();
+  LeaseLifecycle lease(long epoch) {
+    return core.leases().stream().filter(t -> t.epoch() == epoch).findFirst().orElseThrow();
   }
 
-  boolean valid(LeaseLifecycle tenure) {
-    return tenure.isValidAt(now().nanos());
+  boolean isValid(LeaseLifecycle lease) {
+    return lease.isValidAt(now().nanos());
   }
 
   /** Returns and clears the effects that were recorded since the last call. */
-  List<String> news() {
-    List<String> news = List.copyOf(lines);
+  List<String> takeEffects() {
+    List<String> takeEffects = List.copyOf(lines);
     lines.clear();
-    return news;
+    return takeEffects;
   }
 
   <T extends OutboundMessage> List<T> sent(Class<T> type) {
@@ -399,80 +399,80 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void giveUpStream(long number) {
+  public void abandonStream(long number) {
     lines.add("give up stream " + number);
   }
 
-  private void takeThread() {
-    if (exhausted) {
+  private void requireThread() {
+    if (threadsExhausted) {
       throw new OutOfMemoryError("unable to create native thread");
     }
   }
 
   @Override
-  public void runOnActive(List<LeaseLifecycle> tenures) {
-    takeThread();
-    lines.add("onActive " + epochs(tenures));
+  public void runOnActive(List<LeaseLifecycle> leases) {
+    requireThread();
+    lines.add("onActive " + epochs(leases));
   }
 
   @Override
-  public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
-    takeThread();
-    lines.add("onPassive " + epochs(tenures) + " " + cause);
+  public void runOnPassive(List<LeaseLifecycle> leases, Cause cause) {
+    requireThread();
+    lines.add("onPassive " + epochs(leases) + " " + cause);
   }
 
-  private static String epochs(List<LeaseLifecycle> tenures) {
-    return tenures.stream().map(t -> Long.toString(t.epoch())).collect(Collectors.joining(", "));
-  }
-
-  @Override
-  public void interrupt(LeaseLifecycle tenure) {
-    lines.add("interrupt " + tenure.epoch());
+  private static String epochs(List<LeaseLifecycle> leases) {
+    return leases.stream().map(t -> Long.toString(t.epoch())).collect(Collectors.joining(", "));
   }
 
   @Override
-  public void interruptTasks(LeaseLifecycle tenure) {
-    if (tasks.contains(tenure.epoch())) {
-      lines.add("interrupt tasks " + tenure.epoch());
+  public void interrupt(LeaseLifecycle lease) {
+    lines.add("interrupt " + lease.epoch());
+  }
+
+  @Override
+  public void interruptTasks(LeaseLifecycle lease) {
+    if (tasks.contains(lease.epoch())) {
+      lines.add("interrupt tasks " + lease.epoch());
     }
   }
 
   @Override
-  public boolean hasTasksInFlight(LeaseLifecycle tenure) {
-    return tasks.contains(tenure.epoch());
+  public boolean hasTasksInFlight(LeaseLifecycle lease) {
+    return tasks.contains(lease.epoch());
   }
 
   @Override
-  public void gaveUp(String unfinished) {
+  public void closeTimedOut(String unfinished) {
     lines.add("gave up on " + unfinished);
   }
 
   @Override
-  public void emergency(LeaseLifecycle tenure) {
-    takeThread();
-    lines.add("emergency " + tenure.epoch());
+  public void runEmergencyHook(LeaseLifecycle lease) {
+    requireThread();
+    lines.add("emergency " + lease.epoch());
   }
 
   @Override
-  public void halt(LeaseLifecycle tenure) {
-    lines.add("halt " + tenure.epoch());
+  public void halt(LeaseLifecycle lease) {
+    lines.add("halt " + lease.epoch());
   }
 
   @Override
-  public void ask(long number, Peer peer, PromiseRequest ask) {
+  public void requestPromise(long number, Peer peer, PromiseRequest ask) {
     asked.put(number, peer);
     lines.add("ask " + peer.member() + " under " + ask.epoch());
   }
 
   @Override
-  public void moved(LeaseLifecycle tenure) {
-    if (tenure.group().equals(failing)) {
+  public void phaseChanged(LeaseLifecycle lease) {
+    if (lease.group().equals(failingGroup)) {
       throw new IllegalStateException("injected failure");
     }
   }
 
   @Override
-  public void joined(String group) {
+  public void groupJoined(String group) {
     lines.add("joined " + group);
   }
 
@@ -482,12 +482,12 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void viewChanged(String group, int slots, List<ActiveMember> active) {
-    lines.add("view " + active.stream().map(ActiveMember::member).toList());
+  public void viewChanged(String group, int slots, List<ActiveMember> activate) {
+    lines.add("view " + activate.stream().map(ActiveMember::member).toList());
   }
 
   @Override
-  public void problem(@Nullable String group, @Nullable String text) {
+  public void reportProblem(@Nullable String group, @Nullable String text) {
     if (text != null) {
       lines.add("problem " + text);
     }

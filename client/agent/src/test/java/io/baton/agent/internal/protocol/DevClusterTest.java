@@ -21,16 +21,16 @@ class DevClusterTest {
   private LeaseLifecycle activeIn(boolean dev) {
     script.core.start(script.now());
     welcome("first", dev);
-    script.answerJoin();
-    return script.active(30);
+    script.acceptJoin();
+    return script.activate(30);
   }
 
   private void refusedBy(String devClusterId) {
-    script.core.streamClosed(
+    script.core.onStreamClosed(
         script.now(),
         script.stream,
         new StreamCloseReason.Refused("another cluster", devClusterId));
-    script.pass(100);
+    script.advance(100);
   }
 
   @Test
@@ -39,14 +39,14 @@ class DevClusterTest {
 
     refusedBy("second");
 
-    assertThat(script.valid(old)).isFalse();
-    assertThat(script.news()).contains("onPassive 30 LOST");
+    assertThat(script.isValid(old)).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 LOST");
     assertThat(script.lastOpen).isEqualTo(new OutboundMessage.Open("agent", 2, 0, "second", 0));
     script.onPassiveReturns(30);
     script.revision = 1;
     welcome("second", true);
-    script.answerJoin();
-    assertThat(script.valid(script.active(31))).isTrue();
+    script.acceptJoin();
+    assertThat(script.isValid(script.activate(31))).isTrue();
   }
 
   @ParameterizedTest(name = "first is a development cluster: {0}; second: {1}")
@@ -56,7 +56,7 @@ class DevClusterTest {
 
     refusedBy(secondIsDev ? "second" : "");
 
-    assertThat(script.news()).contains("problem another cluster");
+    assertThat(script.takeEffects()).contains("problem another cluster");
     assertThat(script.lastOpen.clusterId()).isEqualTo("first");
     assertThat(script.lastOpen.session()).isEqualTo(SESSION);
   }

@@ -10,101 +10,101 @@ import org.junit.jupiter.api.Test;
  * promise lasts 2 s, and the member keeps it for 2.02 s to allow for clock drift.
  */
 class GivenPromisesTest {
-  private static final long KEPT = 2_020;
+  private static final long KEPT_MILLIS = 2_020;
 
   private final CoreScript script = new CoreScript();
 
-  private PromiseResponse asked(long epoch) {
+  private PromiseResponse requestPromise(long epoch) {
     return script.asked("cluster", CoreScript.GROUP, "incarnation", epoch);
   }
 
   @Test
-  void whoPromisesStartsNothingMeanwhile() {
+  void doesNotStartALeaseWhileAPromiseIsInEffect() {
     script.joined();
-    script.pass(5_000);
-    assertThat(asked(30).millis()).isEqualTo(2_000);
+    script.advance(5_000);
+    assertThat(requestPromise(30).millis()).isEqualTo(2_000);
     script.ackLatest();
 
-    script.receive(script.set(hold(31)));
-    script.pass(KEPT - 1);
-    assertThat(script.news()).doesNotContain("onActive 31");
-    script.pass(1);
+    script.receive(script.assignment(hold(31)));
+    script.advance(KEPT_MILLIS - 1);
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
+    script.advance(1);
 
-    assertThat(script.news()).contains("onActive 31");
+    assertThat(script.takeEffects()).contains("onActive 31");
   }
 
   @Test
-  void thatTimeIsNotTakenFromThePromotion() {
-    script.promote = 1_000;
+  void waitingForAPromiseToExpireDoesNotCountAgainstThePromoteDeadline() {
+    script.promoteMillis = 1_000;
     script.joined();
-    assertThat(asked(30).millis()).isEqualTo(2_000);
+    assertThat(requestPromise(30).millis()).isEqualTo(2_000);
 
-    script.receive(script.set(hold(31)));
-    script.pass(KEPT + 999);
+    script.receive(script.assignment(hold(31)));
+    script.advance(KEPT_MILLIS + 999);
 
-    assertThat(script.tenure(31).phase()).isEqualTo(LeaseLifecycle.Phase.STARTING);
+    assertThat(script.lease(31).phase()).isEqualTo(LeaseLifecycle.Phase.STARTING);
   }
 
   @Test
-  void whoIsActiveOrAboutToBePromisesNothing() {
+  void refusesToPromiseWhileStartingActiveOrStopping() {
     script.joined();
-    asked(30);
-    script.receive(script.set(hold(31)));
-    assertThat(asked(30).millis()).isZero();
-    script.pass(KEPT);
+    requestPromise(30);
+    script.receive(script.assignment(hold(31)));
+    assertThat(requestPromise(30).millis()).isZero();
+    script.advance(KEPT_MILLIS);
     script.onActiveReturns(31, null);
-    assertThat(asked(30).millis()).isZero();
+    assertThat(requestPromise(30).millis()).isZero();
 
-    script.receive(script.set(CoreScript.stop(31)));
-    assertThat(asked(40).refusal()).contains("still stopping");
+    script.receive(script.assignment(CoreScript.stop(31)));
+    assertThat(requestPromise(40).refusal()).contains("still stopping");
     script.onPassiveReturns(31);
 
-    assertThat(asked(30).refusal()).isEqualTo("the peer has been granted a later epoch: 31");
-    assertThat(asked(40).millis()).isEqualTo(2_000);
+    assertThat(requestPromise(30).refusal()).isEqualTo("the peer has been granted a later epoch: 31");
+    assertThat(requestPromise(40).millis()).isEqualTo(2_000);
   }
 
   @Test
-  void onlyTheProcessThatIsAskedPromises() {
-    assertThat(asked(30).refusal()).isEqualTo("the peer's agent is not running");
+  void promisesOnlyIfRunningAndAddressedByTheRequest() {
+    assertThat(requestPromise(30).refusal()).isEqualTo("the peer's agent is not running");
     script.joined();
 
     assertThat(script.asked("cluster", CoreScript.GROUP, "another", 30).millis()).isZero();
     assertThat(script.asked("another", CoreScript.GROUP, "incarnation", 30).millis()).isZero();
     assertThat(script.asked("cluster", "another", "incarnation", 30).millis()).isZero();
-    assertThat(asked(30).millis()).isEqualTo(2_000);
+    assertThat(requestPromise(30).millis()).isEqualTo(2_000);
     script.core.close(script.now());
-    assertThat(asked(30).millis()).isZero();
+    assertThat(requestPromise(30).millis()).isZero();
   }
 
   @Test
-  void whatItsPredecessorsMayHavePromisedIsKeptWhereSomebodyMayRelyOnIt() {
+  void honorsPossiblePromisesOfPreviousIncarnations() {
     script.peers = new InboundMessage.Peers(PeerList.NONE, PeerList.NONE, true);
     script.joined();
-    script.pass(500);
+    script.advance(500);
 
-    script.receive(script.set(hold(31)));
-    script.pass(KEPT - 501);
-    assertThat(script.news()).doesNotContain("onActive 31");
-    script.pass(1);
+    script.receive(script.assignment(hold(31)));
+    script.advance(KEPT_MILLIS - 501);
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
+    script.advance(1);
 
-    assertThat(script.news()).contains("onActive 31");
+    assertThat(script.takeEffects()).contains("onActive 31");
   }
 
   @Test
-  void aLeapOfTheClockMakesNoPromiseShorter() {
+  void aClockJumpDoesNotShortenAPromise() {
     script.joined();
-    asked(30);
+    requestPromise(30);
 
     script.suspend(10_000);
     script.core.tick(script.now());
     script.ackLatest();
-    script.pass(1_000);
+    script.advance(1_000);
     script.ackLatest();
-    script.receive(script.set(hold(31)));
-    script.pass(KEPT - 1_001);
-    assertThat(script.news()).doesNotContain("onActive 31");
-    script.pass(1);
+    script.receive(script.assignment(hold(31)));
+    script.advance(KEPT_MILLIS - 1_001);
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
+    script.advance(1);
 
-    assertThat(script.news()).contains("onActive 31");
+    assertThat(script.takeEffects()).contains("onActive 31");
   }
 }

@@ -22,14 +22,14 @@ final class GroupChecksTest {
   private final CoreScript script = new CoreScript();
 
   @Test
-  void checksThatComeWithTheJoinHoldBackItsReadyUntilTheyHavePassed() {
+  void checksReceivedWithTheJoinDelayReadinessUntilTheyPass() {
     script.checks = List.of(DISK);
     script.core.start(script.now());
     script.welcome();
-    script.receive(script.set());
-    script.answerJoin();
+    script.receive(script.assignment());
+    script.acceptJoin();
 
-    assertThat(script.news()).contains("checks [disk]");
+    assertThat(script.takeEffects()).contains("checks [disk]");
     assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.READY);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     assertThat(script.lastReport().detail()).isEqualTo("health checks have not passed yet");
@@ -40,36 +40,36 @@ final class GroupChecksTest {
   }
 
   @Test
-  void theSameChecksAreHandedOnOnce() {
+  void unchangedChecksAreDeliveredOnlyOnce() {
     script.joined();
     script.checks = List.of(DISK);
-    script.receive(script.set(hold(30)));
-    script.receive(script.set(hold(30)));
-    script.receive(script.set(hold(30), hold(1, 31)));
+    script.receive(script.assignment(hold(30)));
+    script.receive(script.assignment(hold(30)));
+    script.receive(script.assignment(hold(30), hold(1, 31)));
 
-    assertThat(script.news()).containsOnlyOnce("checks [disk]");
+    assertThat(script.takeEffects()).containsOnlyOnce("checks [disk]");
     script.checks = List.of();
-    script.receive(script.set(hold(30)));
-    assertThat(script.news()).contains("checks []");
+    script.receive(script.assignment(hold(30)));
+    assertThat(script.takeEffects()).contains("checks []");
   }
 
   @Test
-  void onlyACheckThatWasNotThereHoldsBackItsReady() {
+  void onlyANewCheckDelaysReadiness() {
     script.joined();
     script.checks = List.of(DISK, WEB);
-    script.receive(script.set());
+    script.receive(script.assignment());
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
     int before = script.sent(OutboundMessage.Report.class).size();
 
     script.checks = List.of(WEB, DISK);
-    script.receive(script.set());
+    script.receive(script.assignment());
     script.checks = List.of(WEB);
-    script.receive(script.set());
+    script.receive(script.assignment());
 
-    assertThat(script.news()).contains("checks [web, disk]", "checks [web]");
+    assertThat(script.takeEffects()).contains("checks [web, disk]", "checks [web]");
     assertThat(script.sent(OutboundMessage.Report.class)).hasSize(before);
     script.checks = List.of(WEB, DISK);
-    script.receive(script.set());
+    script.receive(script.assignment());
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
   }
 
@@ -78,17 +78,17 @@ final class GroupChecksTest {
    * report.
    */
   @Test
-  void whoJoinsAgainReportsThatTheChecksItKnowsPass() {
+  void aRejoinedMemberReportsThatItsExistingChecksPass() {
     script.checks = List.of(DISK);
     script.core.start(script.now());
     script.welcome();
-    script.receive(script.set());
-    script.answerJoin();
+    script.receive(script.assignment());
+    script.acceptJoin();
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
-    script.receive(script.ended(Cause.REVOKED));
-    script.pass(1_000);
+    script.receive(script.endedAssignment(Cause.REVOKED));
+    script.advance(1_000);
     int before = script.sent(OutboundMessage.Report.class).size();
-    script.news();
+    script.takeEffects();
 
     script.receive(
         new InboundMessage.JoinAnswer(
@@ -101,19 +101,19 @@ final class GroupChecksTest {
 
     assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(before);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.news()).doesNotContain("checks [disk]", "checks []");
+    assertThat(script.takeEffects()).doesNotContain("checks [disk]", "checks []");
   }
 
   @Test
-  void ordersOfAMembershipThatHasEndedChangeNoChecks() {
+  void theAssignmentOfAnEndedMembershipDoesNotChangeTheChecks() {
     script.checks = List.of(DISK);
     script.joined();
-    script.receive(script.set(hold(30)));
+    script.receive(script.assignment(hold(30)));
     script.onActiveReturns(30, null);
-    script.news();
+    script.takeEffects();
 
-    script.receive(script.ended(Cause.REVOKED, hold(30)));
+    script.receive(script.endedAssignment(Cause.REVOKED, hold(30)));
 
-    assertThat(script.news()).noneMatch(line -> line.startsWith("checks"));
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("checks"));
   }
 }

@@ -12,88 +12,88 @@ import org.junit.jupiter.api.Test;
  * responds. With a TTL of 10 s, the deadline is 8.9 s after the last acknowledged message was sent.
  */
 class HoldTest {
-  private static final long LONG = 60_000;
+  private static final long OUTAGE_MILLIS = 60_000;
 
   private final CoreScript script = new CoreScript();
-  private LeaseLifecycle tenure;
+  private LeaseLifecycle lease;
 
   @BeforeEach
   void active() {
-    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
+    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_FENCED;
     script.joined();
-    tenure = script.active(30);
-    script.news();
+    lease = script.activate(30);
+    script.takeEffects();
   }
 
   @Test
-  void itWorksOnPastItsDeadlineAndIsNotSureOfItsLease() {
-    script.pass(LONG);
+  void theLeaseIsHeldUnconfirmedPastItsDeadline() {
+    script.advance(OUTAGE_MILLIS);
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(held()).isTrue();
-    assertThat(script.news()).noneMatch(line -> line.startsWith("onPassive"));
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(isHeld()).isTrue();
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("onPassive"));
   }
 
   @Test
-  void aKeepaliveOfLaterConfirmsIt() {
-    script.pass(LONG);
-    script.welcome(CoreScript.SESSION, script.set(hold(30)));
-    assertThat(script.valid(tenure)).isFalse();
+  void aLaterKeepaliveConfirmsTheLease() {
+    script.advance(OUTAGE_MILLIS);
+    script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
+    assertThat(script.isValid(lease)).isFalse();
 
     script.ackLatest();
 
-    assertThat(script.valid(tenure)).isTrue();
-    script.pass(9_000);
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(held()).isTrue();
-    assertThat(script.news()).noneMatch(line -> line.startsWith("on"));
+    assertThat(script.isValid(lease)).isTrue();
+    script.advance(9_000);
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(isHeld()).isTrue();
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("on"));
   }
 
   @Test
-  void itEndsWhenTheClusterKnowsTheLeaseNoMore() {
-    script.pass(LONG);
+  void theHoldEndsWhenTheClusterNoLongerListsTheLease() {
+    script.advance(OUTAGE_MILLIS);
 
     script.welcome(CoreScript.SESSION);
 
-    assertThat(held()).isFalse();
-    assertThat(script.news()).contains("onPassive 30 LOST");
+    assertThat(isHeld()).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 LOST");
   }
 
   @Test
-  void whatIsTakenBackLateHasItsTimeToStop() {
-    script.pass(LONG);
-    script.welcome(CoreScript.SESSION, script.set(stop(30)));
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
+  void aLeaseRevokedAfterItsDeadlineGetsTheFullDemoteTime() {
+    script.advance(OUTAGE_MILLIS);
+    script.welcome(CoreScript.SESSION, script.assignment(stop(30)));
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
 
-    script.pass(script.demote - 1);
-    assertThat(script.news()).noneMatch(line -> line.startsWith("interrupt"));
-    script.pass(LONG);
-    assertThat(script.news()).contains("interrupt 30", "emergency 30");
+    script.advance(script.demoteMillis - 1);
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
+    script.advance(OUTAGE_MILLIS);
+    assertThat(script.takeEffects()).contains("interrupt 30", "emergency 30");
   }
 
   @Test
-  void itEndsWhenTheGroupChangesItsMind() {
-    script.pass(LONG);
-    script.onLoss = CoordinatorLossPolicy.STOP;
+  void theHoldEndsWhenThePolicyChangesToStop() {
+    script.advance(OUTAGE_MILLIS);
+    script.lossPolicy = CoordinatorLossPolicy.STOP;
 
-    script.welcome(CoreScript.SESSION, script.set(hold(30)));
-    script.pass(1);
+    script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
+    script.advance(1);
 
-    assertThat(held()).isFalse();
-    assertThat(script.news()).contains("onPassive 30 DEADLINE");
+    assertThat(isHeld()).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 DEADLINE");
   }
 
   @Test
-  void nothingBeginsPastTheDeadline() {
-    script.pass(LONG);
-    script.welcome(CoreScript.SESSION, script.set(hold(30), CoreScript.hold(1, 31)));
+  void noNewLeaseStartsPastTheDeadline() {
+    script.advance(OUTAGE_MILLIS);
+    script.welcome(CoreScript.SESSION, script.assignment(hold(30), CoreScript.hold(1, 31)));
 
-    assertThat(script.news()).noneMatch(line -> line.startsWith("onActive"));
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("onActive"));
     script.ackLatest();
-    assertThat(script.news()).contains("onActive 31");
+    assertThat(script.takeEffects()).contains("onActive 31");
   }
 
-  private boolean held() {
-    return tenure.isHeldAt(script.now().nanos());
+  private boolean isHeld() {
+    return lease.isHeldAt(script.now().nanos());
   }
 }

@@ -13,26 +13,26 @@ final class LeaderSelectorTest {
       new LeaderSelector(List.of("n1", "n2", "n3"), new Random(1));
 
   @Test
-  void whoFellSilentHasNoTurnForAWhile() {
+  void skipsAnUnresponsiveCoordinatorForAWhile() {
     leaders.silent("n2");
 
     assertThat(nextFour()).containsExactly("n1", "n3");
   }
 
   @Test
-  void whoFellSilentAndWasElectedSinceHasItsTurnAgain() {
+  void stopsSkippingAnUnresponsiveCoordinatorOnceItIsElected() {
     leaders.silent("n2");
     assertThat(leaders.learn(new LeaderHint(7, "n2", List.of()))).isTrue();
-    leaders.failed("n2");
+    leaders.markFailed("n2");
 
     assertThat(nextFour()).contains("n2");
   }
 
   private Set<String> nextFour() {
-    Set<String> turns = new TreeSet<>();
+    Set<String> tried = new TreeSet<>();
     for (int i = 0; i < 4; i++) {
-      turns.add(leaders.next());
+      tried.add(leaders.next());
     }
-    return turns;
+    return tried;
   }
 }

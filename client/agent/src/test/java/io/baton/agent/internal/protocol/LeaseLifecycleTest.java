@@ -20,8 +20,8 @@ class LeaseLifecycleTest {
 
   @Test
   void aGrantIsValidWhileOnActiveRunsAndReportedWhenItHasReturned() {
-    script.receive(script.set(hold(30)));
-    assertThat(script.valid(script.tenure(30))).isTrue();
+    script.receive(script.assignment(hold(30)));
+    assertThat(script.isValid(script.lease(30))).isTrue();
     assertThat(script.sent(OutboundMessage.Report.class)).allMatch(r -> r.started().isEmpty());
     script.onActiveReturns(30, null);
     assertThat(script.lastReport().started()).containsExactly(new SlotEpoch(0, 30));
@@ -29,11 +29,11 @@ class LeaseLifecycleTest {
 
   @Test
   void aRevokedLeaseIsInvalidAtOnceAndStoppedOnlyWhenOnPassiveHasReturned() {
-    LeaseLifecycle tenure = script.active(30);
-    script.news();
-    script.receive(script.set(stop(30)));
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
+    LeaseLifecycle lease = script.activate(30);
+    script.takeEffects();
+    script.receive(script.assignment(stop(30)));
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
     assertThat(script.lastReport().stopped()).isEmpty();
     assertThat(script.lastReport().lapsed()).isEmpty();
     script.onPassiveReturns(30);
@@ -42,109 +42,109 @@ class LeaseLifecycleTest {
 
   @Test
   void onPassiveWaitsForAnOnActiveThatIsStillRunning() {
-    script.receive(script.set(hold(30)));
-    script.news();
-    script.receive(script.set(stop(30)));
-    assertThat(script.news()).noneMatch(line -> line.startsWith("onPassive"));
+    script.receive(script.assignment(hold(30)));
+    script.takeEffects();
+    script.receive(script.assignment(stop(30)));
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("onPassive"));
     script.onActiveReturns(30, null);
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
   }
 
   @Test
-  void nothingRaisesAFrozenDeadline() {
-    script.active(30);
-    script.receive(script.set(stop(30)));
-    script.pass(2_000);
+  void renewalsDoNotExtendTheDeadlineOfARevokedLease() {
+    script.activate(30);
+    script.receive(script.assignment(stop(30)));
+    script.advance(2_000);
     script.ackLatest();
-    script.pass(2_000);
+    script.advance(2_000);
     script.ackLatest();
-    script.news();
-    script.pass(4_899 + 400);
-    assertThat(script.news()).doesNotContain("emergency 30");
-    script.pass(1 + 200);
-    assertThat(script.news()).contains("emergency 30");
+    script.takeEffects();
+    script.advance(4_899 + 400);
+    assertThat(script.takeEffects()).doesNotContain("emergency 30");
+    script.advance(1 + 200);
+    assertThat(script.takeEffects()).contains("emergency 30");
   }
 
   @Test
-  void aWaitingGrantThatIsRevokedIsStoppedWithoutACall() {
-    script.active(30);
-    script.receive(script.set(stop(30)));
-    script.receive(script.set(hold(31)));
-    script.receive(script.set(stop(31)));
+  void aWaitingGrantThatIsRevokedIsStoppedWithoutACallback() {
+    script.activate(30);
+    script.receive(script.assignment(stop(30)));
+    script.receive(script.assignment(hold(31)));
+    script.receive(script.assignment(stop(31)));
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 31));
-    script.news();
+    script.takeEffects();
     script.onPassiveReturns(30);
-    assertThat(script.news()).doesNotContain("onActive 31");
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
   }
 
   @Test
-  void theNextGrantWaitsForTheLastCallbackOfTheOneBefore() {
-    script.active(30);
-    script.receive(script.set(stop(30)));
-    script.receive(script.set(hold(31)));
-    assertThat(script.news()).doesNotContain("onActive 31");
+  void theNextGrantWaitsForThePreviousOnPassive() {
+    script.activate(30);
+    script.receive(script.assignment(stop(30)));
+    script.receive(script.assignment(hold(31)));
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
     script.onPassiveReturns(30);
-    assertThat(script.news()).contains("onActive 31");
+    assertThat(script.takeEffects()).contains("onActive 31");
   }
 
   @Test
-  void endingsAreSaidWithEveryKeepaliveUntilTheLeaseHasLeftItsSet() {
-    script.active(30);
+  void anEndedLeaseIsReportedWithEveryKeepaliveUntilItIsUnassigned() {
+    script.activate(30);
     script.core.resign(script.now(), CoreScript.GROUP, false, "done");
     script.onPassiveReturns(30);
     for (int i = 0; i < 3; i++) {
       int before = script.sent(OutboundMessage.Report.class).size();
       script.ackLatest();
-      script.pass(2_000);
+      script.advance(2_000);
       assertThat(script.sent(OutboundMessage.Report.class).size()).isGreaterThan(before);
       assertThat(script.lastReport().lapsed())
           .extracting(OutboundMessage.Lapse::cause)
           .containsExactly(Cause.RESIGNED);
       assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
     }
-    script.receive(script.set());
+    script.receive(script.assignment());
     int before = script.sent(OutboundMessage.Report.class).size();
     script.ackLatest();
-    script.pass(2_000);
+    script.advance(2_000);
     assertThat(script.sent(OutboundMessage.Report.class)).hasSize(before);
   }
 
   @Test
-  void aFailedPromotionIsSaidCleanedUpAndHeldBackForLongerEachTime() {
-    script.receive(script.set(hold(30)));
-    script.news();
+  void aFailedPromotionIsReportedAndCleanedUpWithAGrowingBackoff() {
+    script.receive(script.assignment(hold(30)));
+    script.takeEffects();
     script.onActiveReturns(30, "boom");
-    assertThat(script.news()).contains("onPassive 30 PROMOTION_FAILED");
+    assertThat(script.takeEffects()).contains("onPassive 30 PROMOTION_FAILED");
     assertThat(script.lastReport().lapsed())
         .extracting(OutboundMessage.Lapse::detail)
         .containsExactly("boom");
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
     script.onPassiveReturns(30);
-    script.receive(script.set());
-    script.pass(1_000);
+    script.receive(script.assignment());
+    script.advance(1_000);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
 
     script.ackLatest();
-    script.receive(script.set(hold(31)));
+    script.receive(script.assignment(hold(31)));
     script.onActiveReturns(31, "boom");
     script.onPassiveReturns(31);
-    script.receive(script.set());
-    script.pass(1_999);
+    script.receive(script.assignment());
+    script.advance(1_999);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
-    script.pass(1);
+    script.advance(1);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
   }
 
   @Test
   void aPromotionThatTakesTooLongIsInterruptedAndGivenUp() {
-    script.promote = 3_000;
-    script.receive(script.set(hold(30)));
-    script.pass(1_500);
+    script.promoteMillis = 3_000;
+    script.receive(script.assignment(hold(30)));
+    script.advance(1_500);
     script.ackLatest();
-    script.news();
-    script.pass(1_500);
-    assertThat(script.news()).contains("interrupt 30");
-    assertThat(script.tenure(30).cause()).isEqualTo(Cause.PROMOTION_TIMEOUT);
+    script.takeEffects();
+    script.advance(1_500);
+    assertThat(script.takeEffects()).contains("interrupt 30");
+    assertThat(script.lease(30).cause()).isEqualTo(Cause.PROMOTION_TIMEOUT);
     assertThat(script.lastReport().lapsed())
         .extracting(OutboundMessage.Lapse::cause)
         .containsExactly(Cause.PROMOTION_TIMEOUT);
@@ -153,11 +153,11 @@ class LeaseLifecycleTest {
 
   @Test
   void aGrantThatCannotBeStartedInTimeIsGivenUp() {
-    script.active(30);
-    script.promote = 1_000;
-    script.receive(script.set(stop(30)));
-    script.receive(script.set(hold(31)));
-    script.pass(1_000);
+    script.activate(30);
+    script.promoteMillis = 1_000;
+    script.receive(script.assignment(stop(30)));
+    script.receive(script.assignment(hold(31)));
+    script.advance(1_000);
     assertThat(script.lastReport().lapsed())
         .extracting(OutboundMessage.Lapse::cause)
         .containsExactly(Cause.PROMOTION_TIMEOUT);
@@ -166,74 +166,74 @@ class LeaseLifecycleTest {
 
   @Test
   void anOverrunningOnPassiveIsInterruptedAtTheDemoteDeadline() {
-    script.active(30);
-    script.demote = 1_500;
-    script.receive(script.set(stop(30)));
-    script.pass(1_499);
-    assertThat(script.news()).doesNotContain("interrupt 30");
-    script.pass(1);
-    assertThat(script.news()).contains("interrupt 30");
+    script.activate(30);
+    script.demoteMillis = 1_500;
+    script.receive(script.assignment(stop(30)));
+    script.advance(1_499);
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("interrupt 30");
   }
 
   @Test
   void aCallbackThatOutlivesItsLeaseIsEscalatedStepByStepWithinTheMargin() {
     CoreScript strict = new CoreScript(true).joined();
-    strict.demote = 60_000;
-    strict.active(30);
-    strict.pass(8_899);
-    strict.news();
-    strict.pass(1);
-    assertThat(strict.news()).contains("onPassive 30 DEADLINE").doesNotContain("interrupt 30");
-    strict.pass(400);
-    assertThat(strict.news()).contains("interrupt 30").doesNotContain("emergency 30");
-    strict.pass(200);
-    assertThat(strict.news()).contains("emergency 30").doesNotContain("halt 30");
-    strict.pass(200);
-    assertThat(strict.news()).contains("halt 30");
+    strict.demoteMillis = 60_000;
+    strict.activate(30);
+    strict.advance(8_899);
+    strict.takeEffects();
+    strict.advance(1);
+    assertThat(strict.takeEffects()).contains("onPassive 30 DEADLINE").doesNotContain("interrupt 30");
+    strict.advance(400);
+    assertThat(strict.takeEffects()).contains("interrupt 30").doesNotContain("emergency 30");
+    strict.advance(200);
+    assertThat(strict.takeEffects()).contains("emergency 30").doesNotContain("halt 30");
+    strict.advance(200);
+    assertThat(strict.takeEffects()).contains("halt 30");
   }
 
   @Test
-  void aCallThatCouldNotBeMadeIsMadeAtTheNextLook() {
-    script.exhausted = true;
-    assertThatThrownBy(() -> script.receive(script.set(hold(30))))
+  void aCallbackThatCouldNotBeDispatchedIsRetriedAtTheNextTick() {
+    script.threadsExhausted = true;
+    assertThatThrownBy(() -> script.receive(script.assignment(hold(30))))
         .isInstanceOf(OutOfMemoryError.class);
-    script.exhausted = false;
-    script.news();
+    script.threadsExhausted = false;
+    script.takeEffects();
     script.core.tick(script.now());
-    assertThat(script.news()).contains("onActive 30");
+    assertThat(script.takeEffects()).contains("onActive 30");
     script.onActiveReturns(30, null);
 
-    script.exhausted = true;
-    assertThatThrownBy(() -> script.receive(script.set(stop(30))))
+    script.threadsExhausted = true;
+    assertThatThrownBy(() -> script.receive(script.assignment(stop(30))))
         .isInstanceOf(OutOfMemoryError.class);
-    script.exhausted = false;
-    script.news();
+    script.threadsExhausted = false;
+    script.takeEffects();
     script.core.tick(script.now());
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
   }
 
   @Test
-  void aHookThatNoThreadIsLeftForHoldsNoHaltUp() {
+  void haltsEvenIfNoThreadIsAvailableForTheEmergencyHook() {
     CoreScript strict = new CoreScript(true).joined();
-    strict.active(30);
-    strict.exhausted = true;
+    strict.activate(30);
+    strict.threadsExhausted = true;
     for (int i = 0; i < 120; i++) {
-      strict.sleepThrough(100);
+      strict.advanceWithoutTick(100);
       try {
         strict.core.tick(strict.now());
       } catch (OutOfMemoryError e) {
         // The next iteration ticks the core again.
       }
     }
-    assertThat(strict.news()).contains("interrupt 30", "halt 30").doesNotContain("emergency 30");
+    assertThat(strict.takeEffects()).contains("interrupt 30", "halt 30").doesNotContain("emergency 30");
   }
 
   @Test
-  void aGroupThatFailsTakesNothingFromTheOthers() {
+  void anErrorInOneGroupDoesNotAffectTheOthers() {
     for (String failing : List.of("g", "h")) {
       CoreScript both = CoreScript.of("g", "h");
       both.core.start(both.now());
-      both.welcome(CoreScript.SESSION, both.set("g", 30, hold(30)), both.set("h", 31, hold(31)));
+      both.welcome(CoreScript.SESSION, both.assignment("g", 30, hold(30)), both.assignment("h", 31, hold(31)));
       both.core.tick(both.now());
       both.receive(
           new InboundMessage.Ack(
@@ -241,115 +241,115 @@ class LeaseLifecycleTest {
               both.revision,
               both.lastKeepAlive(),
               List.of(
-                  new InboundMessage.Coverage("g", CoreScript.JOIN_REVISION, both.ttl),
-                  new InboundMessage.Coverage("h", CoreScript.JOIN_REVISION, both.ttl))));
-      both.core.callbackReturned(both.now(), "g", 0, 30, CallbackType.ON_ACTIVE, null);
-      both.core.callbackReturned(both.now(), "h", 0, 31, CallbackType.ON_ACTIVE, null);
-      both.failing = failing;
-      both.sleepThrough(both.ttl);
+                  new InboundMessage.Coverage("g", CoreScript.JOIN_REVISION, both.ttlMillis),
+                  new InboundMessage.Coverage("h", CoreScript.JOIN_REVISION, both.ttlMillis))));
+      both.core.onCallbackReturned(both.now(), "g", 0, 30, CallbackType.ON_ACTIVE, null);
+      both.core.onCallbackReturned(both.now(), "h", 0, 31, CallbackType.ON_ACTIVE, null);
+      both.failingGroup = failing;
+      both.advanceWithoutTick(both.ttlMillis);
       assertThatThrownBy(() -> both.core.tick(both.now())).hasMessage("injected failure");
-      assertThat(both.news())
+      assertThat(both.takeEffects())
           .contains("onPassive " + (failing.equals("g") ? 31 : 30) + " DEADLINE");
     }
   }
 
   @Test
   void nothingIsHaltedUnlessConfigured() {
-    script.active(30);
-    script.pass(20_000);
-    assertThat(script.news()).contains("emergency 30").doesNotContain("halt 30");
+    script.activate(30);
+    script.advance(20_000);
+    assertThat(script.takeEffects()).contains("emergency 30").doesNotContain("halt 30");
   }
 
   @Test
-  void aLateWatchdogLeavesCallbacksTheirTime() {
-    script.active(30);
-    script.news();
-    script.sleepThrough(30_000);
+  void aLateWatchdogStillGivesCallbacksTimeBeforeEscalating() {
+    script.activate(30);
+    script.takeEffects();
+    script.advanceWithoutTick(30_000);
     script.core.tick(script.now());
-    assertThat(script.news())
+    assertThat(script.takeEffects())
         .contains("onPassive 30 DEADLINE")
         .doesNotContain("interrupt 30", "emergency 30");
-    script.pass(400);
-    assertThat(script.news()).contains("interrupt 30").doesNotContain("emergency 30");
+    script.advance(400);
+    assertThat(script.takeEffects()).contains("interrupt 30").doesNotContain("emergency 30");
   }
 
   @Test
-  void resigningHoldsTheMemberBackForASecond() {
-    script.active(30);
+  void aMemberIsNotACandidateForASecondAfterResigning() {
+    script.activate(30);
     script.core.resign(script.now(), CoreScript.GROUP, false, "");
-    script.pass(GroupMembership.TOGETHER / NanoTimes.MILLI);
+    script.advance(GroupMembership.REPORT_DELAY / NanoTimes.MILLI);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     script.onPassiveReturns(30);
-    script.receive(script.set());
-    script.pass(1_000);
+    script.receive(script.assignment());
+    script.advance(1_000);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
   }
 
   @Test
-  void aLateResignationOfAnEarlierEpochLeavesThePresentOneAlone() {
-    script.active(30);
-    script.receive(script.set(stop(30)));
+  void resigningAnEarlierEpochDoesNotAffectTheCurrentLease() {
+    script.activate(30);
+    script.receive(script.assignment(stop(30)));
     script.onPassiveReturns(30);
-    LeaseLifecycle next = script.active(31);
+    LeaseLifecycle next = script.activate(31);
     script.core.resign(script.now(), CoreScript.GROUP, 30, true, "late");
-    assertThat(script.valid(next)).isTrue();
+    assertThat(script.isValid(next)).isTrue();
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
     script.core.resign(script.now(), CoreScript.GROUP, 31, false, "done");
-    assertThat(script.valid(next)).isFalse();
+    assertThat(script.isValid(next)).isFalse();
   }
 
   @Test
-  void aChangeOfReadinessIsReportedAndEndsNothing() {
-    LeaseLifecycle tenure = script.active(30);
+  void aReadinessChangeIsReportedAndDoesNotEndTheLease() {
+    LeaseLifecycle lease = script.activate(30);
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk");
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
     assertThat(script.lastReport().detail()).isEqualTo("disk");
-    assertThat(script.valid(tenure)).isTrue();
+    assertThat(script.isValid(lease)).isTrue();
   }
 
   @Test
-  void anotherReasonIsReportedToo() {
-    script.active(30);
+  void aChangedReadinessDetailIsReported() {
+    script.activate(30);
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk");
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.UNHEALTHY, "disk, network");
     assertThat(script.lastReport().detail()).isEqualTo("disk, network");
   }
 
   @Test
-  void aDeletedGroupIsStoppedReportedAndAskedForAgain() {
-    script.active(30);
-    script.news();
+  void stopsReportsAndRejoinsWhenTheGroupIsDeleted() {
+    script.activate(30);
+    script.takeEffects();
     script.receive(
-        script.ended(Cause.GROUP_DELETED, new InboundMessage.Order(0, 30, Cause.GROUP_DELETED)));
-    assertThat(script.news()).contains("onPassive 30 GROUP_DELETED");
+        script.endedAssignment(Cause.GROUP_DELETED, new InboundMessage.AssignedLease(0, 30, Cause.GROUP_DELETED)));
+    assertThat(script.takeEffects()).contains("onPassive 30 GROUP_DELETED");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
-    script.pass(100);
-    assertThat(script.news()).contains("send Join");
+    script.advance(100);
+    assertThat(script.takeEffects()).contains("send Join");
   }
 
   // ------------------------------------------------------------------ closing
 
   @Test
   void aClosingAgentIsPassiveThenStoppedThenLeavesThenClosesItsSession() {
-    script.active(30);
-    script.news();
+    script.activate(30);
+    script.takeEffects();
     script.core.close(script.now());
-    script.pass(GroupMembership.TOGETHER / NanoTimes.MILLI);
-    assertThat(script.news()).contains("onPassive 30 CLOSING").doesNotContain("send Leave");
+    script.advance(GroupMembership.REPORT_DELAY / NanoTimes.MILLI);
+    assertThat(script.takeEffects()).contains("onPassive 30 CLOSING").doesNotContain("send Leave");
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     script.onPassiveReturns(30);
-    assertThat(script.news()).containsExactly("send Report", "send Leave", "send CloseSession");
+    assertThat(script.takeEffects()).containsExactly("send Report", "send Leave", "send CloseSession");
     script.receive(new InboundMessage.SessionGone(CoreScript.SESSION, ++script.revision, "left"));
-    assertThat(script.news()).contains("closed");
-    script.pass(60_000);
-    assertThat(script.news()).isEmpty();
+    assertThat(script.takeEffects()).contains("closed");
+    script.advance(60_000);
+    assertThat(script.takeEffects()).isEmpty();
   }
 
   @Test
-  void theEndOfAServiceThatStopsAtOnceIsOneReport() {
+  void aQuickStopIsSentAsOneReport() {
     CoreScript script = new CoreScript().joined();
-    script.active(10);
+    script.activate(10);
     int reports = script.sent(OutboundMessage.Report.class).size();
     script.core.close(script.now());
     script.onPassiveReturns(10);
@@ -360,47 +360,47 @@ class LeaseLifecycleTest {
   }
 
   @Test
-  void theEndOfAServiceThatTakesLongerIsSaidBeforeItHasStopped() {
+  void aSlowStopIsReportedBeforeItCompletes() {
     CoreScript script = new CoreScript().joined();
-    script.active(10);
+    script.activate(10);
     script.core.close(script.now());
     assertThat(script.lastReport().lapsed()).isEmpty();
     assertThat(script.core.nextWakeNanos())
-        .isEqualTo(script.now().nanos() + GroupMembership.TOGETHER);
-    script.pass(GroupMembership.TOGETHER / NanoTimes.MILLI);
+        .isEqualTo(script.now().nanos() + GroupMembership.REPORT_DELAY);
+    script.advance(GroupMembership.REPORT_DELAY / NanoTimes.MILLI);
 
     assertThat(script.lastReport().lapsed()).hasSize(1);
     assertThat(script.lastReport().stopped()).isEmpty();
   }
 
   @Test
-  void aGoodbyeIsRepeatedUntilItIsHeard() {
+  void theCloseRequestIsRepeatedOnANewStream() {
     script.core.close(script.now());
-    assertThat(script.news()).contains("send CloseSession");
-    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
-    script.welcome(CoreScript.SESSION, script.set());
-    assertThat(script.news()).contains("send Leave", "send CloseSession");
+    assertThat(script.takeEffects()).contains("send CloseSession");
+    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    script.welcome(CoreScript.SESSION, script.assignment());
+    assertThat(script.takeEffects()).contains("send Leave", "send CloseSession");
   }
 
   @Test
-  void withNobodyToTellAClosingAgentEndsSoonAfterItsLastCallback() {
-    script.active(30);
+  void closesSoonAfterTheLastCallbackIfNoCoordinatorResponds() {
+    script.activate(30);
     script.core.close(script.now());
-    script.pass(1_000);
+    script.advance(1_000);
     script.onPassiveReturns(30);
-    script.pass(1_999);
-    assertThat(script.news()).doesNotContain("closed");
-    script.pass(1);
-    assertThat(script.news()).contains("closed");
+    script.advance(1_999);
+    assertThat(script.takeEffects()).doesNotContain("closed");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("closed");
   }
 
   @Test
-  void aCallbackThatHangsHoldsUpAClosingAgentForItsTimeoutAtMost() {
-    script.active(30);
+  void aHangingCallbackDelaysCloseByAtMostTheCloseTimeout() {
+    script.activate(30);
     script.core.close(script.now());
-    script.pass(9_999);
-    assertThat(script.news()).doesNotContain("closed");
-    script.pass(1);
-    assertThat(script.news()).contains("closed");
+    script.advance(9_999);
+    assertThat(script.takeEffects()).doesNotContain("closed");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("closed");
   }
 }

@@ -16,17 +16,17 @@ final class LockClaimsTest {
   private final CoreScript script = new CoreScript().joined();
 
   @BeforeEach
-  void theCoordinatorKnowsLocks() {
+  void announceLockSupport() {
     completeSet();
   }
 
   private void completeSet(InboundMessage.ClaimState... claims) {
     script.receive(
         new InboundMessage.CompleteSet(
-            SESSION, ++script.revision, List.of(script.set()), List.of(claims)));
+            SESSION, ++script.revision, List.of(script.assignment()), List.of(claims)));
   }
 
-  private LockClaim ask(long atMostNanos) {
+  private LockClaim requestLock(long atMostNanos) {
     return script.core.claim(
         script.now(), GROUP, new LockClaim.Terms("Job", 1, atMostNanos, 0, true), () -> {});
   }
@@ -35,73 +35,73 @@ final class LockClaimsTest {
     return new InboundMessage.ClaimState(SESSION, GROUP, number, true, EPOCH, null);
   }
 
-  private LockClaim held(long atMostNanos) {
-    LockClaim claim = ask(atMostNanos);
+  private LockClaim acquire(long atMostNanos) {
+    LockClaim claim = requestLock(atMostNanos);
     script.receive(granted(claim.number()));
-    assertThat(valid(claim)).isTrue();
+    assertThat(isValid(claim)).isTrue();
     return claim;
   }
 
-  private boolean valid(LockClaim claim) {
+  private boolean isValid(LockClaim claim) {
     return claim.isValidAt(script.now().nanos());
   }
 
   @Test
-  void aLockEndsWithItsMembershipsDeadlineThoughNobodyWakesTheCore() {
-    LockClaim claim = held(Long.MAX_VALUE);
+  void aLockExpiresAtTheMembershipDeadlineWithoutATick() {
+    LockClaim claim = acquire(Long.MAX_VALUE);
 
-    script.sleepThrough(8_899);
-    assertThat(valid(claim)).isTrue();
-    script.sleepThrough(1);
-    assertThat(valid(claim)).isFalse();
+    script.advanceWithoutTick(8_899);
+    assertThat(isValid(claim)).isTrue();
+    script.advanceWithoutTick(1);
+    assertThat(isValid(claim)).isFalse();
   }
 
   @Test
-  void aLateAcknowledgementRevivesNothing() {
-    LockClaim claim = held(Long.MAX_VALUE);
-    script.pass(2_000);
+  void aLateAckDoesNotReviveALock() {
+    LockClaim claim = acquire(Long.MAX_VALUE);
+    script.advance(2_000);
 
-    script.sleepThrough(7_000);
+    script.advanceWithoutTick(7_000);
     script.ackLatest();
 
-    assertThat(valid(claim)).isFalse();
+    assertThat(isValid(claim)).isFalse();
     assertThat(script.sent(OutboundMessage.Release.class)).isEmpty();
   }
 
   @Test
   void aGrantThatComesAfterTheDeadlineIsNotHeld() {
-    LockClaim claim = ask(Long.MAX_VALUE);
+    LockClaim claim = requestLock(Long.MAX_VALUE);
 
-    script.sleepThrough(9_000);
+    script.advanceWithoutTick(9_000);
     script.receive(granted(claim.number()));
 
     assertThat(claim.wasHeld()).isFalse();
   }
 
   @Test
-  void itIsReleasedAfterItsLongestTime() {
-    LockClaim claim = held(1_000 * NanoTimes.MILLI);
+  void aLockIsReleasedAfterItsMaximumHoldTime() {
+    LockClaim claim = acquire(1_000 * NanoTimes.MILLI);
 
-    script.pass(1_000);
+    script.advance(1_000);
 
-    assertThat(valid(claim)).isFalse();
+    assertThat(isValid(claim)).isFalse();
     assertThat(script.sent(OutboundMessage.Release.class)).hasSize(1);
   }
 
   @Test
-  void whatACompleteSetLacksIsLostAndWhatIsUnknownIsReleased() {
-    LockClaim claim = held(Long.MAX_VALUE);
+  void aCompleteSetDropsUnlistedClaimsAndReleasesUnknownOnes() {
+    LockClaim claim = acquire(Long.MAX_VALUE);
 
     completeSet(granted(77));
 
-    assertThat(valid(claim)).isFalse();
+    assertThat(isValid(claim)).isFalse();
     assertThat(script.sent(OutboundMessage.Release.class))
         .containsExactly(new OutboundMessage.Release(GROUP, 77, 0));
   }
 
   @Test
-  void aGrantThatCrossesItsReleaseIsNotHeld() {
-    LockClaim claim = ask(Long.MAX_VALUE);
+  void aGrantThatArrivesAfterTheReleaseIsNotHeld() {
+    LockClaim claim = requestLock(Long.MAX_VALUE);
 
     script.core.release(script.now(), GROUP, claim);
     script.receive(granted(claim.number()));
@@ -110,8 +110,8 @@ final class LockClaimsTest {
   }
 
   @Test
-  void claimsThatAreGivenUpBeforeTheirAnswersAreAllReleased() {
-    List<LockClaim> claims = Stream.generate(() -> ask(Long.MAX_VALUE)).limit(48).toList();
+  void claimsAbandonedBeforeTheirResponsesAreAllReleased() {
+    List<LockClaim> claims = Stream.generate(() -> requestLock(Long.MAX_VALUE)).limit(48).toList();
     claims.forEach(claim -> script.core.release(script.now(), GROUP, claim));
 
     claims.forEach(claim -> script.receive(granted(claim.number())));

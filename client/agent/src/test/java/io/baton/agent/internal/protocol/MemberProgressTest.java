@@ -15,7 +15,7 @@ final class MemberProgressTest {
   private final CoreScript script = new CoreScript().joined();
 
   @BeforeEach
-  void say() {
+  void sendInitialProgress() {
     script.core.setProgress(script.now(), CoreScript.GROUP, HALF);
     nextKeepAlive();
   }
@@ -23,17 +23,17 @@ final class MemberProgressTest {
   private void nextKeepAlive() {
     long last = script.lastKeepAlive();
     script.ackLatest();
-    script.pass(2_000);
+    script.advance(2_000);
     assertThat(script.lastKeepAlive()).isGreaterThan(last);
   }
 
   @Test
-  void itIsSaidWithTheNextKeepAlive() {
+  void progressIsSentWithTheNextKeepAlive() {
     assertThat(script.lastProgress()).isEqualTo(HALF);
   }
 
   @Test
-  void whatHasNotChangedIsNotSaidAgain() {
+  void unchangedProgressIsNotSentAgain() {
     nextKeepAlive();
     assertThat(script.lastProgress()).isNull();
     script.core.setProgress(script.now(), CoreScript.GROUP, new MemberProgress(51, -1));
@@ -42,11 +42,11 @@ final class MemberProgressTest {
   }
 
   @Test
-  void aNewStreamIsToldAgain() {
+  void progressIsSentAgainOnANewStream() {
     nextKeepAlive();
-    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
-    script.pass(200);
-    script.welcome(CoreScript.SESSION, script.set());
+    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    script.advance(200);
+    script.welcome(CoreScript.SESSION, script.assignment());
     nextKeepAlive();
     assertThat(script.lastProgress()).isEqualTo(HALF);
   }

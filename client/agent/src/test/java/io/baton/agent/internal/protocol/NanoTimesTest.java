@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 class NanoTimesTest {
   @Test
-  void whoHoldsALeaseRenewsFiveTimesATtlAndOthersThreeTimes() {
+  void leaseHoldersRenewFiveTimesPerTtlAndOtherMembersThreeTimes() {
     assertThat(keepAliveMillis(3_000, true)).isEqualTo(600);
     assertThat(keepAliveMillis(3_000, false)).isEqualTo(1_000);
   }
 
   @Test
-  void everybodyRenewsEveryTwoSecondsAtLeast() {
+  void theKeepaliveIntervalIsAtMostTwoSeconds() {
     assertThat(keepAliveMillis(60_000, true)).isEqualTo(2_000);
     assertThat(keepAliveMillis(60_000, false)).isEqualTo(2_000);
   }
@@ -28,12 +28,12 @@ class NanoTimesTest {
   }
 
   @Test
-  void whoRenewsLessOftenLooksForALeaderAsQuickly() {
-    assertThat(NanoTimes.pace(5_000, false).opening())
-        .isEqualTo(NanoTimes.pace(5_000, true).opening());
+  void theConnectTimeoutDoesNotDependOnHoldingALease() {
+    assertThat(NanoTimes.defaultTiming(5_000, false).connectTimeout())
+        .isEqualTo(NanoTimes.defaultTiming(5_000, true).connectTimeout());
   }
 
   private static long keepAliveMillis(long ttlMillis, boolean holdsLeases) {
-    return NanoTimes.pace(ttlMillis, holdsLeases).keepAlive() / NanoTimes.MILLI;
+    return NanoTimes.defaultTiming(ttlMillis, holdsLeases).keepAlive() / NanoTimes.MILLI;
   }
 }

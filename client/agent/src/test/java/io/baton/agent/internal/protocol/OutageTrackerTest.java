@@ -18,37 +18,37 @@ class OutageTrackerTest {
   }
 
   @Test
-  void itCountsFromTheStartUntilTheGroupIsJoined() {
+  void anOutageLastsFromStartupUntilTheGroupIsJoined() {
     script.core.start(script.now());
-    script.pass(300);
+    script.advance(300);
     script.welcome();
-    script.refuseJoin(InboundMessage.JoinRefused.Reason.NOT_FOUND);
-    script.passRenewed(6_000);
+    script.rejectJoin(InboundMessage.JoinRefused.Reason.NOT_FOUND);
+    script.advanceRenewing(6_000);
     assertThat(outageMillis()).isEqualTo(6_300);
 
-    script.answerJoin();
+    script.acceptJoin();
 
     assertThat(outageMillis()).isZero();
   }
 
   @Test
-  void itCountsFromTheEndOfAStreamUntilTheNextOneWorks() {
-    script.joined().passRenewed(60_000);
-    script.sleepThrough(1_000);
-    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
-    script.pass(1_500);
+  void anOutageLastsFromTheEndOfAStreamUntilTheNextOneWorks() {
+    script.joined().advanceRenewing(60_000);
+    script.advanceWithoutTick(1_000);
+    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
+    script.advance(1_500);
     assertThat(outageMillis()).isEqualTo(1_500);
 
-    script.welcome(SESSION, script.set());
+    script.welcome(SESSION, script.assignment());
 
     assertThat(outageMillis()).isZero();
   }
 
   @Test
-  void itCountsFromTheLastResponseIfTheCoordinatorFallsSilent() {
-    script.joined().passRenewed(60_000);
+  void anOutageStartsAtTheLastResponseIfTheCoordinatorStopsResponding() {
+    script.joined().advanceRenewing(60_000);
 
-    script.pass(7_000);
+    script.advance(7_000);
 
     assertThat(outageMillis()).isEqualTo(7_000);
   }

@@ -23,13 +23,13 @@ class OwnReleaseTest {
   private static final SlotEpoch GRANT = new SlotEpoch(0, 30);
 
   private final CoreScript script = CoreScript.releasing(false);
-  private LeaseLifecycle tenure;
+  private LeaseLifecycle lease;
 
   @BeforeEach
   void active() {
-    script.demote = DEMOTE;
-    tenure = script.joined().active(30);
-    script.news();
+    script.demoteMillis = DEMOTE;
+    lease = script.joined().activate(30);
+    script.takeEffects();
   }
 
   private void resign() {
@@ -39,11 +39,11 @@ class OwnReleaseTest {
   @Test
   void aResignationIsReportedAsReleasingAndIsRenewed() {
     resign();
-    script.passRenewed(DEMOTE - 1);
+    script.advanceRenewing(DEMOTE - 1);
 
     Lapse releasing = new Lapse(0, 30, Cause.RESIGNED, "done");
     assertThat(script.lastReport().releasing()).containsExactly(releasing);
-    assertThat(script.news()).contains("onPassive 30 RESIGNED").doesNotContain("interrupt 30");
+    assertThat(script.takeEffects()).contains("onPassive 30 RESIGNED").doesNotContain("interrupt 30");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().releasing()).containsExactly(releasing);
@@ -52,9 +52,9 @@ class OwnReleaseTest {
   }
 
   @Test
-  void aMemberThatResignedIsNoCandidateWhenItsLongStopEnds() {
+  void aMemberThatResignedIsNotACandidateWhenItsLongStopEnds() {
     resign();
-    script.passRenewed(20_000);
+    script.advanceRenewing(20_000);
 
     script.onPassiveReturns(30);
 
@@ -64,24 +64,24 @@ class OwnReleaseTest {
   @Test
   void aResignationIsForcedAtTheDemoteDeadline() {
     resign();
-    script.passRenewed(DEMOTE);
+    script.advanceRenewing(DEMOTE);
 
-    assertThat(script.news()).containsOnlyOnce("interrupt 30");
+    assertThat(script.takeEffects()).containsOnlyOnce("interrupt 30");
     assertThat(script.lastReport().lapsed())
         .containsExactly(new Lapse(0, 30, Cause.RESIGNED, "done"));
-    script.passRenewed(script.ttl);
-    assertThat(script.news()).contains("emergency 30");
+    script.advanceRenewing(script.ttlMillis);
+    assertThat(script.takeEffects()).contains("emergency 30");
   }
 
   @Test
   void anAbortDoesNotUndoAResignation() {
     script.tasks.add(30L);
-    script.receive(script.set(requested(30)));
+    script.receive(script.assignment(requested(30)));
     resign();
 
-    script.receive(script.set(hold(30)));
+    script.receive(script.assignment(hold(30)));
 
-    assertThat(tenure.isReleaseRequested()).isTrue();
+    assertThat(lease.isReleaseRequested()).isTrue();
   }
 
   @Test
@@ -90,8 +90,8 @@ class OwnReleaseTest {
 
     script.core.fail(script.now(), GROUP, "exit code 137");
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news()).contains("onPassive 30 FAILED");
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 FAILED");
     assertThat(script.lastReport().lapsed())
         .containsExactly(new Lapse(0, 30, Cause.FAILED, "exit code 137"));
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
@@ -102,7 +102,7 @@ class OwnReleaseTest {
     script.core.close(script.now());
     script.onPassiveReturns(30);
 
-    assertThat(script.news())
+    assertThat(script.takeEffects())
         .containsExactly("onPassive 30 CLOSING", "send Report", "send Leave", "send CloseSession");
     assertThat(script.lastReport().releasing())
         .extracting(Lapse::cause)
@@ -115,60 +115,60 @@ class OwnReleaseTest {
     script.tasks.add(30L);
     script.core.close(script.now());
 
-    script.passRenewed(CLOSE_TIMEOUT - 2_001);
-    assertThat(script.valid(tenure)).isTrue();
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
-    script.passRenewed(1);
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news()).containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
+    script.advanceRenewing(CLOSE_TIMEOUT - 2_001);
+    assertThat(script.isValid(lease)).isTrue();
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
+    script.advanceRenewing(1);
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects()).containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
 
     script.onPassiveReturns(30);
     assertThat(script.lastReport().forced()).hasSize(1);
-    assertThat(script.news()).contains("send CloseSession");
+    assertThat(script.takeEffects()).contains("send CloseSession");
   }
 
   @Test
   void theDefaultCloseTimeoutIsAtLeast15SecondsAndOverridesAShorterDemoteDeadline() {
-    script.demote = 1_000;
-    script.receive(script.set(hold(30)));
+    script.demoteMillis = 1_000;
+    script.receive(script.assignment(hold(30)));
     resign();
 
     script.core.close(script.now());
-    script.passRenewed(12_999);
+    script.advanceRenewing(12_999);
 
     assertThat(script.core.closeTimeoutNanos()).isEqualTo(15 * NanoTimes.SECOND);
-    assertThat(script.news()).doesNotContain("interrupt 30");
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30");
   }
 
   @Test
   void aClosingAgentStartsNoNewGrant() {
     script.core.close(script.now());
 
-    script.receive(script.set(hold(30), hold(1, 31)));
+    script.receive(script.assignment(hold(30), hold(1, 31)));
     script.onPassiveReturns(30);
 
-    assertThat(script.news()).doesNotContain("onActive 31");
+    assertThat(script.takeEffects()).doesNotContain("onActive 31");
   }
 
   @Test
-  void aCloseThatGivesUpReleasesNothingAndTheWatchdogGoesOn() {
-    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
-    script.receive(script.set(hold(30)));
+  void aCloseThatTimesOutReleasesNothingAndTheWatchdogKeepsRunning() {
+    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_FENCED;
+    script.receive(script.assignment(hold(30)));
     LockClaim lock =
         script.core.claim(
             script.now(), GROUP, new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
     script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
     script.core.close(script.now());
 
-    script.passRenewed(CLOSE_TIMEOUT - 1);
+    script.advanceRenewing(CLOSE_TIMEOUT - 1);
     assertThat(lock.isValidAt(script.now().nanos())).isTrue();
-    script.pass(1);
-    assertThat(script.news())
+    script.advance(1);
+    assertThat(script.takeEffects())
         .containsSubsequence("gave up on slot 0 of group g, lock job of group g", "closed")
         .doesNotContain("send Release", "send Leave", "send CloseSession");
 
-    script.pass(script.ttl);
-    assertThat(script.news()).containsExactly("interrupt 30", "emergency 30", "halt 30");
+    script.advance(script.ttlMillis);
+    assertThat(script.takeEffects()).containsExactly("interrupt 30", "emergency 30", "halt 30");
     script.onPassiveReturns(30);
     assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.stopped().isEmpty());
@@ -177,12 +177,12 @@ class OwnReleaseTest {
   @Test
   void belowFeatureLevel3AResignationIsALapseButAForcedStopIsStillReported() {
     script.acceptsReleasing = false;
-    script.receive(script.set(hold(30)));
+    script.receive(script.assignment(hold(30)));
     script.tasks.add(30L);
 
     resign();
-    assertThat(script.valid(tenure)).isFalse();
-    script.core.stoppedByForce(script.now(), GROUP, 0, 30, "killed");
+    assertThat(script.isValid(lease)).isFalse();
+    script.core.onStoppedByForce(script.now(), GROUP, 0, 30, "killed");
 
     assertThat(script.lastReport().lapsed()).hasSize(1);
     assertThat(script.lastReport().releasing()).isEmpty();

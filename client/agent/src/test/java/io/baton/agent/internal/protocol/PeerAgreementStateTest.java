@@ -14,53 +14,53 @@ import org.junit.jupiter.api.Test;
  * the member starts to request promises after 3.9 s. It relies on each promise for 1.73 s.
  */
 class PeerAgreementStateTest {
-  private static final long DEADLINE = 8_900;
-  private static final long PROMISE = 1_730;
+  private static final long DEADLINE_MILLIS = 8_900;
+  private static final long PROMISE_MILLIS = 1_730;
   private static final Peer B = new Peer("b", "ib", "b:1");
   private static final Peer C = new Peer("c", "ic", "c:1");
 
   private final CoreScript script = new CoreScript();
-  private LeaseLifecycle tenure;
+  private LeaseLifecycle lease;
 
   @BeforeEach
   void active() {
-    script.onLoss = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
+    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
     script.joined();
-    tenure = script.active(30);
+    lease = script.activate(30);
   }
 
   private static PeerList list(long revision, Peer... peers) {
     return new PeerList(revision, List.of(peers));
   }
 
-  private void told(PeerList acknowledged, PeerList offered) {
+  private void receivePeerLists(PeerList acknowledged, PeerList offered) {
     script.peers = new InboundMessage.Peers(acknowledged, offered, false);
-    script.welcome(CoreScript.SESSION, script.set(hold(30)));
-    script.news();
+    script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
+    script.takeEffects();
   }
 
-  private void relyingOn(Peer... peers) {
-    told(PeerList.NONE, list(40, peers));
-    told(list(40, peers), list(40, peers));
+  private void relyOn(Peer... peers) {
+    receivePeerLists(PeerList.NONE, list(40, peers));
+    receivePeerLists(list(40, peers), list(40, peers));
   }
 
   /**
    * Advances the clock while all peers, except for the given ones, respond to each request with a
    * promise.
    */
-  private void passWithPromises(long millis, String... silent) {
+  private void advanceWithPromises(long millis, String... unresponsive) {
     for (long passed = 0; passed < millis; passed += 100) {
-      script.pass(100);
-      script.promiseAllBut(silent);
+      script.advance(100);
+      script.promiseAllBut(unresponsive);
     }
   }
 
   @Test
-  void nobodyIsAskedWhileCoordinatorsConfirmIt() {
-    relyingOn(B, C);
+  void requestsNoPromisesWhileCoordinatorsConfirmTheLease() {
+    relyOn(B, C);
 
     for (int i = 0; i < 20; i++) {
-      script.pass(2_000);
+      script.advance(2_000);
       script.ackLatest();
     }
 
@@ -68,59 +68,59 @@ class PeerAgreementStateTest {
   }
 
   @Test
-  void itWorksOnWhileEverybodyPromises() {
-    relyingOn(B, C);
+  void theLeaseStaysValidWhileAllPeersPromise() {
+    relyOn(B, C);
 
-    passWithPromises(60_000);
+    advanceWithPromises(60_000);
 
-    assertThat(script.valid(tenure)).isTrue();
-    assertThat(script.news())
+    assertThat(script.isValid(lease)).isTrue();
+    assertThat(script.takeEffects())
         .contains("ask b under 30", "ask c under 30")
         .noneMatch(l -> l.startsWith("on"));
   }
 
   @Test
-  void oneThatDoesNotPromiseEndsIt() {
-    relyingOn(B, C);
+  void theLeaseEndsIfOnePeerDoesNotPromise() {
+    relyOn(B, C);
 
-    passWithPromises(DEADLINE - 100, "c");
-    assertThat(script.valid(tenure)).isTrue();
-    passWithPromises(200, "c");
+    advanceWithPromises(DEADLINE_MILLIS - 100, "c");
+    assertThat(script.isValid(lease)).isTrue();
+    advanceWithPromises(200, "c");
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news()).contains("onPassive 30 DEADLINE");
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 DEADLINE");
   }
 
   @Test
-  void aPromiseCountsFromWhenItWasAskedFor() {
-    relyingOn(B);
-    passWithPromises(20_000);
+  void aPromiseCountsFromWhenItWasRequested() {
+    relyOn(B);
+    advanceWithPromises(20_000);
     script.asked.clear();
-    script.pass(500);
+    script.advance(500);
     assertThat(script.asked).isNotEmpty();
 
-    script.sleepThrough(PROMISE - 1);
+    script.advanceWithoutTick(PROMISE_MILLIS - 1);
     script.promiseAllBut();
-    assertThat(script.valid(tenure)).isFalse();
+    assertThat(script.isValid(lease)).isFalse();
   }
 
   @Test
-  void nobodysPromiseCountsBeforeTheListIsKnownToBeAcknowledged() {
-    told(PeerList.NONE, list(40, B));
+  void requestsNoPromisesUntilTheClusterConfirmsThePeerList() {
+    receivePeerLists(PeerList.NONE, list(40, B));
     assertThat(script.lastReport().peersRevision()).isEqualTo(40);
 
-    passWithPromises(DEADLINE + 100);
+    advanceWithPromises(DEADLINE_MILLIS + 100);
 
-    assertThat(script.news()).noneMatch(l -> l.startsWith("ask")).contains("onPassive 30 DEADLINE");
+    assertThat(script.takeEffects()).noneMatch(l -> l.startsWith("ask")).contains("onPassive 30 DEADLINE");
   }
 
   @Test
-  void anEmptyListLetsNobodyWorkOn() {
-    told(list(41), list(41));
+  void anEmptyPeerListDoesNotExtendTheLease() {
+    receivePeerLists(list(41), list(41));
 
-    passWithPromises(DEADLINE + 100);
+    advanceWithPromises(DEADLINE_MILLIS + 100);
 
-    assertThat(script.valid(tenure)).isFalse();
+    assertThat(script.isValid(lease)).isFalse();
   }
 
   /**
@@ -128,39 +128,39 @@ class PeerAgreementStateTest {
    * immediately. Found by the simulation with {@code --every-mode}, seed 1795363624305014.
    */
   @Test
-  void aLaterListIsAcknowledgedWhenAllOnItHavePromisedWhatIsCountedOn() {
-    relyingOn(B);
-    passWithPromises(10_000);
+  void aNewListIsAcknowledgedOnceAllItsPeersHavePromisedForTheReliedOnPeriod() {
+    relyOn(B);
+    advanceWithPromises(10_000);
 
-    told(list(40, B), list(50, B, C));
+    receivePeerLists(list(40, B), list(50, B, C));
     assertThat(script.lastReport().peersRevision()).isEqualTo(40);
-    passWithPromises(500, "c");
+    advanceWithPromises(500, "c");
     assertThat(script.lastReport().peersRevision()).isEqualTo(40);
-    passWithPromises(600);
+    advanceWithPromises(600);
 
     assertThat(script.lastReport().peersRevision()).isEqualTo(50);
   }
 
   /** Once the empty list is acknowledged, the cluster may grant the lease to any member. */
   @Test
-  void onceThereIsAnEmptyListItReliesOnNobody() {
-    relyingOn(B);
-    told(list(40, B), list(50));
+  void stopsRelyingOnPeersOnceAnEmptyListIsOffered() {
+    relyOn(B);
+    receivePeerLists(list(40, B), list(50));
     assertThat(script.lastReport().peersRevision()).isEqualTo(50);
 
-    passWithPromises(DEADLINE + 100);
+    advanceWithPromises(DEADLINE_MILLIS + 100);
 
-    assertThat(script.news()).noneMatch(l -> l.startsWith("ask"));
-    assertThat(script.valid(tenure)).isFalse();
+    assertThat(script.takeEffects()).noneMatch(l -> l.startsWith("ask"));
+    assertThat(script.isValid(lease)).isFalse();
   }
 
   @Test
-  void anEmptyListIsAcknowledgedWhenNothingCountsOnPeersAnyMore() {
-    relyingOn(B);
-    passWithPromises(10_000);
+  void anEmptyListIsAcknowledgedOnceTheLeaseNoLongerDependsOnPromises() {
+    relyOn(B);
+    advanceWithPromises(10_000);
 
-    told(list(40, B), list(50));
-    passWithPromises(1_000);
+    receivePeerLists(list(40, B), list(50));
+    advanceWithPromises(1_000);
     assertThat(script.lastReport().peersRevision()).isEqualTo(40);
     script.ackLatest();
 
@@ -168,99 +168,99 @@ class PeerAgreementStateTest {
   }
 
   @Test
-  void whatHasStoppedLateIsSaidUntilTheClusterKnowsIt() {
-    script.receive(script.set(CoreScript.stop(30)));
+  void aLateStopIsReportedUntilTheClusterRecordsIt() {
+    script.receive(script.assignment(CoreScript.stop(30)));
     script.peers = new InboundMessage.Peers(PeerList.NONE, PeerList.NONE, true);
-    script.receive(script.set());
+    script.receive(script.assignment());
     assertThat(script.lastReport().stoppedEpoch()).isZero();
 
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stoppedEpoch()).isEqualTo(30);
-    int said = script.sent(OutboundMessage.Report.class).size();
-    script.pass(2_000);
+    int reportsBefore = script.sent(OutboundMessage.Report.class).size();
+    script.advance(2_000);
 
-    assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(said);
+    assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(reportsBefore);
     assertThat(script.lastReport().stoppedEpoch()).isEqualTo(30);
   }
 
   /** Found by the simulation with {@code --every-mode}, seed 1795366330435518. */
   @Test
-  void whatPeersHavePromisedForOneLeaseCarriesNoOther() {
-    relyingOn(B);
-    passWithPromises(DEADLINE - 400);
+  void promisesForOneLeaseDoNotExtendTheNext() {
+    relyOn(B);
+    advanceWithPromises(DEADLINE_MILLIS - 400);
     script.peers = InboundMessage.Peers.NONE;
-    script.welcome(CoreScript.SESSION, script.set(CoreScript.stop(30)));
+    script.welcome(CoreScript.SESSION, script.assignment(CoreScript.stop(30)));
     script.onPassiveReturns(30);
 
-    LeaseLifecycle next = script.active(31);
-    assertThat(script.valid(next)).isTrue();
-    script.pass(400);
+    LeaseLifecycle next = script.activate(31);
+    assertThat(script.isValid(next)).isTrue();
+    script.advance(400);
 
-    assertThat(script.valid(next)).isFalse();
+    assertThat(script.isValid(next)).isFalse();
   }
 
   /** Found by the simulation with {@code --every-mode}, seed 1795366560972649. */
   @Test
-  void norDoesItWhereThePeersAreTheSame() {
-    relyingOn(B);
-    passWithPromises(DEADLINE - 700);
+  void promisesForOneLeaseDoNotExtendTheNextEvenWithTheSamePeers() {
+    relyOn(B);
+    advanceWithPromises(DEADLINE_MILLIS - 700);
     script.peers = InboundMessage.Peers.NONE;
-    script.welcome(CoreScript.SESSION, script.set(CoreScript.stop(30)));
+    script.welcome(CoreScript.SESSION, script.assignment(CoreScript.stop(30)));
     script.onPassiveReturns(30);
-    LeaseLifecycle next = script.active(31);
+    LeaseLifecycle next = script.activate(31);
 
     script.peers = new InboundMessage.Peers(list(60, B), list(60, B), false);
-    script.welcome(CoreScript.SESSION, script.set(hold(31)));
-    script.pass(400);
+    script.welcome(CoreScript.SESSION, script.assignment(hold(31)));
+    script.advance(400);
     assertThat(script.asked).isNotEmpty();
-    script.asked.keySet().forEach(n -> script.core.answered(script.now(), CoreScript.GROUP, n, 0));
-    script.pass(400);
+    script.asked.keySet().forEach(n -> script.core.onPromiseResponse(script.now(), CoreScript.GROUP, n, 0));
+    script.advance(400);
 
-    assertThat(script.valid(next)).isFalse();
+    assertThat(script.isValid(next)).isFalse();
   }
 
   @Test
-  void itAsksWhoIsOnTheOldListUntilTheNewOneIsKnownToBeAcknowledged() {
-    relyingOn(B);
+  void requestsPromisesFromTheOldListUntilTheClusterConfirmsTheNewOne() {
+    relyOn(B);
 
-    told(list(40, B), list(50, C));
+    receivePeerLists(list(40, B), list(50, C));
     assertThat(script.lastReport().peersRevision()).isEqualTo(50);
-    passWithPromises(5_000);
-    assertThat(script.news()).contains("ask b under 30", "ask c under 30");
-    told(list(50, C), list(50, C));
-    passWithPromises(2_000);
+    advanceWithPromises(5_000);
+    assertThat(script.takeEffects()).contains("ask b under 30", "ask c under 30");
+    receivePeerLists(list(50, C), list(50, C));
+    advanceWithPromises(2_000);
 
-    assertThat(script.news()).contains("ask c under 30").doesNotContain("ask b under 30");
+    assertThat(script.takeEffects()).contains("ask c under 30").doesNotContain("ask b under 30");
   }
 
   @Test
-  void aPromiseAskedForBeforeASuspensionConfirmsNothing() {
-    relyingOn(B);
-    script.pass(4_000);
+  void aPromiseRequestedBeforeASuspensionDoesNotExtendTheLease() {
+    relyOn(B);
+    script.advance(4_000);
     assertThat(script.asked).isNotEmpty();
 
     script.suspend(100);
     script.promiseAllBut();
-    script.pass(DEADLINE);
+    script.advance(DEADLINE_MILLIS);
 
-    assertThat(script.news()).contains("onPassive 30 DEADLINE");
+    assertThat(script.takeEffects()).contains("onPassive 30 DEADLINE");
   }
 
   @Test
-  void itJoinsAgainWhenWhatReliedOnOthersHasStopped() {
-    relyingOn(B);
-    passWithPromises(20_000);
+  void rejoinsOnlyAfterALeaseThatReliedOnPeersHasStopped() {
+    relyOn(B);
+    advanceWithPromises(20_000);
     int joins = script.sent(OutboundMessage.Join.class).size();
 
     script.receive(
         new InboundMessage.SessionGone(CoreScript.SESSION, ++script.revision, "EXPIRED"));
-    script.pass(30_000);
+    script.advance(30_000);
     script.welcome(CoreScript.SESSION + 1);
-    script.pass(1_000);
+    script.advance(1_000);
     assertThat(script.sent(OutboundMessage.Join.class)).hasSize(joins);
     script.onPassiveReturns(30);
 
-    script.pass(1_000);
+    script.advance(1_000);
     assertThat(script.sent(OutboundMessage.Join.class)).hasSize(joins + 1);
     assertThat(script.lastJoin().stoppedEpoch()).isEqualTo(30);
   }

@@ -25,93 +25,93 @@ class ReleaseRequestTest {
   private final CoreScript script = CoreScript.releasing(false).joined();
 
   private LeaseLifecycle requestedWhileATaskRuns() {
-    LeaseLifecycle tenure = script.active(30);
+    LeaseLifecycle lease = script.activate(30);
     script.tasks.add(30L);
-    script.news();
-    script.receive(script.set(requested(30)));
-    return tenure;
+    script.takeEffects();
+    script.receive(script.assignment(requested(30)));
+    return lease;
   }
 
   private LeaseLifecycle inOnPassive() {
-    LeaseLifecycle tenure = script.active(30);
-    script.receive(script.set(requested(30)));
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
-    return tenure;
+    LeaseLifecycle lease = script.activate(30);
+    script.receive(script.assignment(requested(30)));
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
+    return lease;
   }
 
-  private long millisToStop(LeaseLifecycle tenure) {
-    return tenure.remainingToStopAt(script.now().nanos()) / NanoTimes.MILLI;
+  private long millisToStop(LeaseLifecycle lease) {
+    return lease.remainingToStopAt(script.now().nanos()) / NanoTimes.MILLI;
   }
 
   @Test
   void aQuickStopTakesTheSameStepsAsARevocation() {
     CoreScript revoked = CoreScript.releasing(false).joined();
     for (CoreScript each : List.of(script, revoked)) {
-      each.active(30);
-      each.news();
-      each.receive(each.set(each == script ? requested(30) : stop(30)));
+      each.activate(30);
+      each.takeEffects();
+      each.receive(each.assignment(each == script ? requested(30) : stop(30)));
       each.onPassiveReturns(30);
     }
 
-    assertThat(script.news()).isEqualTo(revoked.news());
+    assertThat(script.takeEffects()).isEqualTo(revoked.takeEffects());
     assertThat(script.lastReport()).isEqualTo(revoked.lastReport());
   }
 
   @Test
   void onPassiveMayTakeManyTtlsAndIsNotInterrupted() {
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
-    script.passRenewed(SIX_TTLS);
+    script.advanceRenewing(SIX_TTLS);
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(millisToStop(tenure)).isGreaterThan(6_000);
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(millisToStop(lease)).isGreaterThan(6_000);
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().lapsed()).isEmpty();
     assertThat(script.lastReport().forced()).isEmpty();
-    assertThat(millisToStop(tenure)).isZero();
+    assertThat(millisToStop(lease)).isZero();
   }
 
   @Test
   void theLeaseStaysValidUntilTheTasksInFlightHaveReturned() {
-    LeaseLifecycle tenure = requestedWhileATaskRuns();
-    script.passRenewed(SIX_TTLS);
-    assertThat(script.valid(tenure)).isTrue();
-    assertThat(tenure.isReleaseRequested()).isTrue();
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    LeaseLifecycle lease = requestedWhileATaskRuns();
+    script.advanceRenewing(SIX_TTLS);
+    assertThat(script.isValid(lease)).isTrue();
+    assertThat(lease.isReleaseRequested()).isTrue();
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
 
     script.tasks.clear();
     script.core.tick(script.now());
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects()).contains("onPassive 30 SWITCHOVER");
   }
 
   @Test
   void aStopThatIsCutOffIsEscalatedWithinTheMarginOfTheRenewedDeadline() {
-    LeaseLifecycle tenure = inOnPassive();
-    script.passRenewed(SIX_TTLS);
+    LeaseLifecycle lease = inOnPassive();
+    script.advanceRenewing(SIX_TTLS);
 
-    script.pass(millisToStop(tenure) + 399);
-    assertThat(script.news()).doesNotContain("interrupt 30");
-    script.pass(1);
-    assertThat(script.news()).contains("interrupt 30").doesNotContain("emergency 30");
-    script.pass(200);
-    assertThat(script.news()).contains("emergency 30").doesNotContain("halt 30");
-    script.pass(200);
-    assertThat(script.news()).contains("halt 30");
+    script.advance(millisToStop(lease) + 399);
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30");
+    script.advance(1);
+    assertThat(script.takeEffects()).contains("interrupt 30").doesNotContain("emergency 30");
+    script.advance(200);
+    assertThat(script.takeEffects()).contains("emergency 30").doesNotContain("halt 30");
+    script.advance(200);
+    assertThat(script.takeEffects()).contains("halt 30");
   }
 
   @Test
   void aLateRenewalDoesNotExtendAStopWhoseDeadlineHasPassed() {
-    LeaseLifecycle tenure = inOnPassive();
-    script.pass(millisToStop(tenure));
+    LeaseLifecycle lease = inOnPassive();
+    script.advance(millisToStop(lease));
 
-    script.welcome(CoreScript.SESSION, script.set(requested(30)));
+    script.welcome(CoreScript.SESSION, script.assignment(requested(30)));
     script.ackLatest();
 
-    assertThat(millisToStop(tenure)).isZero();
+    assertThat(millisToStop(lease)).isZero();
     assertThat(script.lastReport().lapsed())
         .extracting(Lapse::cause)
         .containsExactly(Cause.DEADLINE);
@@ -119,89 +119,89 @@ class ReleaseRequestTest {
 
   @Test
   void aSuspensionOfUnknownLengthEndsAStopThatIsNotConfirmedAgain() {
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
-    script.doubt();
+    script.suspendUnmeasured();
     script.core.tick(script.now());
 
-    assertThat(millisToStop(tenure)).isZero();
-    script.pass(1_400);
-    assertThat(script.news()).contains("interrupt 30");
+    assertThat(millisToStop(lease)).isZero();
+    script.advance(1_400);
+    assertThat(script.takeEffects()).contains("interrupt 30");
   }
 
   @Test
   void anAbortBeforeOnPassiveResumesUnderTheSameEpoch() {
-    LeaseLifecycle tenure = requestedWhileATaskRuns();
+    LeaseLifecycle lease = requestedWhileATaskRuns();
 
-    script.receive(script.set(hold(30)));
+    script.receive(script.assignment(hold(30)));
     script.tasks.clear();
-    script.passRenewed(SIX_TTLS);
+    script.advanceRenewing(SIX_TTLS);
 
-    assertThat(script.valid(tenure)).isTrue();
-    assertThat(tenure.isReleaseRequested()).isFalse();
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    assertThat(script.isValid(lease)).isTrue();
+    assertThat(lease.isReleaseRequested()).isFalse();
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
   }
 
   @Test
   void anAbortDuringOnPassiveIsAnsweredWithDemotingAndNeverRevivesTheEpoch() {
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
-    script.receive(script.set(hold(30)));
+    script.receive(script.assignment(hold(30)));
     assertThat(script.lastReport().demoting()).containsExactly(GRANT);
-    script.passRenewed(SIX_TTLS);
-    assertThat(script.valid(tenure)).isFalse();
+    script.advanceRenewing(SIX_TTLS);
+    assertThat(script.isValid(lease)).isFalse();
     script.onPassiveReturns(30);
 
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().demoting()).isEmpty();
-    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
   }
 
   @Test
   void forceInterruptsOnPassiveAtOnceAndFreezesItsDeadline() {
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
-    script.receive(script.set(forced(30)));
+    script.receive(script.assignment(forced(30)));
 
-    assertThat(script.news()).containsOnlyOnce("interrupt 30");
-    long frozen = millisToStop(tenure);
-    script.passRenewed(4_000);
-    assertThat(millisToStop(tenure)).isEqualTo(frozen - 4_000);
+    assertThat(script.takeEffects()).containsOnlyOnce("interrupt 30");
+    long frozen = millisToStop(lease);
+    script.advanceRenewing(4_000);
+    assertThat(millisToStop(lease)).isEqualTo(frozen - 4_000);
     script.onPassiveReturns(30);
     assertThat(script.lastReport().forced()).extracting(ForcedStop::epoch).containsExactly(30L);
   }
 
   @Test
   void forceInterruptsTheTasksAndSparesTheOnPassiveThatFollows() {
-    LeaseLifecycle tenure = requestedWhileATaskRuns();
+    LeaseLifecycle lease = requestedWhileATaskRuns();
 
-    script.receive(script.set(forced(30)));
+    script.receive(script.assignment(forced(30)));
 
-    assertThat(script.valid(tenure)).isFalse();
-    assertThat(script.news())
+    assertThat(script.isValid(lease)).isFalse();
+    assertThat(script.takeEffects())
         .containsSubsequence("interrupt tasks 30", "onPassive 30 SWITCHOVER")
         .doesNotContain("interrupt 30");
   }
 
   @Test
   void aForceWhoseRequestWasNeverSeenInterruptsTheTasksToo() {
-    script.active(30);
+    script.activate(30);
     script.tasks.add(30L);
 
-    script.receive(script.set(forced(30)));
+    script.receive(script.assignment(forced(30)));
 
-    assertThat(script.news()).contains("interrupt tasks 30");
+    assertThat(script.takeEffects()).contains("interrupt tasks 30");
   }
 
   @Test
   void aRequestDuringOnActiveIsAnsweredWhenBothCallbacksHaveReturned() {
-    script.receive(script.set(hold(30)));
-    script.receive(script.set(requested(30)));
-    script.passRenewed(20_000);
-    assertThat(script.news()).doesNotContain("interrupt 30", "onPassive 30 SWITCHOVER");
+    script.receive(script.assignment(hold(30)));
+    script.receive(script.assignment(requested(30)));
+    script.advanceRenewing(20_000);
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30", "onPassive 30 SWITCHOVER");
 
     script.onActiveReturns(30, null);
-    script.passRenewed(SIX_TTLS);
+    script.advanceRenewing(SIX_TTLS);
     script.onPassiveReturns(30);
 
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
@@ -210,12 +210,12 @@ class ReleaseRequestTest {
 
   @Test
   void aRequestDoesNotLiftThePromoteDeadline() {
-    script.receive(script.set(hold(30)));
-    script.receive(script.set(requested(30)));
+    script.receive(script.assignment(hold(30)));
+    script.receive(script.assignment(requested(30)));
 
-    script.passRenewed(script.promote);
+    script.advanceRenewing(script.promoteMillis);
 
-    assertThat(script.news()).contains("interrupt 30");
+    assertThat(script.takeEffects()).contains("interrupt 30");
     assertThat(script.lastReport().lapsed())
         .extracting(Lapse::cause)
         .containsExactly(Cause.PROMOTION_TIMEOUT);
@@ -223,9 +223,9 @@ class ReleaseRequestTest {
 
   @Test
   void aGrantThatArrivesWithItsRequestIsNeverStarted() {
-    script.receive(script.set(requested(30)));
+    script.receive(script.assignment(requested(30)));
 
-    assertThat(script.news()).doesNotContain("onActive 30");
+    assertThat(script.takeEffects()).doesNotContain("onActive 30");
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
   }
 
@@ -233,74 +233,74 @@ class ReleaseRequestTest {
   void anOnPassiveThatThrowsIsAForcedStop() {
     inOnPassive();
 
-    script.core.callbackReturned(script.now(), GROUP, 0, 30, CallbackType.ON_PASSIVE, "boom");
+    script.core.onCallbackReturned(script.now(), GROUP, 0, 30, CallbackType.ON_PASSIVE, "boom");
 
     assertThat(script.lastReport().forced())
         .containsExactly(new ForcedStop(0, 30, "onPassive failed: boom"));
   }
 
   @Test
-  void aForcedStopByTheServiceIsReportedAndIsNoProblemOfTheMember() {
+  void aForcedStopByTheServiceIsReportedAndDoesNotBlockReadiness() {
     inOnPassive();
 
-    script.core.stoppedByForce(script.now(), GROUP, 0, 30, "killed");
+    script.core.onStoppedByForce(script.now(), GROUP, 0, 30, "killed");
 
     assertThat(script.lastReport().forced()).containsExactly(new ForcedStop(0, 30, "killed"));
-    assertThat(script.core.obstacle(GROUP)).isEqualTo(ReadinessBlocker.NONE);
+    assertThat(script.core.readinessBlocker(GROUP)).isEqualTo(ReadinessBlocker.NONE);
   }
 
   @Test
   void aLostLeaseLeavesNoTimeToStop() {
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
-    script.receive(script.set());
+    script.receive(script.assignment());
 
-    assertThat(millisToStop(tenure)).isZero();
-    script.pass(400);
-    assertThat(script.news()).contains("interrupt 30");
+    assertThat(millisToStop(lease)).isZero();
+    script.advance(400);
+    assertThat(script.takeEffects()).contains("interrupt 30");
   }
 
   @Test
   void underHoldIfFencedAStopOutlastsTheCoordinatorsUntilItIsRevoked() {
-    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
-    LeaseLifecycle tenure = inOnPassive();
+    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_FENCED;
+    LeaseLifecycle lease = inOnPassive();
 
-    script.pass(SIX_TTLS);
-    assertThat(script.news()).doesNotContain("interrupt 30");
-    assertThat(millisToStop(tenure)).isEqualTo(script.ttl);
+    script.advance(SIX_TTLS);
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30");
+    assertThat(millisToStop(lease)).isEqualTo(script.ttlMillis);
 
-    script.welcome(CoreScript.SESSION, script.set(forced(30)));
-    assertThat(script.news()).contains("interrupt 30");
-    assertThat(millisToStop(tenure)).isEqualTo(script.demote);
+    script.welcome(CoreScript.SESSION, script.assignment(forced(30)));
+    assertThat(script.takeEffects()).contains("interrupt 30");
+    assertThat(millisToStop(lease)).isEqualTo(script.demoteMillis);
   }
 
   @Test
   void underHoldIfPeersAgreeAStopLastsAsLongAsThePromises() {
     PeerList peers = new PeerList(40, List.of(new Peer("b", "ib", "b:1")));
-    script.onLoss = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
+    script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
     script.peers = new InboundMessage.Peers(peers, peers, false);
-    LeaseLifecycle tenure = inOnPassive();
+    LeaseLifecycle lease = inOnPassive();
 
     for (long passed = 0; passed < SIX_TTLS; passed += 100) {
-      script.pass(100);
+      script.advance(100);
       script.promiseAllBut();
     }
-    assertThat(script.news()).doesNotContain("interrupt 30");
-    assertThat(millisToStop(tenure)).isBetween(1L, GivenPromises.MILLIS);
+    assertThat(script.takeEffects()).doesNotContain("interrupt 30");
+    assertThat(millisToStop(lease)).isBetween(1L, GivenPromises.PROMISE_MILLIS);
 
-    script.pass(GivenPromises.MILLIS);
-    assertThat(script.news()).contains("interrupt 30", "emergency 30");
+    script.advance(GivenPromises.PROMISE_MILLIS);
+    assertThat(script.takeEffects()).contains("interrupt 30", "emergency 30");
   }
 
   @Test
   void theAgentReportsWhenTheClusterReachesFeatureLevel3() {
     CoreScript older = new CoreScript().joined();
-    older.active(30);
-    older.news();
+    older.activate(30);
+    older.takeEffects();
 
     older.acceptsReleasing = true;
-    older.receive(older.set(hold(30)));
+    older.receive(older.assignment(hold(30)));
 
-    assertThat(older.news()).containsExactly("send Report");
+    assertThat(older.takeEffects()).containsExactly("send Report");
   }
 }

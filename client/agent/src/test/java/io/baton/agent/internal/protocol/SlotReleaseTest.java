@@ -19,71 +19,71 @@ class SlotReleaseTest {
 
   @BeforeEach
   void twoSlotsAreActive() {
-    script.demote = 600_000;
-    script.joined().receive(script.set(hold(0, 30), hold(1, 31)));
+    script.demoteMillis = 600_000;
+    script.joined().receive(script.assignment(hold(0, 30), hold(1, 31)));
     script.onActiveReturns(30, null);
-    script.news();
+    script.takeEffects();
   }
 
   private void slot1Stops() {
-    script.core.callbackReturned(script.now(), GROUP, 1, 31, CallbackType.ON_PASSIVE, null);
+    script.core.onCallbackReturned(script.now(), GROUP, 1, 31, CallbackType.ON_PASSIVE, null);
   }
 
   @Test
   void aSecondRequestWaitsForItsTurnAndIsRenewed() {
-    script.receive(script.set(requested(0, 30), hold(1, 31)));
-    script.passRenewed(60_000);
-    assertThat(script.valid(script.tenure(31))).isTrue();
+    script.receive(script.assignment(requested(0, 30), hold(1, 31)));
+    script.advanceRenewing(60_000);
+    assertThat(script.isValid(script.lease(31))).isTrue();
 
-    script.receive(script.set(requested(0, 30), requested(1, 31)));
-    script.passRenewed(60_000);
+    script.receive(script.assignment(requested(0, 30), requested(1, 31)));
+    script.advanceRenewing(60_000);
     script.onPassiveReturns(30);
     slot1Stops();
 
-    assertThat(script.news()).noneMatch(line -> line.startsWith("interrupt"));
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
     assertThat(script.lastReport().stopped()).hasSize(2);
     assertThat(script.lastReport().forced()).isEmpty();
   }
 
   @Test
-  void aSlotWithATaskInFlightHoldsUpNoOtherSlot() {
+  void aSlotWithATaskInFlightDoesNotDelayOtherSlots() {
     script.tasks.add(30L);
 
-    script.receive(script.set(requested(0, 30), requested(1, 31)));
+    script.receive(script.assignment(requested(0, 30), requested(1, 31)));
 
-    assertThat(script.news()).contains("onPassive 31 SWITCHOVER");
+    assertThat(script.takeEffects()).contains("onPassive 31 SWITCHOVER");
   }
 
   @Test
   void aGrantThatCannotStartMeanwhileIsReturnedWithoutAFailure() {
-    script.receive(script.set(requested(0, 30), hold(1, 31), hold(2, 32)));
+    script.receive(script.assignment(requested(0, 30), hold(1, 31), hold(2, 32)));
 
-    script.passRenewed(script.promote + 2_000);
+    script.advanceRenewing(script.promoteMillis + 2_000);
 
     assertThat(script.lastReport().lapsed())
         .extracting(Lapse::cause)
         .containsExactly(Cause.RESIGNED);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.core.obstacle(GROUP)).isEqualTo(ReadinessBlocker.NONE);
-    assertThat(script.news()).noneMatch(line -> line.startsWith("interrupt"));
+    assertThat(script.core.readinessBlocker(GROUP)).isEqualTo(ReadinessBlocker.NONE);
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
   }
 
   @Test
   void aRevokedSlotStopsFirstAndInACallOfItsOwn() {
-    script.receive(script.set(requested(0, 30), stop(1, 31, Cause.SWITCHOVER)));
+    script.receive(script.assignment(requested(0, 30), stop(1, 31, Cause.SWITCHOVER)));
 
-    assertThat(script.news()).contains("onPassive 31 SWITCHOVER");
+    assertThat(script.takeEffects()).contains("onPassive 31 SWITCHOVER");
   }
 
   @Test
   void theSlowCallIsInterruptedWhileARevokedSlotStillHasHalfOfItsTime() {
-    script.receive(script.set(requested(0, 30), hold(1, 31)));
-    script.receive(script.set(requested(0, 30), stop(1, 31, Cause.REVOKED)));
+    script.receive(script.assignment(requested(0, 30), hold(1, 31)));
+    script.receive(script.assignment(requested(0, 30), stop(1, 31, Cause.REVOKED)));
 
-    script.passRenewed(8_900 / 2 - 1);
-    assertThat(script.news()).noneMatch(line -> line.startsWith("interrupt"));
-    script.passRenewed(1);
-    assertThat(script.news()).containsOnlyOnce("interrupt 31");
+    script.advanceRenewing(8_900 / 2 - 1);
+    assertThat(script.takeEffects()).noneMatch(line -> line.startsWith("interrupt"));
+    script.advanceRenewing(1);
+    assertThat(script.takeEffects()).containsOnlyOnce("interrupt 31");
     script.onPassiveReturns(30);
     slot1Stops();
 

@@ -59,11 +59,11 @@ class AgentEndToEndTest {
   }
 
   private void awaitJoined() {
-    await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+    await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
   }
 
   @Test
-  void aGrantIsStartedARevocationStoppedAndBothAreSaid() throws Exception {
+  void startsOnAGrantStopsOnARevocationAndReportsBoth() throws Exception {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
@@ -71,11 +71,11 @@ class AgentEndToEndTest {
       assertThat(lease.epoch()).isEqualTo(epoch);
       lease.assertActive();
       assertThat(agent.role()).isEqualTo(Role.ACTIVE);
-      await().until(() -> coordinator.heardStarted(epoch));
+      await().until(() -> coordinator.hasReceivedStarted(epoch));
 
       coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
 
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(listener.calls()).containsExactly("active " + epoch, "passive SWITCHOVER");
       assertThatThrownBy(lease::assertActive).isInstanceOf(NotActiveException.class);
       assertThat(agent.role()).isEqualTo(Role.PASSIVE);
@@ -83,7 +83,7 @@ class AgentEndToEndTest {
   }
 
   @Test
-  void aResignationSaysWhy() throws Exception {
+  void aResignationReportsItsReason() throws Exception {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
@@ -91,8 +91,8 @@ class AgentEndToEndTest {
 
       agent.resign("orders", "exit code 137: out of memory");
 
-      await().until(() -> coordinator.heardStopped(epoch));
-      assertThat(coordinator.heard().stream().flatMap(m -> m.getReport().getLapsedList().stream()))
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
+      assertThat(coordinator.received().stream().flatMap(m -> m.getReport().getLapsedList().stream()))
           .allSatisfy(
               lapse -> {
                 assertThat(lapse.getCause()).isEqualTo(LapseCause.LAPSE_CAUSE_RESIGNED);
@@ -103,30 +103,30 @@ class AgentEndToEndTest {
   }
 
   @Test
-  void withoutAnyAnswerTheWatchdogEndsTheLeaseAtItsDeadline() throws Exception {
+  void theWatchdogEndsTheLeaseAtItsDeadlineIfNoCoordinatorResponds() throws Exception {
     try (Agent agent = builder().start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
       Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
 
-      coordinator.fallSilent();
+      coordinator.stopResponding();
 
       await().until(() -> listener.calls().contains("passive DEADLINE"));
       assertThat(lease.isActive()).isFalse();
-      coordinator.speakAgain();
-      await().until(() -> coordinator.heardStopped(epoch));
+      coordinator.resumeResponding();
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
     }
   }
 
   @Test
-  void anActiveWorksOnUnconfirmedWhereItsGroupFences() throws Exception {
+  void theLeaseIsHeldUnconfirmedUnderHoldIfFenced() throws Exception {
     coordinator.onCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED);
     try (Agent agent = builder().start()) {
       awaitJoined();
       coordinator.grant("orders");
       Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
 
-      coordinator.fallSilent();
+      coordinator.stopResponding();
       await().until(() -> !lease.isActive());
 
       lease.assertHeld();
@@ -142,12 +142,12 @@ class AgentEndToEndTest {
               NotActiveException.class, e -> assertThat(e.isUnconfirmed()).isTrue());
       assertThat(listener.calls()).hasSize(1);
 
-      coordinator.speakAgain();
+      coordinator.resumeResponding();
       await().until(lease::isActive);
-      coordinator.fallSilent();
+      coordinator.stopResponding();
       await().until(() -> !lease.isActive());
       coordinator.endSession();
-      coordinator.speakAgain();
+      coordinator.resumeResponding();
 
       await().until(() -> listener.calls().contains("passive LOST"));
       assertThatThrownBy(lease::assertHeld)
@@ -167,7 +167,7 @@ class AgentEndToEndTest {
         new RecordingListener() {
           @Override
           public void onActive(Lease granted) throws Exception {
-            coordinator.fallSilent();
+            coordinator.stopResponding();
             await().until(() -> !granted.isActive());
             super.onActive(granted);
           }
@@ -176,7 +176,7 @@ class AgentEndToEndTest {
       runWhileActive(
           agent,
           lease -> {
-            slow.note("task " + lease.epoch());
+            slow.record("task " + lease.epoch());
             new CountDownLatch(1).await();
           });
       awaitJoined();
@@ -185,12 +185,12 @@ class AgentEndToEndTest {
       await().until(() -> slow.calls().contains("task " + epoch));
 
       assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
-      coordinator.speakAgain();
+      coordinator.resumeResponding();
     }
   }
 
   @Test
-  void aClosingAgentIsPassiveFirstAndLeavesThen() throws Exception {
+  void aClosingAgentBecomesPassiveBeforeItLeaves() throws Exception {
     Agent agent = builder().start();
     awaitJoined();
     long epoch = coordinator.grant("orders");
@@ -199,12 +199,12 @@ class AgentEndToEndTest {
     agent.close();
 
     assertThat(listener.calls()).containsExactly("active " + epoch, "passive CLOSING");
-    assertThat(coordinator.heardStopped(epoch)).isTrue();
-    assertThat(coordinator.heard().get(coordinator.heard().size() - 1).hasClose()).isTrue();
+    assertThat(coordinator.hasReceivedStopped(epoch)).isTrue();
+    assertThat(coordinator.received().get(coordinator.received().size() - 1).hasClose()).isTrue();
   }
 
   @Test
-  void anAgentClosedFromItsCallbackGivesItsDirectoryBackAfterwards(@TempDir Path state)
+  void anAgentClosedFromItsCallbackReleasesItsStateDirectoryAfterwards(@TempDir Path state)
       throws Exception {
     AtomicReference<Agent> self = new AtomicReference<>();
     RecordingListener closing =
@@ -213,7 +213,7 @@ class AgentEndToEndTest {
           public void onActive(Lease granted) throws Exception {
             super.onActive(granted);
             Objects.requireNonNull(self.get()).close();
-            note("closed");
+            record("closed");
           }
         };
     self.set(builder().listener(closing).stateDirectory(state).start());
@@ -233,7 +233,7 @@ class AgentEndToEndTest {
   }
 
   @Test
-  void aBrokenStreamCostsNothing() throws Exception {
+  void theLeaseSurvivesABrokenStream() throws Exception {
     try (Agent agent = builder().start()) {
       awaitJoined();
       coordinator.grant("orders");
@@ -244,7 +244,7 @@ class AgentEndToEndTest {
       await()
           .until(
               () ->
-                  coordinator.heard().stream()
+                  coordinator.received().stream()
                       .anyMatch(m -> m.hasOpen() && m.getOpen().getSession() != 0));
       lease.assertActive();
       assertThat(listener.calls()).hasSize(1);
@@ -261,11 +261,11 @@ class AgentEndToEndTest {
                 try {
                   agent.runWhileActive(
                       lease -> {
-                        listener.note("task " + lease.epoch());
+                        listener.record("task " + lease.epoch());
                         new CountDownLatch(1).await();
                       });
                 } catch (InterruptedException e) {
-                  listener.note("interrupted from outside");
+                  listener.record("interrupted from outside");
                 }
                 ended.countDown();
               });
@@ -274,7 +274,7 @@ class AgentEndToEndTest {
       long first = coordinator.grant("orders");
       await().until(() -> listener.calls().contains("task " + first));
       coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
-      await().until(() -> coordinator.heardStopped(first));
+      await().until(() -> coordinator.hasReceivedStopped(first));
       long second = coordinator.grant("orders");
       await().until(() -> listener.calls().contains("task " + second));
     }
@@ -288,7 +288,7 @@ class AgentEndToEndTest {
    * the failure.
    */
   @Test
-  void aTaskThatFailedUnderALostLeaseDoesNotCostTheNext() throws Exception {
+  void aTaskFailureUnderALostLeaseDoesNotEndTheNextLease() throws Exception {
     AtomicLong second = new AtomicLong();
     try (Agent agent = builder().start()) {
       RuntimeException slow =
@@ -298,7 +298,7 @@ class AgentEndToEndTest {
               if (second.get() == 0) {
                 long first = agent.lease().orElseThrow().epoch();
                 coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
-                await().until(() -> coordinator.heardStopped(first));
+                await().until(() -> coordinator.hasReceivedStopped(first));
                 second.set(coordinator.grant("orders"));
                 await().until(() -> agent.lease().isPresent());
               }
@@ -308,7 +308,7 @@ class AgentEndToEndTest {
       runWhileActive(
           agent,
           lease -> {
-            listener.note("task " + lease.epoch());
+            listener.record("task " + lease.epoch());
             if (second.get() == 0) {
               throw slow;
             }
@@ -343,7 +343,7 @@ class AgentEndToEndTest {
             try {
               new CountDownLatch(1).await();
             } catch (InterruptedException e) {
-              note("interrupted");
+              record("interrupted");
               throw e;
             }
           }
@@ -351,7 +351,7 @@ class AgentEndToEndTest {
     try (Agent agent = builder().listener(blocked).start()) {
       awaitJoined();
       long epoch = coordinator.grant("orders");
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(blocked.calls())
           .containsExactly("active " + epoch, "interrupted", "passive PROMOTION_TIMEOUT");
       assertThat(agent.role()).isEqualTo(Role.PASSIVE);
@@ -359,10 +359,10 @@ class AgentEndToEndTest {
   }
 
   @Test
-  void aBlockedCallbackDoesNotKeepTheWatchdogFromTheEmergencyHook() throws Exception {
+  void theEmergencyHookRunsWhileACallbackIsBlocked() throws Exception {
     CountDownLatch stuck = new CountDownLatch(1);
     CountDownLatch emergency = new CountDownLatch(1);
-    RecordingListener deaf =
+    RecordingListener uninterruptible =
         new RecordingListener() {
           @Override
           public void onPassive(io.baton.agent.Cause cause) throws Exception {
@@ -371,21 +371,21 @@ class AgentEndToEndTest {
               try {
                 stuck.await();
               } catch (InterruptedException e) {
-                note("interrupted");
+                record("interrupted");
               }
             }
           }
         };
     try (Agent agent =
-        builder().listener(deaf).emergencyHook(lease -> emergency.countDown()).start()) {
+        builder().listener(uninterruptible).emergencyHook(lease -> emergency.countDown()).start()) {
       awaitJoined();
       coordinator.grant("orders");
       assertThat(agent.awaitActive(Duration.ofSeconds(5))).isPresent();
 
-      coordinator.fallSilent();
+      coordinator.stopResponding();
 
       emergency.await();
-      assertThat(deaf.calls()).endsWith("passive DEADLINE", "interrupted");
+      assertThat(uninterruptible.calls()).endsWith("passive DEADLINE", "interrupted");
       stuck.countDown();
     }
   }
@@ -396,12 +396,12 @@ class AgentEndToEndTest {
         Agent agent = builder().endpoints(other.address()).start()) {
       await().until(() -> coordinator.watchers() == 1 && other.watchers() == 1);
       await().until(agent::isConnected);
-      FakeCoordinator from = coordinator.heard().isEmpty() ? other : coordinator;
+      FakeCoordinator from = coordinator.received().isEmpty() ? other : coordinator;
       FakeCoordinator to = from == other ? coordinator : other;
 
       to.hint(LeaderHint.newBuilder().setTerm(9).setLeaderAddress(to.address()).build());
 
-      await().until(() -> to.heard().stream().anyMatch(AgentMessage::hasOpen));
+      await().until(() -> to.received().stream().anyMatch(AgentMessage::hasOpen));
     }
   }
 
@@ -409,7 +409,7 @@ class AgentEndToEndTest {
   @Test
   void blockedObserversDelayNeitherCallbacksNorOtherObservers() throws Exception {
     CountDownLatch stuck = new CountDownLatch(1);
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch notified = new CountDownLatch(1);
     try (Agent agent = builder().start()) {
       awaitJoined();
       for (int i = 0; i < 8; i++) {
@@ -422,8 +422,8 @@ class AgentEndToEndTest {
               }
             });
       }
-      agent.observe((group, active) -> told.countDown());
-      told.await();
+      agent.observe((group, active) -> notified.countDown());
+      notified.await();
 
       coordinator.grant("orders");
 
@@ -434,17 +434,17 @@ class AgentEndToEndTest {
 
   /** The cluster ID of a {@link FakeCoordinator} is "fake". */
   @Test
-  void aHintOfAnotherClusterMovesNothing() throws Exception {
-    try (FakeCoordinator stranger = new FakeCoordinator(TTL_MILLIS);
+  void ignoresAHintFromAnotherCluster() throws Exception {
+    try (FakeCoordinator foreign = new FakeCoordinator(TTL_MILLIS);
         FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);
         Agent agent = builder().start()) {
       await().until(() -> agent.isConnected() && coordinator.watchers() == 1);
-      coordinator.hint(listed(9, stranger).toBuilder().setClusterId("another cluster").build());
+      coordinator.hint(leaderHint(9, foreign).toBuilder().setClusterId("another cluster").build());
 
-      coordinator.hint(listed(5, other).toBuilder().setClusterId("fake").build());
+      coordinator.hint(leaderHint(5, other).toBuilder().setClusterId("fake").build());
 
-      await().until(() -> other.heard().stream().anyMatch(AgentMessage::hasOpen));
-      assertThat(stranger.heard()).isEmpty();
+      await().until(() -> other.received().stream().anyMatch(AgentMessage::hasOpen));
+      assertThat(foreign.received()).isEmpty();
     }
   }
 
@@ -453,10 +453,10 @@ class AgentEndToEndTest {
     try (FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);
         Agent agent = builder().start()) {
       await().until(() -> agent.isConnected() && coordinator.watchers() == 1);
-      coordinator.hint(listed(5, coordinator, coordinator, other));
+      coordinator.hint(leaderHint(5, coordinator, coordinator, other));
       await().until(() -> other.watchers() == 1);
 
-      coordinator.hint(listed(6, coordinator, coordinator));
+      coordinator.hint(leaderHint(6, coordinator, coordinator));
 
       await().until(() -> other.connections() == 0);
       assertThat(coordinator.connections()).isEqualTo(1);
@@ -472,17 +472,17 @@ class AgentEndToEndTest {
     try (FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);
         Agent agent = builder().start()) {
       await().until(() -> agent.isConnected() && coordinator.watchers() == 1);
-      coordinator.hint(listed(5, other));
+      coordinator.hint(leaderHint(5, other));
       await().until(() -> other.watchers() == 1);
-      await().until(() -> other.heard().stream().anyMatch(AgentMessage::hasKeepAlive));
+      await().until(() -> other.received().stream().anyMatch(AgentMessage::hasKeepAlive));
 
-      coordinator.hint(listed(6, coordinator));
+      coordinator.hint(leaderHint(6, coordinator));
 
       await().until(() -> other.connections() == 0);
     }
   }
 
-  private static LeaderHint listed(long term, FakeCoordinator leader, FakeCoordinator... all) {
+  private static LeaderHint leaderHint(long term, FakeCoordinator leader, FakeCoordinator... all) {
     LeaderHint.Builder hint =
         LeaderHint.newBuilder().setTerm(term).setLeaderAddress(leader.address());
     for (FakeCoordinator each : all) {

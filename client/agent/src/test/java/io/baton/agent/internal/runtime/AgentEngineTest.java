@@ -13,7 +13,7 @@ import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.LeaderHint;
 import io.baton.agent.internal.protocol.ReportedLocation;
-import io.baton.agent.internal.runtime.ManualThreads.Mood;
+import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ class AgentEngineTest {
         new GroupSettings(
             "g",
             "m",
-            ListenerAdapter.NOBODY,
+            ListenerAdapter.NO_OP,
             false,
             "",
             Map.of(),
@@ -101,7 +101,7 @@ class AgentEngineTest {
 
   @AfterEach
   void stop() {
-    network.closeForGood();
+    network.closePermanently();
     log.close();
   }
 
@@ -123,7 +123,7 @@ class AgentEngineTest {
   }
 
   @Test
-  void aFailureIsFollowedByALookAfterAMoment() {
+  void ticksTheCoreShortlyAfterAFailedInput() {
     startQuietly();
     assertThatThrownBy(
             () ->
@@ -137,45 +137,45 @@ class AgentEngineTest {
   }
 
   @Test
-  void aReturnThatTheCoreFailedOnIsToldAgain() {
+  void redeliversACallbackResultThatTheCoreFailedOn() {
     startQuietly();
-    AtomicInteger told = new AtomicInteger();
-    engine.returned(
+    AtomicInteger delivered = new AtomicInteger();
+    engine.submitCallbackResult(
         (core, now) -> {
-          if (told.incrementAndGet() == 1) {
+          if (delivered.incrementAndGet() == 1) {
             throw new OutOfMemoryError("injected failure");
           }
         });
-    assertThat(told).hasValue(1);
+    assertThat(delivered).hasValue(1);
     assertThat(inputsAfter(10)).isOne();
-    assertThat(told).hasValue(2);
+    assertThat(delivered).hasValue(2);
     assertThat(inputsAfter(10)).isZero();
   }
 
   @Test
-  void whatNoThreadTookIsSentAfterAMoment() {
-    io.mood(Mood.REJECTING);
+  void retriesASendThatTheExecutorRejected() {
+    io.behavior(Behavior.REJECTING);
     engine.start();
-    io.mood(Mood.NORMAL);
+    io.behavior(Behavior.NORMAL);
     assertThat(io.runAll()).isFalse();
     assertThat(inputsAfter(10)).isOne();
     assertThat(io.runAll()).isTrue();
   }
 
   @Test
-  void anObserverThatNoThreadToldIsToldAfterAMoment() {
-    List<String> told = new ArrayList<>();
-    observers.mood(Mood.EXHAUSTED);
-    engine.outputs().observe((group, active) -> told.add(group));
+  void retriesAnObserverNotificationIfNoThreadWasAvailable() {
+    List<String> delivered = new ArrayList<>();
+    observers.behavior(Behavior.EXHAUSTED);
+    engine.effects().observe((group, active) -> delivered.add(group));
     engine.start();
-    observers.mood(Mood.NORMAL);
+    observers.behavior(Behavior.NORMAL);
     assertThat(inputsAfter(10)).isOne();
     observers.runAll();
-    assertThat(told).containsExactly("g");
+    assertThat(delivered).containsExactly("g");
   }
 
   @Test
-  void checksEndThoughTheCoreFailsAtTheEnd() {
+  void healthChecksStopEvenIfTheCoreFailsDuringClose() {
     startQuietly();
     clockFails = true;
     engine.close(AgentCore::close);
@@ -186,18 +186,18 @@ class AgentEngineTest {
   }
 
   @Test
-  void whoHasStoppedListensToNobodyAgain() {
+  void aStoppedEngineDoesNotResubscribeToLeaderWatches() {
     startQuietly();
     engine.stop();
     LeaderHint another = new LeaderHint(1, "", List.of("elsewhere:1"));
-    engine.drive((core, now) -> core.leaderHint(now, another));
+    engine.drive((core, now) -> core.onLeaderHint(now, another));
     others.runAll();
-    assertThat(runtime.leaderWatches().isUnheard()).isTrue();
+    assertThat(runtime.leaderWatches().isEmpty()).isTrue();
   }
 
   /** The input does nothing, so the core still has overdue work afterwards. */
   @Test
-  void aCoreThatIsAlwaysDueKeepsNoThreadBusy() {
+  void anOverdueCoreDoesNotCauseABusyLoop() {
     startQuietly();
     millis.addAndGet(3_600_000);
     engine.drive((core, now) -> {});

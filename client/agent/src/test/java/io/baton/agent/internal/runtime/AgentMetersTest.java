@@ -17,14 +17,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class AgentMetersTest extends AgentWithCoordinator {
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
   private long activate(Agent agent) throws InterruptedException {
-    await().atMost(PATIENCE).until(() -> !joins().isEmpty());
+    await().atMost(TIMEOUT).until(() -> !joins().isEmpty());
     long epoch = coordinator.grant("orders");
-    assertThat(agent.awaitActive(PATIENCE)).isPresent();
+    assertThat(agent.awaitActive(TIMEOUT)).isPresent();
     return epoch;
   }
 
@@ -37,7 +37,7 @@ class AgentMetersTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aRegistryOfTheServiceHearsWhatWasBeforeItAndWhatFollows() throws Exception {
+  void aBoundRegistryShowsEarlierAndLaterEvents() throws Exception {
     try (Agent agent = builder().start()) {
       long epoch = activate(agent);
       new AgentMetrics(agent).bindTo(registry);
@@ -49,7 +49,7 @@ class AgentMetersTest extends AgentWithCoordinator {
       assertThat(registry.get("baton.agent.promotions").functionCounter().count()).isOne();
 
       coordinator.revoke("orders", Cause.CAUSE_SWITCHOVER);
-      await().atMost(PATIENCE).until(() -> calls("on_passive") > 0 && calls("on_active") > 0);
+      await().atMost(TIMEOUT).until(() -> calls("on_passive") > 0 && calls("on_active") > 0);
       assertThat(calls("on_active")).isOne();
       assertThat(gauge("baton.agent.active")).isZero();
       assertThat(
@@ -59,12 +59,12 @@ class AgentMetersTest extends AgentWithCoordinator {
                   .functionCounter()
                   .count())
           .isOne();
-      await().atMost(PATIENCE).until(() -> registry.get("baton.agent.renewal").timer().count() > 0);
+      await().atMost(TIMEOUT).until(() -> registry.get("baton.agent.renewal").timer().count() > 0);
     }
   }
 
   @Test
-  void aClosedAgentLeavesItsNamesToTheNext() {
+  void aClosedAgentRemovesItsMeters() {
     try (Agent agent = builder().start()) {
       new AgentMetrics(agent).bindTo(registry);
       assertThat(registry.find("baton.agent.active").gauges()).hasSize(1);
@@ -73,7 +73,7 @@ class AgentMetersTest extends AgentWithCoordinator {
   }
 
   @Test
-  void itsPortShowsThemWithThoseOfASupervisor() throws Exception {
+  void theMetricsEndpointIncludesMetersAddedByASupervisor() throws Exception {
     String address = "127.0.0.1:" + freePort();
     try (Agent agent = builder().http(address).start()) {
       activate(agent);

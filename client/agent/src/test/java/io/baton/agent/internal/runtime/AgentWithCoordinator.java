@@ -38,13 +38,13 @@ public abstract class AgentWithCoordinator {
         .closeTimeout(Duration.ofSeconds(3));
   }
 
-  final void awaitReadiness(String said) {
-    await().untilAsserted(() -> assertThat(coordinator.lastReadiness()).isEqualTo(said));
+  final void awaitReadiness(String expected) {
+    await().untilAsserted(() -> assertThat(coordinator.lastReadiness()).isEqualTo(expected));
   }
 
   /** Returns the readiness in each join request that the coordinator has received. */
   public final List<String> joins() {
-    return coordinator.heard().stream()
+    return coordinator.received().stream()
         .filter(AgentMessage::hasJoin)
         .map(message -> message.getJoin().getReadiness().name().substring("READINESS_".length()))
         .toList();

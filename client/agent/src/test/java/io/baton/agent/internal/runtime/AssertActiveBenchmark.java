@@ -23,7 +23,7 @@ final class AssertActiveBenchmark {
                 .member("m")
                 .readiness(Readiness.READY)
                 .start()) {
-      while (coordinator.heard().stream().noneMatch(m -> m.hasJoin())) {
+      while (coordinator.received().stream().noneMatch(m -> m.hasJoin())) {
         Thread.onSpinWait();
       }
       coordinator.grant("g");

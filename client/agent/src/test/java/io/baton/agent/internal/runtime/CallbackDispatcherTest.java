@@ -2,7 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.agent.internal.runtime.ManualThreads.Mood;
+import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 class CallbackDispatcherTest {
   private final ManualThreads callbacks = new ManualThreads();
   private final ManualThreads spare = new ManualThreads();
-  private final CallbackDispatcher starter = new CallbackDispatcher(callbacks, spare);
+  private final CallbackDispatcher dispatcher = new CallbackDispatcher(callbacks, spare);
   private final List<String> ran = new ArrayList<>();
 
-  private CallbackRun begin(boolean urgent) {
+  private CallbackRun submit(boolean urgent) {
     CallbackRun call =
         new CallbackRun(
             () -> {
@@ -28,44 +28,44 @@ class CallbackDispatcherTest {
             },
             () -> urgent,
             error -> {});
-    starter.begin(call, 0);
+    dispatcher.submit(call, 0);
     return call;
   }
 
-  private long look(long millis) {
-    return starter.look(TimeUnit.MILLISECONDS.toNanos(millis));
+  private long dispatchAt(long millis) {
+    return dispatcher.dispatch(TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
   @Test
-  void anUrgentCallWaitsNoLongerThanAMomentForItsThread() {
-    callbacks.mood(Mood.STUCK);
-    begin(true);
-    assertThat(look(0)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
+  void anUrgentCallMovesToASpareThreadAfterAShortWait() {
+    callbacks.behavior(Behavior.STUCK);
+    submit(true);
+    assertThat(dispatchAt(0)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
     assertThat(spare.runAll()).isFalse();
-    look(100);
+    dispatchAt(100);
     assertThat(spare.runAll()).isTrue();
-    callbacks.mood(Mood.NORMAL);
+    callbacks.behavior(Behavior.NORMAL);
     callbacks.runAll();
     assertThat(ran).as("only once").containsExactly("call");
   }
 
   @Test
-  void whatNobodyTakesIsStranded() {
-    callbacks.mood(Mood.EXHAUSTED);
-    spare.mood(Mood.REJECTING);
-    CallbackRun call = begin(true);
-    look(0);
-    assertThat(starter.stranded(0)).isSameAs(call);
+  void aCallThatNoExecutorAcceptsIsStranded() {
+    callbacks.behavior(Behavior.EXHAUSTED);
+    spare.behavior(Behavior.REJECTING);
+    CallbackRun call = submit(true);
+    dispatchAt(0);
+    assertThat(dispatcher.strandedCall(0)).isSameAs(call);
   }
 
   @Test
-  void whatMayWaitIsOfferedAgain() {
-    callbacks.mood(Mood.EXHAUSTED);
-    begin(false);
-    assertThat(look(0)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(10));
-    assertThat(starter.stranded(TimeUnit.SECONDS.toNanos(10))).isNull();
-    callbacks.mood(Mood.NORMAL);
-    look(10);
+  void aNonUrgentCallIsResubmitted() {
+    callbacks.behavior(Behavior.EXHAUSTED);
+    submit(false);
+    assertThat(dispatchAt(0)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(10));
+    assertThat(dispatcher.strandedCall(TimeUnit.SECONDS.toNanos(10))).isNull();
+    callbacks.behavior(Behavior.NORMAL);
+    dispatchAt(10);
     callbacks.runAll();
     assertThat(ran).containsExactly("call");
   }

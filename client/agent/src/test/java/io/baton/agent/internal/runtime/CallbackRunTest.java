@@ -11,40 +11,40 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the result of a callback is delivered exactly once, whatever the listener does. */
 class CallbackRunTest {
-  private final List<String> told = new ArrayList<>();
+  private final List<String> results = new ArrayList<>();
 
   private List<String> run(CallbackRun.Call call) {
-    new CallbackRun(call, () -> true, error -> told.add(String.valueOf(error))).run();
-    return told;
+    new CallbackRun(call, () -> true, error -> results.add(String.valueOf(error))).run();
+    return results;
   }
 
   @Test
-  void whoCouldNotBeToldIsToldAgain() {
+  void retriesAFailedDeliveryOfTheResult() {
     CallbackRun.Call call = () -> CompletableFuture.completedStage(null);
     new CallbackRun(
             call,
             () -> true,
             error -> {
-              told.add(String.valueOf(error));
-              if (told.size() < 3) {
+              results.add(String.valueOf(error));
+              if (results.size() < 3) {
                 throw new OutOfMemoryError("Java heap space");
               }
             })
         .run();
-    assertThat(told).containsExactly("null", "null", "null");
+    assertThat(results).containsExactly("null", "null", "null");
   }
 
   @Test
-  void aStageThatThereIsNoMemoryToWaitForIsWaitedForAllTheSame() {
+  void retriesWaitingForAStageAfterAnOutOfMemoryError() {
     CompletableFuture<Void> stopping =
         new CompletableFuture<>() {
-          private int looks;
+          private int attempts;
 
           @Override
           public CompletableFuture<Void> whenComplete(
               BiConsumer<? super Void, ? super Throwable> action) {
-            looks++;
-            if (looks < 3) {
+            attempts++;
+            if (attempts < 3) {
               throw new OutOfMemoryError("Java heap space");
             }
             return super.whenComplete(action);
@@ -52,17 +52,17 @@ class CallbackRunTest {
         };
     assertThat(run(() -> stopping)).isEmpty();
     stopping.complete(null);
-    assertThat(told).containsExactly("null");
+    assertThat(results).containsExactly("null");
   }
 
   @Test
-  void aReturnIsToldWithoutAnError() {
+  void aNormalReturnIsDeliveredWithoutAnError() {
     assertThat(run(() -> CompletableFuture.completedStage("done"))).containsExactly("null");
   }
 
   @Test
   @SuppressWarnings("NullAway") // a user's listener may return null
-  void noStageIsAnError() {
+  void aNullStageIsAnError() {
     assertThat(run(() -> null))
         .singleElement()
         .asString()
@@ -70,7 +70,7 @@ class CallbackRunTest {
   }
 
   @Test
-  void aStageThatTellsAndThenThrowsIsToldOnce() {
+  void aStageThatCompletesAndThenThrowsIsDeliveredOnce() {
     CompletionStage<Void> broken =
         new CompletableFuture<>() {
           @Override
@@ -84,16 +84,16 @@ class CallbackRunTest {
   }
 
   @Test
-  void anErrorThatCannotDescribeItselfIsToldByItsClass() {
+  void anExceptionWhoseGetMessageThrowsIsDescribedByItsClass() {
     assertThat(
             run(
                 () -> {
-                  throw new Unspeakable();
+                  throw new BrokenMessageException();
                 }))
-        .containsExactly(Unspeakable.class.getName());
+        .containsExactly(BrokenMessageException.class.getName());
   }
 
-  private static final class Unspeakable extends RuntimeException {
+  private static final class BrokenMessageException extends RuntimeException {
     @Override
     public String getMessage() {
       throw new IllegalStateException("no text");

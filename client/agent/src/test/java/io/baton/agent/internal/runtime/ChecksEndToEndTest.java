@@ -59,16 +59,16 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void checksOfWhatRunsOnlyWhileActiveCountOnlyThen() {
+  void checksWhileActiveApplyOnlyWhileTheMemberHoldsALease() {
     AtomicBoolean up = new AtomicBoolean();
-    AtomicInteger looks = new AtomicInteger();
+    AtomicInteger runs = new AtomicInteger();
     AgentBuilder builder =
         builder()
             .checksWhileActive(true)
             .check(
                 "port",
                 () -> {
-                  looks.incrementAndGet();
+                  runs.incrementAndGet();
                   if (!up.get()) {
                     throw new IOException("connection refused");
                   }
@@ -77,13 +77,13 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     try (Agent agent = builder.start()) {
       awaitReadiness("READY");
       assertThat(agent.lease()).isEmpty();
-      assertThat(looks).hasValue(0);
+      assertThat(runs).hasValue(0);
       long epoch = coordinator.grant("orders");
-      await().until(() -> looks.get() > 3);
-      assertThat(coordinator.heardStarted(epoch)).isFalse();
+      await().until(() -> runs.get() > 3);
+      assertThat(coordinator.hasReceivedStarted(epoch)).isFalse();
 
       up.set(true);
-      await().until(() -> coordinator.heardStarted(epoch));
+      await().until(() -> coordinator.hasReceivedStarted(epoch));
       up.set(false);
       awaitReadiness("UNHEALTHY check port: connection refused");
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_UNHEALTHY);
@@ -93,24 +93,24 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
 
   @Test
   void aLeaseThatEndsWhileItsChecksFailIsGivenUp() {
-    AtomicInteger looks = new AtomicInteger();
+    AtomicInteger runs = new AtomicInteger();
     AgentBuilder builder =
         builder()
             .checksWhileActive(true)
             .check(
                 "port",
                 () -> {
-                  looks.incrementAndGet();
+                  runs.incrementAndGet();
                   throw new IOException("connection refused");
                 },
                 OFTEN);
     try (Agent agent = builder.start()) {
       awaitReadiness("READY");
       long epoch = coordinator.grant("orders");
-      await().until(() -> looks.get() > 0);
+      await().until(() -> runs.get() > 0);
       assertThat(agent.lease()).isEmpty();
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
     }
   }
 
@@ -130,12 +130,12 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void checksOfTheGroupsSpecBeginEndAndCountAsTheServicesOwn(@TempDir Path directory)
+  void specChecksCanBeAddedAndRemovedAndAffectReadiness(@TempDir Path directory)
       throws IOException {
     Path data = Files.createDirectory(directory.resolve("data"));
     try (Agent agent = builder().check("always", () -> {}, OFTEN).start()) {
       awaitReadiness("READY");
-      coordinator.checks(disk("data", data));
+      coordinator.specChecks(disk("data", data));
       coordinator.grant("orders");
       await().until(() -> agent.lease().isPresent());
       awaitReadiness("READY");
@@ -143,9 +143,9 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       Files.delete(data);
       awaitReadiness("UNHEALTHY check spec/data: " + data);
 
-      coordinator.checks();
+      coordinator.specChecks();
       awaitReadiness("READY");
-      coordinator.checks(disk("data", data), disk("root", directory));
+      coordinator.specChecks(disk("data", data), disk("root", directory));
       awaitReadiness("UNHEALTHY check spec/data: " + data);
       Files.createDirectory(data);
       awaitReadiness("READY");
@@ -154,12 +154,12 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
 
   @Test
   void aMemberIsNotReadyBeforeTheGroupsChecksHavePassed(@TempDir Path directory) {
-    coordinator.checks(disk("data", directory.resolve("nowhere")));
+    coordinator.specChecks(disk("data", directory.resolve("nowhere")));
     try (Agent agent = builder().start()) {
       awaitReadiness("UNHEALTHY check spec/data: " + directory.resolve("nowhere"));
 
       assertThat(
-              coordinator.heard().stream()
+              coordinator.received().stream()
                   .filter(AgentMessage::hasReport)
                   .map(m -> m.getReport().getReadiness().name()))
           .doesNotContain("READINESS_READY");
@@ -168,7 +168,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aCommandOfTheGroupsSpecIsRunOnlyWhereTheServiceAllowsIt(@TempDir Path directory)
+  void aSpecCommandRunsOnlyIfTheServiceAllowsIt(@TempDir Path directory)
       throws IOException {
     Path trace = directory.resolve("trace");
     Check command =
@@ -177,13 +177,13 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 CommandCheck.newBuilder()
                     .addAllArgv(List.of("sh", "-c", "touch " + trace + "; exit 3")))
             .build();
-    coordinator.checks(command, Check.newBuilder().setName("newer").build());
+    coordinator.specChecks(command, Check.newBuilder().setName("newer").build());
     try (Agent agent = builder().start()) {
       awaitReadiness(
           "READY check spec/touch is not run: the service does not allow command checks from the"
               + " group's spec; check spec/newer is not run: this agent version does not support"
               + " its type");
-      coordinator.checks(command);
+      coordinator.specChecks(command);
       awaitReadiness(
           "READY check spec/touch is not run: the service does not allow command checks from the"
               + " group's spec");
@@ -200,14 +200,14 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
 
   /** Runs a TCP check that passes, and HTTP and gRPC checks that fail. */
   @Test
-  void eachKindOfCheckIsRunAsTheSpecSays() {
-    coordinator.checks(
+  void runsEachTypeOfSpecCheck() {
+    coordinator.specChecks(
         check("tcp").setTcp(TcpCheck.newBuilder().setAddress(coordinator.address())).build());
     try (Agent agent = builder().start()) {
       awaitReadiness("READY");
-      coordinator.checks(check("http").setHttp(HttpCheck.newBuilder().setUrl("http://[")).build());
+      coordinator.specChecks(check("http").setHttp(HttpCheck.newBuilder().setUrl("http://[")).build());
       await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY check spec/http: "));
-      coordinator.checks(
+      coordinator.specChecks(
           check("grpc").setGrpc(GrpcCheck.newBuilder().setAddress(coordinator.address())).build());
       await()
           .until(
@@ -223,23 +223,23 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aLookThatHangsHasFailedAndNoOtherBeginsMeanwhile() {
+  void aHangingCheckTimesOutAndIsNotRunConcurrently() {
     AtomicInteger running = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
+    AtomicInteger maxConcurrent = new AtomicInteger();
     CountDownLatch end = new CountDownLatch(1);
     AgentBuilder builder =
         builder()
             .check(
                 "stuck",
                 () -> {
-                  most.accumulateAndGet(running.incrementAndGet(), Math::max);
-                  awaitWhateverComes(end);
+                  maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
+                  awaitUninterruptibly(end);
                   running.decrementAndGet();
                 },
                 OFTEN.within(Duration.ofMillis(200)));
     try (Agent agent = builder.start()) {
       awaitReadiness("UNHEALTHY check stuck: timed out after 200 ms");
-      assertThat(most.get()).isEqualTo(1);
+      assertThat(maxConcurrent.get()).isEqualTo(1);
       end.countDown();
       await().until(() -> coordinator.lastReadiness().equals("READY"));
       assertThat(agent.groups()).containsExactly("orders");
@@ -247,7 +247,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   /** Waits for the latch and ignores interrupts. */
-  private static void awaitWhateverComes(CountDownLatch end) {
+  private static void awaitUninterruptibly(CountDownLatch end) {
     while (end.getCount() > 0) {
       try {
         end.await();
@@ -258,7 +258,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aLoopThatStandsStillMakesItsMemberUnhealthy() {
+  void aStalledLoopMakesItsMemberUnhealthy() {
     AtomicBoolean moving = new AtomicBoolean(true);
     try (Agent agent = builder().progress("poll", Duration.ofSeconds(1)).start()) {
       Thread loop =

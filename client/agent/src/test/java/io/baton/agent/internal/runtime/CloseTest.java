@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(120)
 class CloseTest {
-  private static final int ENDED_BY_THE_SERVICE = 7;
+  private static final int SERVICE_EXIT_CODE = 7;
 
   private FakeCoordinator coordinator;
 
@@ -53,7 +53,7 @@ class CloseTest {
   private long grantOnceJoined() {
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+        .until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
     return coordinator.grant("g");
   }
 
@@ -64,40 +64,40 @@ class CloseTest {
    * A service that calls {@code System.exit} in the callback or task that its second argument
    * names.
    */
-  static final class Quitter implements RoleListener {
+  static final class ExitingService implements RoleListener {
     private final String place;
 
-    private Quitter(String place) {
+    private ExitingService(String place) {
       this.place = place;
     }
 
     public static void main(String[] args) throws InterruptedException {
       Agent agent =
           member(args[0])
-              .listener(new Quitter(args[1]))
+              .listener(new ExitingService(args[1]))
               .shutdownHook(true)
               .closeTimeout(Duration.ofHours(1))
               .start();
       if (args[1].equals("task")) {
-        agent.runWhileActive(lease -> System.exit(ENDED_BY_THE_SERVICE));
+        agent.runWhileActive(lease -> System.exit(SERVICE_EXIT_CODE));
       }
       Thread.currentThread().join();
     }
 
-    private void quitIn(String here) {
+    private void exitIn(String here) {
       if (here.equals(place)) {
-        System.exit(ENDED_BY_THE_SERVICE);
+        System.exit(SERVICE_EXIT_CODE);
       }
     }
 
     @Override
     public void onActive(Lease lease) {
-      quitIn("onActive");
+      exitIn("onActive");
     }
 
     @Override
     public void onPassive(Cause cause) {
-      quitIn("onPassive");
+      exitIn("onPassive");
     }
   }
 
@@ -107,14 +107,14 @@ class CloseTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"onActive", "onPassive", "task"})
-  void whoEndsTheProcessInACallbackIsNotWaitedFor(String place) throws Exception {
+  void doesNotWaitForACallbackThatCallsSystemExit(String place) throws Exception {
     Process process =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Quitter.class.getName(),
+                ExitingService.class.getName(),
                 coordinator.address(),
                 place)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -123,11 +123,11 @@ class CloseTest {
     try {
       long epoch = grantOnceJoined();
       if (place.equals("onPassive")) {
-        await().atMost(Duration.ofSeconds(60)).until(() -> coordinator.heardStarted(epoch));
+        await().atMost(Duration.ofSeconds(60)).until(() -> coordinator.hasReceivedStarted(epoch));
         coordinator.revoke("g", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
       }
       assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("the process exited").isTrue();
-      assertThat(process.exitValue()).isEqualTo(ENDED_BY_THE_SERVICE);
+      assertThat(process.exitValue()).isEqualTo(SERVICE_EXIT_CODE);
     } finally {
       process.destroyForcibly();
     }
@@ -136,7 +136,7 @@ class CloseTest {
   // ------------------------------------------------------------------ the runtime is closed first
 
   @Test
-  void aRuntimeThatIsClosedFirstEndsItsAgents() throws Exception {
+  void closingTheRuntimeClosesItsAgents() throws Exception {
     RecordingListener listener = new RecordingListener();
     AgentRuntime runtime = new AgentRuntime();
     Agent agent = member(coordinator.address()).listener(listener).runtime(runtime).start();
@@ -153,11 +153,11 @@ class CloseTest {
   // ------------------------------------------------------------------ no warnings or leaks
 
   /** Collects the warnings that gRPC writes to {@code java.util.logging}. */
-  private static final class Alarms extends Handler {
+  private static final class GrpcWarnings extends Handler {
     private final Logger grpc = Logger.getLogger("io.grpc");
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
-    Alarms() {
+    GrpcWarnings() {
       grpc.addHandler(this);
     }
 
@@ -183,13 +183,13 @@ class CloseTest {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void closingSoonAfterTheStartIsNothingToWorryAbout(boolean interrupted) throws Exception {
+  void closingRightAfterStartLogsNoGrpcWarnings(boolean interrupted) throws Exception {
     FakeCoordinator gone = new FakeCoordinator(60_000);
-    String nobody = gone.address();
+    String unreachable = gone.address();
     gone.close();
-    Alarms alarms = new Alarms();
+    GrpcWarnings warnings = new GrpcWarnings();
     for (int i = 0; i < 30; i++) {
-      for (String endpoint : List.of(coordinator.address(), nobody)) {
+      for (String endpoint : List.of(coordinator.address(), unreachable)) {
         Agent agent = member(endpoint).start();
         if (interrupted) {
           Thread.currentThread().interrupt();
@@ -198,17 +198,17 @@ class CloseTest {
         assertThat(Thread.interrupted()).isEqualTo(interrupted);
       }
     }
-    alarms.close();
-    assertThat(alarms.lines).isEmpty();
+    warnings.close();
+    assertThat(warnings.lines).isEmpty();
   }
 
   @Test
-  void aSharedRuntimeKeepsNothingOfAgentsThatAreClosed() {
+  void aSharedRuntimeKeepsNoWatchesOfClosedAgents() {
     try (AgentRuntime runtime = new AgentRuntime()) {
       for (int i = 0; i < 50; i++) {
         member(coordinator.address()).runtime(runtime).start().close();
       }
-      await().until(() -> ((SharedRuntime) runtime).leaderWatches().isUnheard());
+      await().until(() -> ((SharedRuntime) runtime).leaderWatches().isEmpty());
     }
   }
 }

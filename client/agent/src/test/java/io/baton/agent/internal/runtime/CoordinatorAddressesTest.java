@@ -34,10 +34,10 @@ class CoordinatorAddressesTest {
         "http://[fe80::a:1]:5/        | [fe80::a:1]:5",
         "fe80::a:1:7000               | [fe80::a:1]:7000",
       })
-  void addressesAreTakenAsPeopleWriteThem(String text, String read) {
+  void parsesCommonAddressFormats(String text, String expected) {
     List<String> addresses = CoordinatorAddresses.parse(List.of(text));
 
-    assertThat(addresses).containsExactly(read.split(" "));
+    assertThat(addresses).containsExactly(expected.split(" "));
     for (String address : addresses) {
       assertThat(authority(address)).isEqualTo(address);
     }
@@ -46,7 +46,7 @@ class CoordinatorAddressesTest {
   /** Returns the authority that gRPC derives from the address. */
   private static String authority(String address) {
     try (CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
-      ManagedChannel channel = channels.to(address);
+      ManagedChannel channel = channels.channelTo(address);
       return channel.authority();
     }
   }
@@ -68,7 +68,7 @@ class CoordinatorAddressesTest {
         "",
         " , ",
       })
-  void whatIsNoAddressIsRefusedByNameBeforeAnythingStarts(String text) {
+  void rejectsAnInvalidAddressAtStartupAndNamesIt(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> agent("n1:7000", text))
         .withMessageStartingWith("endpoints: '" + text + "'");
@@ -78,7 +78,7 @@ class CoordinatorAddressesTest {
   }
 
   @Test
-  void aVariableThatIsNotSetIsGuessedAt() {
+  void aNullAddressSuggestsAnUnsetVariable() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> agent(System.getenv("THIS_IS_NOT_SET")))
         .withMessage(

@@ -46,7 +46,7 @@ class DeadlineWatchdogTest {
   }
 
   @Test
-  void anErrorInOneAgentLeavesTheOthersTheirAlarms() throws InterruptedException {
+  void anErrorInOneAlarmDoesNotAffectTheOthers() throws InterruptedException {
     SuspendAwareClock clock = SuspendAwareClock.ofThisMachine(line -> {});
     try (DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log).start()) {
       DeadlineWatchdog.Alarm failing =
@@ -88,7 +88,7 @@ class DeadlineWatchdogTest {
   }
 
   @Test
-  void whoFailsIsWokenAgainAfterAPause() {
+  void aFailedAlarmFiresAgainAfterADelay() {
     ManualClock clock = new ManualClock();
     DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
     boolean[] fails = {true};
@@ -102,7 +102,7 @@ class DeadlineWatchdogTest {
   }
 
   @Test
-  void theEarliestComesFirstAndASuspensionWakesAll() {
+  void firesAlarmsInDeadlineOrderAndAllOfThemAfterASuspension() {
     ManualClock clock = new ManualClock();
     DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
     boolean[] fails = {false};
@@ -117,7 +117,7 @@ class DeadlineWatchdogTest {
     assertThat(wokenAt(watchdog, clock, 399)).isEmpty();
   }
 
-  private static void awaitForAnyTime(CountDownLatch latch) {
+  private static void awaitLatch(CountDownLatch latch) {
     try {
       latch.await();
     } catch (InterruptedException e) {
@@ -130,45 +130,45 @@ class DeadlineWatchdogTest {
    * other thread is available.
    */
   @Test
-  void whoIsHeldUpAfterItWasSetAnewIsWokenByAnotherThread() throws Exception {
+  void aRescheduledAlarmWhoseThreadIsBlockedFiresOnAnotherThread() throws Exception {
     ManualClock clock = new ManualClock();
     DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
     CountDownLatch held = new CountDownLatch(1);
-    CountDownLatch over = new CountDownLatch(1);
-    AtomicInteger rings = new AtomicInteger();
+    CountDownLatch released = new CountDownLatch(1);
+    AtomicInteger firings = new AtomicInteger();
     DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
     itself[0] =
         watchdog.alarm(
             () -> {
-              boolean first = rings.incrementAndGet() == 1;
+              boolean first = firings.incrementAndGet() == 1;
               itself[0].setTo(first ? 20 * MILLI : Long.MAX_VALUE);
               if (first) {
                 held.countDown();
-                awaitForAnyTime(over);
+                awaitLatch(released);
               }
             });
     itself[0].setTo(10 * MILLI);
     clock.millis.set(10);
-    Thread one = new Thread(watchdog::wakeDue);
-    one.start();
+    Thread firingThread = new Thread(watchdog::wakeDue);
+    firingThread.start();
     try {
       held.await();
       clock.millis.set(20);
       watchdog.wakeDue();
-      assertThat(rings).hasValue(2);
+      assertThat(firings).hasValue(2);
     } finally {
-      over.countDown();
-      one.join();
+      released.countDown();
+      firingThread.join();
     }
   }
 
   /** Returns a clock that, once it is past 0, counts down the latch and throws on every reading. */
-  private static ManualClock failing(CountDownLatch looks) {
+  private static ManualClock failing(CountDownLatch readings) {
     return new ManualClock() {
       @Override
       public AgentInstant reading() {
         if (millis.get() > 0) {
-          looks.countDown();
+          readings.countDown();
           throw new StackOverflowError();
         }
         return super.reading();
@@ -178,27 +178,27 @@ class DeadlineWatchdogTest {
 
   /** Asserts only a lower bound on the elapsed time, so a slow machine cannot fail the test. */
   @Test
-  void itsOwnFailuresAreFollowedByAPause() throws InterruptedException {
-    CountDownLatch looks = new CountDownLatch(10);
-    ManualClock failing = failing(looks);
+  void backsOffAfterItsOwnFailures() throws InterruptedException {
+    CountDownLatch readings = new CountDownLatch(10);
+    ManualClock failing = failing(readings);
     DeadlineWatchdog watchdog = new DeadlineWatchdog(failing, log);
     failing.millis.set(1);
     long start = System.nanoTime();
     watchdog.start();
-    looks.await();
+    readings.await();
     watchdog.close();
     assertThat(System.nanoTime() - start).isGreaterThan(100 * MILLI);
   }
 
   @Test
   @SuppressWarnings("NullAway") // with a null log, logging fails, as it would without free memory
-  void itsThreadsOutliveTheWordsForTheirFailure() throws InterruptedException {
-    CountDownLatch looks = new CountDownLatch(5);
-    ManualClock failing = failing(looks);
+  void keepsRunningIfLoggingAFailureAlsoFails() throws InterruptedException {
+    CountDownLatch readings = new CountDownLatch(5);
+    ManualClock failing = failing(readings);
     try (DeadlineWatchdog watchdog = new DeadlineWatchdog(failing, null)) {
       failing.millis.set(1);
       watchdog.start();
-      assertThat(looks.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(readings.await(20, TimeUnit.SECONDS)).isTrue();
     }
   }
 }

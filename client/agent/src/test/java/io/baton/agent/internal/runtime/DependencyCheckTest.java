@@ -28,11 +28,11 @@ class DependencyCheckTest {
         "io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup",
         "META-INF/services/io.grpc.LoadBalancerProvider",
       })
-  void whatCantWorkFailsTheStart(String missing) throws Exception {
-    try (URLClassLoader process = new Without(missing)) {
+  void startupFailsIfADependencyIsMissing(String missing) throws Exception {
+    try (URLClassLoader loader = new IncompleteClassLoader(missing)) {
       Runnable start =
           (Runnable)
-              process.loadClass(Start.class.getName()).getDeclaredConstructor().newInstance();
+              loader.loadClass(Start.class.getName()).getDeclaredConstructor().newInstance();
       assertThatThrownBy(start::run)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageStartingWith("the agent cannot use its dependencies: ")
@@ -49,10 +49,10 @@ class DependencyCheckTest {
   }
 
   /** A class loader with the JDK and this test's class path, except for one class or resource. */
-  private static final class Without extends URLClassLoader {
+  private static final class IncompleteClassLoader extends URLClassLoader {
     private final String missing;
 
-    Without(String missing) throws MalformedURLException {
+    IncompleteClassLoader(String missing) throws MalformedURLException {
       super(classPath(), ClassLoader.getPlatformClassLoader());
       this.missing = missing;
     }

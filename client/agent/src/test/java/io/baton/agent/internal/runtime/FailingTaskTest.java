@@ -72,10 +72,10 @@ class FailingTaskTest {
             }
             throw (Exception) thrown;
           });
-      await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+      await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
       long epoch = coordinator.grant("orders");
-      await().until(() -> coordinator.heardStopped(epoch));
-      return coordinator.heard().stream()
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
+      return coordinator.received().stream()
           .map(AgentMessage::getReport)
           .map(Report::getLapsedList)
           .filter(lapsed -> !lapsed.isEmpty())
@@ -86,41 +86,41 @@ class FailingTaskTest {
   }
 
   @Test
-  void anUncheckedExceptionGivesTheLeaseBackAndIsLoggedWithItsCause() throws Exception {
+  void anUncheckedExceptionReleasesTheLeaseAndIsLoggedWithItsCause() throws Exception {
     RuntimeException thrown = new IllegalStateException("no such table");
     assertThat(detailAfter(thrown)).contains("no such table");
-    await().until(() -> lines.events.stream().anyMatch(e -> isAbout(e, "no such table")));
+    await().until(() -> lines.events.stream().anyMatch(e -> isTaskFailure(e, "no such table")));
   }
 
   @Test
-  void anErrorDoesSoToo() throws Exception {
+  void anErrorReleasesTheLeaseAndIsLoggedWithItsCause() throws Exception {
     assertThat(detailAfter(new StackOverflowError("deep"))).contains("deep");
-    await().until(() -> lines.events.stream().anyMatch(e -> isAbout(e, "deep")));
+    await().until(() -> lines.events.stream().anyMatch(e -> isTaskFailure(e, "deep")));
   }
 
   @Test
-  void oneThatCannotDescribeItselfGivesTheLeaseBackAllTheSame() throws Exception {
-    String name = Unspeakable.class.getName();
-    assertThat(detailAfter(new Unspeakable())).isEqualTo(name);
+  void anExceptionWhoseGetMessageThrowsStillReleasesTheLease() throws Exception {
+    String name = BrokenMessageException.class.getName();
+    assertThat(detailAfter(new BrokenMessageException())).isEqualTo(name);
     await()
         .until(() -> lines.events.stream().anyMatch(e -> e.getFormattedMessage().endsWith(name)));
   }
 
   /** The task checked its lease as it should, so the member remains a candidate. */
   @Test
-  void whoSeesThatTheLeaseMayHaveEndedHasNotFailed() throws Exception {
+  void aNotActiveExceptionIsNotATaskFailure() throws Exception {
     assertThat(detailAfter(NotActiveException.unconfirmed("orders", 0, 1)))
         .contains("not confirmed in time");
     assertThat(lines.events).noneMatch(e -> e.getFormattedMessage().contains("task failed"));
   }
 
-  private static boolean isAbout(ILoggingEvent event, String text) {
+  private static boolean isTaskFailure(ILoggingEvent event, String text) {
     return event.getFormattedMessage().contains("the task failed; releasing the lease")
         && event.getThrowableProxy() != null
         && text.equals(event.getThrowableProxy().getMessage());
   }
 
-  private static final class Unspeakable extends RuntimeException {
+  private static final class BrokenMessageException extends RuntimeException {
     @Override
     public String getMessage() {
       throw new IllegalStateException("no text");

@@ -53,20 +53,20 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     implements AutoCloseable {
   private final @Nullable Server server;
   private final long ttlMillis;
-  private final List<AgentMessage> heard = new CopyOnWriteArrayList<>();
+  private final List<AgentMessage> received = new CopyOnWriteArrayList<>();
   private final List<StreamObserver<LeaderHint>> watchers = new CopyOnWriteArrayList<>();
   private final AtomicInteger connections = new AtomicInteger();
   private final Map<String, Long> joined = new TreeMap<>();
-  private final Map<String, List<Order>> orders = new TreeMap<>();
+  private final Map<String, List<Order>> leases = new TreeMap<>();
   private @Nullable StreamObserver<CoordinatorMessage> agent;
   private long revision = 100;
   private long session;
   private boolean silent;
   private @Nullable ErrorDetail refusal;
   private volatile boolean refusing;
-  private CoordinatorLoss onLoss = CoordinatorLoss.COORDINATOR_LOSS_STOP;
+  private CoordinatorLoss lossPolicy = CoordinatorLoss.COORDINATOR_LOSS_STOP;
   private Peers peers = Peers.getDefaultInstance();
-  private List<Check> checks = List.of();
+  private List<Check> specChecks = List.of();
 
   /** Whether the members are reported as drained. */
   volatile boolean drained;
@@ -116,37 +116,37 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
 
   synchronized long grant(String group) {
     long epoch = ++revision;
-    orders.put(group, List.of(Order.newBuilder().setEpoch(epoch).build()));
+    leases.put(group, List.of(Order.newBuilder().setEpoch(epoch).build()));
     send(assign(group));
     return epoch;
   }
 
   /** Returns whether the group has a member and no lease is granted. */
   synchronized boolean isFree(String group) {
-    return joined.containsKey(group) && ordersOf(group).isEmpty();
+    return joined.containsKey(group) && leasesOf(group).isEmpty();
   }
 
   /** Grants {@code count} more slots, each with its own epoch, and returns the first epoch. */
   synchronized long grantSlots(String group, int count) {
     long first = revision + 1;
-    List<Order> all = new ArrayList<>(ordersOf(group));
+    List<Order> all = new ArrayList<>(leasesOf(group));
     for (int i = 0; i < count; i++) {
       all.add(Order.newBuilder().setSlot(all.size()).setEpoch(++revision).build());
     }
-    orders.put(group, List.copyOf(all));
+    leases.put(group, List.copyOf(all));
     send(assign(group));
     return first;
   }
 
   /** Sets the coordinator loss policy of all groups. */
   synchronized void onCoordinatorLoss(CoordinatorLoss loss) {
-    onLoss = loss;
+    lossPolicy = loss;
   }
 
   /**
    * Sends the peers that the active member may rely on, as a list that it has already acknowledged.
    */
-  synchronized void showPeers(String group, Peer... all) {
+  synchronized void sendPeers(String group, Peer... all) {
     PeerList list = PeerList.newBuilder().setRevision(++revision).addAllPeers(List.of(all)).build();
     peers = Peers.newBuilder().setAcknowledged(list).setOffered(list).build();
     send(assign(group));
@@ -154,7 +154,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
 
   /** Returns the last join request that was received. */
   public Join lastJoin() {
-    return heard.stream()
+    return received.stream()
         .filter(AgentMessage::hasJoin)
         .map(AgentMessage::getJoin)
         .reduce((earlier, later) -> later)
@@ -164,8 +164,8 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   /**
    * Sets the health checks of all groups, and sends them to the members that have already joined.
    */
-  synchronized void checks(Check... all) {
-    checks = List.of(all);
+  synchronized void specChecks(Check... all) {
+    specChecks = List.of(all);
     revision++;
     joined.keySet().forEach(group -> send(assign(group)));
   }
@@ -174,11 +174,11 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   synchronized void endSession() {
     revision++;
     joined.clear();
-    orders.clear();
-    send(gone());
+    leases.clear();
+    send(sessionGone());
   }
 
-  synchronized void showActive(String group, int slots, ActiveMember... active) {
+  synchronized void sendGroupView(String group, int slots, ActiveMember... active) {
     send(
         CoordinatorMessage.newBuilder()
             .setGroupView(
@@ -203,30 +203,30 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   /** Returns every readiness that the agent reported, in order. */
   List<String> readiness() {
     List<String> all = new ArrayList<>();
-    for (AgentMessage message : heard) {
+    for (AgentMessage message : received) {
       if (message.hasJoin()) {
-        all.add(word(message.getJoin().getReadiness()));
+        all.add(shortName(message.getJoin().getReadiness()));
       } else if (message.hasReport()) {
         Report report = message.getReport();
-        all.add((word(report.getReadiness()) + " " + report.getReadinessDetail()).strip());
+        all.add((shortName(report.getReadiness()) + " " + report.getReadinessDetail()).strip());
       }
     }
     return all;
   }
 
   long keepAlives() {
-    return heard.stream().filter(AgentMessage::hasKeepAlive).count();
+    return received.stream().filter(AgentMessage::hasKeepAlive).count();
   }
 
-  private static String word(Readiness readiness) {
+  private static String shortName(Readiness readiness) {
     return readiness.name().substring("READINESS_".length());
   }
 
   synchronized void revoke(String group, Cause cause) {
     revision++;
-    orders.put(
+    leases.put(
         group,
-        ordersOf(group).stream()
+        leasesOf(group).stream()
             .map(o -> o.toBuilder().setRevokedAtRevision(revision).setRevokeCause(cause).build())
             .toList());
     send(assign(group));
@@ -235,9 +235,9 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   /** Requests the release of every lease of the group, or withdraws the requests. */
   synchronized void requestRelease(String group, boolean requested) {
     long at = requested ? ++revision : 0;
-    orders.put(
+    leases.put(
         group,
-        ordersOf(group).stream()
+        leasesOf(group).stream()
             .map(Order::toBuilder)
             .map(o -> o.setReleaseRequestedAtRevision(at).setReleaseCause(Cause.CAUSE_SWITCHOVER))
             .map(Order.Builder::build)
@@ -246,16 +246,16 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   }
 
   /** Rejects subsequent joins with the given error, or accepts them again if it is null. */
-  synchronized void refuseJoins(@Nullable ErrorDetail why) {
-    refusal = why;
+  synchronized void refuseJoins(@Nullable ErrorDetail error) {
+    refusal = error;
   }
 
   /** Stops sending responses, as if the network were down. */
-  synchronized void fallSilent() {
+  synchronized void stopResponding() {
     silent = true;
   }
 
-  synchronized void speakAgain() {
+  synchronized void resumeResponding() {
     silent = false;
   }
 
@@ -266,20 +266,20 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     }
   }
 
-  List<AgentMessage> heard() {
-    return heard;
+  List<AgentMessage> received() {
+    return received;
   }
 
-  boolean heardStopped(long epoch) {
-    return heard.stream()
+  boolean hasReceivedStopped(long epoch) {
+    return received.stream()
         .filter(AgentMessage::hasReport)
         .flatMap(m -> m.getReport().getStoppedList().stream())
         .map(SlotEpoch::getEpoch)
         .anyMatch(e -> e == epoch);
   }
 
-  boolean heardStarted(long epoch) {
-    return heard.stream()
+  boolean hasReceivedStarted(long epoch) {
+    return received.stream()
         .filter(AgentMessage::hasReport)
         .flatMap(m -> m.getReport().getStartedList().stream())
         .map(SlotEpoch::getEpoch)
@@ -287,8 +287,8 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   }
 
   /** Returns the number of distinct epochs that were reported as lapsed. */
-  long heardLapsed() {
-    return heard.stream()
+  long lapsedCount() {
+    return received.stream()
         .filter(AgentMessage::hasReport)
         .flatMap(m -> m.getReport().getLapsedList().stream())
         .map(Lapse::getEpoch)
@@ -333,7 +333,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     return new StreamObserver<>() {
       @Override
       public void onNext(AgentMessage message) {
-        hear(message, out);
+        onMessage(message, out);
       }
 
       @Override
@@ -354,8 +354,8 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     }
   }
 
-  private synchronized void hear(AgentMessage message, StreamObserver<CoordinatorMessage> out) {
-    heard.add(message);
+  private synchronized void onMessage(AgentMessage message, StreamObserver<CoordinatorMessage> out) {
+    received.add(message);
     if (silent) {
       return;
     }
@@ -364,7 +364,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
       case KEEP_ALIVE -> send(ack(message.getKeepAlive().getNumber()));
       case JOIN -> join(message.getJoin());
       case REPORT -> report(message.getReport());
-      case CLOSE -> send(gone());
+      case CLOSE -> send(sessionGone());
       case LEAVE, ACQUIRE, RELEASE, MESSAGE_NOT_SET -> {}
     }
   }
@@ -403,8 +403,8 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
       return;
     }
     joined.put(join.getGroup(), ++revision);
-    orders.putIfAbsent(join.getGroup(), List.of());
-    if (!checks.isEmpty()) {
+    leases.putIfAbsent(join.getGroup(), List.of());
+    if (!specChecks.isEmpty()) {
       send(assign(join.getGroup()));
     }
     send(
@@ -423,7 +423,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   private void report(Report report) {
     List<Long> stopped = report.getStoppedList().stream().map(SlotEpoch::getEpoch).toList();
     if (!stopped.isEmpty()) {
-      orders.computeIfPresent(
+      leases.computeIfPresent(
           report.getGroup(),
           (group, all) -> all.stream().filter(o -> !stopped.contains(o.getEpoch())).toList());
       revision++;
@@ -442,16 +442,16 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
                 .setTtlMillis(ttlMillis)
                 .setPromoteMillis(2_000)
                 .setDemoteMillis(2_000)
-                .setOnCoordinatorLoss(onLoss)
+                .setOnCoordinatorLoss(lossPolicy)
                 .setPeers(peers)
                 .setAcceptsReleasing(acceptsReleasing)
-                .addAllLeases(ordersOf(group))
-                .addAllChecks(checks))
+                .addAllLeases(leasesOf(group))
+                .addAllChecks(specChecks))
         .build();
   }
 
-  private List<Order> ordersOf(String group) {
-    return orders.getOrDefault(group, List.of());
+  private List<Order> leasesOf(String group) {
+    return leases.getOrDefault(group, List.of());
   }
 
   private long joinRevision(String group) {
@@ -473,9 +473,9 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
         .build();
   }
 
-  private CoordinatorMessage gone() {
+  private CoordinatorMessage sessionGone() {
     joined.clear();
-    orders.clear();
+    leases.clear();
     return CoordinatorMessage.newBuilder()
         .setSessionGone(
             SessionGone.newBuilder()

@@ -48,7 +48,7 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
   }
 
   /** Sets the handler for subsequent watch requests. */
-  FakeWatchServer does(BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>> next) {
+  FakeWatchServer onWatch(BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>> next) {
     script = next;
     return this;
   }
@@ -62,7 +62,7 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
   }
 
   /** Sends a message on the newest stream. */
-  void says(WatchGroupResponse message) {
+  void send(WatchGroupResponse message) {
     streams.get(streams.size() - 1).onNext(message);
   }
 

@@ -39,9 +39,9 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(60)
 class GroupWatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private final List<GroupSnapshot> told = new CopyOnWriteArrayList<>();
+  private final List<GroupSnapshot> delivered = new CopyOnWriteArrayList<>();
   private FakeWatchServer one;
   private FakeWatchServer two;
 
@@ -55,11 +55,11 @@ class GroupWatchTest {
   void stop() {
     one.close();
     two.close();
-    assertThat(told).extracting(GroupSnapshot::revision).isSorted().doesNotHaveDuplicates();
+    assertThat(delivered).extracting(GroupSnapshot::revision).isSorted().doesNotHaveDuplicates();
   }
 
   private GroupWatch watch(String... endpoints) {
-    return GroupWatch.builder().endpoints(endpoints).group("g").listener(told::add).open();
+    return GroupWatch.builder().endpoints(endpoints).group("g").listener(delivered::add).open();
   }
 
   private GroupWatch watchBoth() {
@@ -76,8 +76,8 @@ class GroupWatchTest {
    * Waits for the first request, and swaps the servers if necessary so that {@code one} is the
    * server that the watch chose.
    */
-  private void awaitFirst() {
-    await().atMost(PATIENCE).until(() -> !requests().isEmpty());
+  private void awaitFirstRequest() {
+    await().atMost(TIMEOUT).until(() -> !requests().isEmpty());
     if (one.requests.isEmpty()) {
       FakeWatchServer chosen = two;
       two = one;
@@ -86,26 +86,26 @@ class GroupWatchTest {
   }
 
   private void awaitRevision(GroupWatch watch, long revision) {
-    await().atMost(PATIENCE).until(() -> watch.latest().revision() == revision);
+    await().atMost(TIMEOUT).until(() -> watch.latest().revision() == revision);
   }
 
   @Test
-  void thePictureIsWholeBeforeItIsShownAndThenFollowsTheChanges() throws Exception {
-    one.does((request, stream) -> {});
+  void publishesOnlyACompleteSnapshotAndThenAppliesChanges() throws Exception {
+    one.onWatch((request, stream) -> {});
     try (GroupWatch watch = watch(one.address())) {
-      awaitFirst();
+      awaitFirstRequest();
       assertThat(watch.latest()).isEqualTo(GroupSnapshot.unknown("g"));
-      one.says(snapshot(10, 4, held(0, "a", 5)).setMore(true).build());
-      one.says(changes(11, held(1, "b", 11)).build());
+      one.send(snapshot(10, 4, held(0, "a", 5)).setMore(true).build());
+      one.send(changes(11, held(1, "b", 11)).build());
 
-      GroupSnapshot first = watch.await(PATIENCE).orElseThrow();
+      GroupSnapshot first = watch.await(TIMEOUT).orElseThrow();
       assertThat(first.revision()).isEqualTo(11);
       assertThat(first.members().keySet()).containsExactly("a", "b");
       assertThat(first.ownerOf(1).map(ActiveMember::address)).contains("b:80");
       assertThat(first.ownerOf(0).orElseThrow().metadata()).containsEntry("zone", "z-a");
 
-      awaitTold(11);
-      one.says(
+      awaitDelivered(11);
+      one.send(
           WatchGroupResponse.newBuilder()
               .setRevision(12)
               .setChanges(GroupChanges.newBuilder().addFreeSlots(0).addGoneMembers("a"))
@@ -113,15 +113,15 @@ class GroupWatchTest {
       awaitRevision(watch, 12);
       assertThat(watch.latest().actives().keySet()).containsExactly(1);
       assertThat(watch.latest().members().keySet()).containsExactly("b");
-      await().untilAsserted(() -> assertThat(told).hasSize(2));
+      await().untilAsserted(() -> assertThat(delivered).hasSize(2));
       assertThat(watch.isConnected()).isTrue();
     }
     assertThat(one.requests.get(0).getFromRevision()).isZero();
   }
 
   @Test
-  void aPictureThatNoThreadToldIsToldLater() {
-    one.does(
+  void retriesDeliveryIfNoThreadWasAvailable() {
+    one.onWatch(
         (request, stream) -> {
           if (request.getFromRevision() == 0) { // no changes follow
             stream.onNext(snapshot(10, 4, held(0, "a", 5)).build());
@@ -129,7 +129,7 @@ class GroupWatchTest {
         });
     RuntimeThreads own = RuntimeThreads.start(1);
     ManualThreads observers = new ManualThreads();
-    observers.mood(ManualThreads.Mood.EXHAUSTED);
+    observers.behavior(ManualThreads.Behavior.EXHAUSTED);
     RuntimeThreads threads =
         new RuntimeThreads(own.io(), own.callbacks(), own.spare(), own.blocking(), observers);
     AgentClock clock = SuspendAwareClock.ofThisMachine(line -> {});
@@ -139,28 +139,28 @@ class GroupWatchTest {
             new SharedRuntime(clock, log, watchdog, threads, null, (end, millis) -> {});
         GroupWatch watch =
             RunningGroupWatch.open(
-                new WatchSettings(List.of(one.address()), "g", told::add, runtime))) {
+                new WatchSettings(List.of(one.address()), "g", delivered::add, runtime))) {
       awaitRevision(watch, 10);
-      observers.mood(ManualThreads.Mood.NORMAL);
-      await().atMost(PATIENCE).until(observers::runAll);
-      assertThat(told).hasSize(1);
+      observers.behavior(ManualThreads.Behavior.NORMAL);
+      await().atMost(TIMEOUT).until(observers::runAll);
+      assertThat(delivered).hasSize(1);
     }
   }
 
   @Test
-  void aKeyIsSentToWhoServesItsSlot() throws Exception {
+  void aKeyMapsToTheMemberThatServesItsSlot() throws Exception {
     int slot = Slots.of("customer-7", 64);
-    one.does((request, stream) -> stream.onNext(snapshot(10, 64, held(slot, "b", 9)).build()));
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 64, held(slot, "b", 9)).build()));
     try (GroupWatch watch = watch(one.address())) {
-      watch.await(PATIENCE);
+      watch.await(TIMEOUT);
       assertThat(watch.ownerOf("customer-7").map(ActiveMember::member)).contains("b");
       assertThat(watch.ownerOf((slot + 1) % 64)).isEmpty();
 
-      one.says(changes(11, held(slot, "b", 9).toBuilder().setRevoked(true).build()).build());
+      one.send(changes(11, held(slot, "b", 9).toBuilder().setRevoked(true).build()).build());
       awaitRevision(watch, 11);
       assertThat(watch.ownerOf("customer-7")).as("owner of a revoked slot").isEmpty();
 
-      one.says(changes(12, held(slot, "a", 12).toBuilder().setStarted(false).build()).build());
+      one.send(changes(12, held(slot, "a", 12).toBuilder().setStarted(false).build()).build());
       awaitRevision(watch, 12);
       assertThat(watch.ownerOf("customer-7"))
           .as("owner of a slot that has not started yet")
@@ -170,11 +170,11 @@ class GroupWatchTest {
   }
 
   @Test
-  void aRestartedMembersAddressIsNotItsPredecessors() throws Exception {
-    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+  void aRestartedMemberDoesNotOwnTheSlotOfItsPredecessor() throws Exception {
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
     try (GroupWatch watch = watch(one.address())) {
-      watch.await(PATIENCE);
-      one.says(
+      watch.await(TIMEOUT);
+      one.send(
           WatchGroupResponse.newBuilder()
               .setRevision(11)
               .setChanges(GroupChanges.newBuilder().addMembers(member("a", 11)))
@@ -185,14 +185,14 @@ class GroupWatchTest {
   }
 
   @Test
-  void anotherCoordinatorGoesOnWhereOneDied() throws Exception {
+  void resumesOnAnotherCoordinatorAfterAFailure() throws Exception {
     try (GroupWatch watch = watchBoth()) {
-      awaitFirst();
-      one.says(snapshot(10, 1, held(0, "a", 5)).build());
+      awaitFirstRequest();
+      one.send(snapshot(10, 1, held(0, "a", 5)).build());
       awaitRevision(watch, 10);
-      one.says(bookmark(30, true));
-      one.says(changes(35, held(0, "b", 35)).setMore(true).build());
-      two.does((request, stream) -> stream.onNext(changes(40, held(0, "b", 40)).build()));
+      one.send(bookmark(30, true));
+      one.send(changes(35, held(0, "b", 35)).setMore(true).build());
+      two.onWatch((request, stream) -> stream.onNext(changes(40, held(0, "b", 40)).build()));
 
       await().until(watch::isConnected);
       one.streams.get(0).onError(Status.UNAVAILABLE.asRuntimeException());
@@ -208,13 +208,13 @@ class GroupWatchTest {
   }
 
   @Test
-  void aWatchIsConnectedWhileItHearsAPictureInParts() throws Exception {
-    one.does((request, stream) -> stream.onNext(snapshot(10, 4, held(0, "a", 5)).build()));
+  void staysConnectedWhileAnUpdateArrivesInParts() throws Exception {
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 4, held(0, "a", 5)).build()));
     try (GroupWatch watch = watch(one.address())) {
-      watch.await(PATIENCE);
+      watch.await(TIMEOUT);
       await().until(watch::isConnected);
-      one.says(changes(11, held(1, "b", 11)).setMore(true).build());
-      one.says(bookmark(9, false));
+      one.send(changes(11, held(1, "b", 11)).setMore(true).build());
+      one.send(bookmark(9, false));
       await().until(() -> watch.problem().isPresent());
 
       assertThat(watch.isConnected()).isTrue();
@@ -222,14 +222,14 @@ class GroupWatchTest {
   }
 
   @Test
-  void aSilentStreamIsLeftForAnotherCoordinator() {
+  void switchesCoordinatorIfTheStreamStalls() {
     try (GroupWatch watch = watchBoth()) {
-      awaitFirst();
-      one.says(snapshot(10, 1, held(0, "a", 5)).build());
+      awaitFirstRequest();
+      one.send(snapshot(10, 1, held(0, "a", 5)).build());
       awaitRevision(watch, 10);
-      two.does((request, stream) -> stream.onNext(bookmark(12, true)));
+      two.onWatch((request, stream) -> stream.onNext(bookmark(12, true)));
 
-      await().atMost(PATIENCE).until(() -> two.requests.size() == 1);
+      await().atMost(TIMEOUT).until(() -> two.requests.size() == 1);
 
       assertThat(two.requests.get(0).getFromRevision()).isEqualTo(11);
       await().until(watch::isConnected);
@@ -237,19 +237,19 @@ class GroupWatchTest {
   }
 
   @Test
-  void aCoordinatorWithoutALeaderIsLeftThoughItSpeaks() {
+  void switchesAwayFromAResponsiveCoordinatorWithoutALeader() {
     try (GroupWatch watch = watchBoth()) {
-      awaitFirst();
-      one.says(snapshot(10, 1, held(0, "a", 5)).build());
+      awaitFirstRequest();
+      one.send(snapshot(10, 1, held(0, "a", 5)).build());
       awaitRevision(watch, 10);
-      two.does((request, stream) -> stream.onNext(bookmark(12, true)));
+      two.onWatch((request, stream) -> stream.onNext(bookmark(12, true)));
 
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(200))
           .until(
               () -> {
-                one.says(bookmark(10, false));
+                one.send(bookmark(10, false));
                 return !two.requests.isEmpty();
               });
 
@@ -258,13 +258,13 @@ class GroupWatchTest {
   }
 
   @Test
-  void aCoordinatorThatLagsShowsNothingAndIsLeft() {
+  void ignoresALaggingCoordinatorAndSwitchesAway() {
     try (GroupWatch watch = watchBoth()) {
-      awaitFirst();
-      one.says(snapshot(50, 1, held(0, "a", 45)).build());
+      awaitFirstRequest();
+      one.send(snapshot(50, 1, held(0, "a", 45)).build());
       awaitRevision(watch, 50);
-      two.does((request, stream) -> stream.onNext(bookmark(20, true)));
-      one.does((request, stream) -> stream.onNext(changes(60, held(0, "b", 60)).build()));
+      two.onWatch((request, stream) -> stream.onNext(bookmark(20, true)));
+      one.onWatch((request, stream) -> stream.onNext(changes(60, held(0, "b", 60)).build()));
 
       one.streams.get(0).onError(Status.UNAVAILABLE.asRuntimeException());
 
@@ -275,12 +275,12 @@ class GroupWatchTest {
   }
 
   @Test
-  void compactedMeansASnapshotAndNeverAnOlderOne() {
+  void requestsASnapshotAfterCompactionButNeverPublishesAnOlderOne() {
     try (GroupWatch watch = watchBoth()) {
-      awaitFirst();
-      one.says(snapshot(50, 1, held(0, "a", 45)).build());
-      awaitTold(50);
-      two.does(
+      awaitFirstRequest();
+      one.send(snapshot(50, 1, held(0, "a", 45)).build());
+      awaitDelivered(50);
+      two.onWatch(
           (request, stream) -> {
             if (request.getFromRevision() == 0) {
               stream.onNext(snapshot(40, 1, held(0, "b", 30)).build());
@@ -288,17 +288,17 @@ class GroupWatchTest {
               stream.onError(compacted());
             }
           });
-      one.does((request, stream) -> stream.onError(compacted()));
+      one.onWatch((request, stream) -> stream.onError(compacted()));
 
       one.streams.get(0).onError(compacted());
-      await().atMost(PATIENCE).until(() -> two.requests.size() == 1);
+      await().atMost(TIMEOUT).until(() -> two.requests.size() == 1);
       assertThat(two.requests.get(0).getFromRevision()).isZero();
-      two.says(changes(45, held(0, "a", 45)).build());
-      two.says(changes(70, held(0, "b", 70)).build());
+      two.send(changes(45, held(0, "a", 45)).build());
+      two.send(changes(70, held(0, "b", 70)).build());
 
       awaitRevision(watch, 70);
-      await().untilAsserted(() -> assertThat(told).hasSize(2));
-      assertThat(told).extracting(GroupSnapshot::revision).containsExactly(50L, 70L);
+      await().untilAsserted(() -> assertThat(delivered).hasSize(2));
+      assertThat(delivered).extracting(GroupSnapshot::revision).containsExactly(50L, 70L);
     }
   }
 
@@ -306,25 +306,25 @@ class GroupWatchTest {
    * Waits until the listener has received the revision. A listener that lags behind receives only
    * the latest snapshot, so a test must wait before it sends the next one.
    */
-  private void awaitTold(long revision) {
+  private void awaitDelivered(long revision) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
-            () -> assertThat(told).last().extracting(GroupSnapshot::revision).isEqualTo(revision));
+            () -> assertThat(delivered).last().extracting(GroupSnapshot::revision).isEqualTo(revision));
   }
 
   @Test
-  void watchesThatKeepToOneClusterShowNothingOfAnother() {
+  void watchesBoundToOneClusterIgnoreAnother() {
     WatchGroupResponse.Builder foreign = snapshot(900, 1, held(0, "b", 800));
     foreign.getSnapshotBuilder().setClusterId("another");
-    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
-    two.does((request, stream) -> stream.onNext(foreign.build()));
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+    two.onWatch((request, stream) -> stream.onNext(foreign.build()));
     KnownCluster cluster = new KnownCluster();
     try (GroupWatch first = watchWithin(cluster, one)) {
       awaitRevision(first, 10);
       try (GroupWatch second = watchWithin(cluster, two)) {
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(second.problem())
@@ -336,15 +336,15 @@ class GroupWatchTest {
 
   private GroupWatch watchWithin(KnownCluster cluster, FakeWatchServer server) {
     return RunningGroupWatch.open(
-        new WatchSettings(List.of(server.address()), "g", told::add, null), cluster);
+        new WatchSettings(List.of(server.address()), "g", delivered::add, null), cluster);
   }
 
   @Test
-  void aDeletedGroupIsAPictureToo() throws Exception {
-    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+  void publishesASnapshotWhenTheGroupIsDeleted() throws Exception {
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
     try (GroupWatch watch = watch(one.address())) {
-      watch.await(PATIENCE);
-      one.says(
+      watch.await(TIMEOUT);
+      one.send(
           WatchGroupResponse.newBuilder()
               .setRevision(11)
               .setChanges(GroupChanges.newBuilder().setDeleted(true))
@@ -357,27 +357,27 @@ class GroupWatchTest {
   }
 
   @Test
-  void aListenerThatBlocksHoldsUpNobodyAndHearsTheLatest() throws Exception {
-    CountDownLatch goOn = new CountDownLatch(1);
-    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+  void aBlockedListenerDoesNotStallTheWatchAndGetsTheLatestSnapshot() throws Exception {
+    CountDownLatch proceed = new CountDownLatch(1);
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
     try (GroupWatch watch =
         GroupWatch.builder()
             .endpoints(one.address())
             .group("g")
             .listener(
                 snapshot -> {
-                  told.add(snapshot);
-                  awaitLatch(goOn);
+                  delivered.add(snapshot);
+                  awaitLatch(proceed);
                 })
             .open()) {
-      await().until(() -> told.size() == 1);
+      await().until(() -> delivered.size() == 1);
       for (long revision = 11; revision <= 200; revision++) {
-        one.says(changes(revision, held(0, "a", revision)).build());
+        one.send(changes(revision, held(0, "a", revision)).build());
       }
       awaitRevision(watch, 200);
-      goOn.countDown();
-      await().until(() -> told.size() == 2);
-      assertThat(told.get(1).revision()).isEqualTo(200);
+      proceed.countDown();
+      await().until(() -> delivered.size() == 2);
+      assertThat(delivered.get(1).revision()).isEqualTo(200);
     }
   }
 
@@ -390,10 +390,10 @@ class GroupWatchTest {
   }
 
   @Test
-  void aClosedWatchEndsItsStreamAndShowsItsLastPicture() throws Exception {
-    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+  void aClosedWatchEndsItsStreamAndKeepsItsLastSnapshot() throws Exception {
+    one.onWatch((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
     GroupWatch watch = watch(one.address());
-    watch.await(PATIENCE);
+    watch.await(TIMEOUT);
     watch.close();
     watch.close();
     assertThat(watch.isConnected()).isFalse();
@@ -402,7 +402,7 @@ class GroupWatchTest {
   }
 
   @Test
-  void whatIsMissingIsNamed() {
+  void aMissingSettingIsNamedInTheError() {
     assertThatThrownBy(() -> GroupWatch.builder().group("g").open())
         .hasMessageContaining("endpoints");
     assertThatThrownBy(() -> GroupWatch.builder().endpoints("a:1").open())

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.sun.management.ThreadMXBean;
 import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.runtime.ManualThreads.Mood;
+import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import io.baton.proto.v1.Cause;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -36,14 +36,14 @@ class GuardTest {
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.baton.agent");
 
   @BeforeAll
-  static void sayNothing() {
+  static void disableLogging() {
     LOG.setLevel(Level.OFF);
   }
 
   @AfterAll
   static void close() {
     LOG.setLevel(null);
-    NETWORK.closeForGood();
+    NETWORK.closePermanently();
   }
 
   /** A fault that can be switched on and off. */
@@ -52,28 +52,28 @@ class GuardTest {
     MACHINE_IS_SUSPENDED((world, on) -> world.suspend(on ? 10_000 : 500)),
     MACHINE_IS_PAUSED_BY_ITS_HOST((world, on) -> world.pauseByHost(on ? 10_000 : 500)),
     WALL_CLOCK_IS_SET((world, on) -> world.setWall(on ? 3_600_000 : -3_600_000)),
-    STACK_OVERFLOWS(GuardWorld::stackIsShort),
-    CALLBACKS_ARE_REFUSED((world, on) -> world.callbacks.mood(on ? Mood.REJECTING : Mood.NORMAL)),
-    CALLBACK_THREADS_HANG((world, on) -> world.callbacks.mood(on ? Mood.STUCK : Mood.NORMAL)),
-    SPARE_THREADS_HANG((world, on) -> world.spare.mood(on ? Mood.STUCK : Mood.NORMAL)),
+    STACK_OVERFLOWS(GuardWorld::stackOverflows),
+    CALLBACKS_ARE_REFUSED((world, on) -> world.callbacks.behavior(on ? Behavior.REJECTING : Behavior.NORMAL)),
+    CALLBACK_THREADS_HANG((world, on) -> world.callbacks.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
+    SPARE_THREADS_HANG((world, on) -> world.spare.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     NO_THREAD_CAN_BE_STARTED(
         (world, on) -> {
-          Mood mood = on ? Mood.EXHAUSTED : Mood.NORMAL;
-          world.callbacks.mood(mood);
-          world.blocking.mood(mood);
-          world.observers.mood(mood);
+          Behavior mood = on ? Behavior.EXHAUSTED : Behavior.NORMAL;
+          world.callbacks.behavior(mood);
+          world.blocking.behavior(mood);
+          world.observers.behavior(mood);
         }),
-    IO_IS_REFUSED((world, on) -> world.io.mood(on ? Mood.REJECTING : Mood.NORMAL)),
-    IO_HANGS((world, on) -> world.io.mood(on ? Mood.STUCK : Mood.NORMAL)),
-    DISK_HANGS((world, on) -> world.blocking.mood(on ? Mood.STUCK : Mood.NORMAL)),
+    IO_IS_REFUSED((world, on) -> world.io.behavior(on ? Behavior.REJECTING : Behavior.NORMAL)),
+    IO_HANGS((world, on) -> world.io.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
+    DISK_HANGS((world, on) -> world.blocking.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     CLASS_LOADING_FAILS((world, on) -> world.network.broken(on)),
     STREAM_BREAKS((world, on) -> world.network.breakStream()),
     COORDINATORS_ARE_SILENT(
         (world, on) -> {
           if (on) {
-            world.coordinator.fallSilent();
+            world.coordinator.stopResponding();
           } else {
-            world.coordinator.speakAgain();
+            world.coordinator.resumeResponding();
           }
         }),
     LISTENER_THROWS((world, on) -> world.listenerThrows = on);
@@ -101,7 +101,7 @@ class GuardTest {
 
   @ParameterizedTest
   @EnumSource(Fault.class)
-  void oneFaultAlone(Fault fault) {
+  void survivesEachSingleFault(Fault fault) {
     GuardWorld world = active(1, Thread::new, 10);
     fault.set(world, true);
     world.run(5_000);
@@ -109,38 +109,38 @@ class GuardTest {
     world.run(1_000);
     fault.set(world, false);
     world.run(1_000);
-    world.end();
+    world.shutDown();
   }
 
   /** The lease stays valid even if the boot clock has a resolution of one second. */
   @ParameterizedTest
   @ValueSource(longs = {10, 100, 1_000})
-  void withoutAFaultItStaysActive(long bootStepMillis) {
+  void staysActiveWithoutFaults(long bootStepMillis) {
     GuardWorld world = active(2, Thread::new, bootStepMillis);
     for (int i = 0; i < 20; i++) {
       world.run(500);
       assertThat(world.isActive()).isTrue();
     }
-    world.end();
+    world.shutDown();
   }
 
   @Test
-  void aLogThatHangsHoldsNobodyUp() {
+  void aHangingLogDoesNotBlockTheAgent() {
     GuardWorld world = active(3, task -> new Thread(() -> {}), 10);
-    world.coordinator.fallSilent();
+    world.coordinator.stopResponding();
     world.run(5_000);
-    world.end();
+    world.shutDown();
   }
 
   /** {@code onPassive} runs on the closing thread, which would have to wait for it anyway. */
   @Test
-  void whoClosesCallsOnPassiveWhereNobodyElseLives() {
+  void theClosingThreadCallsOnPassiveIfAllOtherThreadsHang() {
     GuardWorld world = active(4, Thread::new, 10);
     world.watchdogHangs = true;
     for (ManualThreads pool : List.of(world.callbacks, world.spare, world.io, world.blocking)) {
-      pool.mood(Mood.STUCK);
+      pool.behavior(Behavior.STUCK);
     }
-    world.end();
+    world.shutDown();
   }
 
   /**
@@ -148,12 +148,12 @@ class GuardTest {
    * OutOfMemoryError} there would be mistaken for the return of the listener.
    */
   @Test
-  void toCallOnPassiveTakesNoMemory() {
+  void callingOnPassiveAllocatesNoMemory() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     GuardWorld world = active(6, Thread::new, 10);
-    long[] taken = new long[2];
-    world.callbacks.before(() -> taken[0] = threads.getCurrentThreadAllocatedBytes());
-    world.whenPassive = () -> taken[1] = threads.getCurrentThreadAllocatedBytes();
+    long[] allocatedBytes = new long[2];
+    world.callbacks.beforeEachTask(() -> allocatedBytes[0] = threads.getCurrentThreadAllocatedBytes());
+    world.whenPassive = () -> allocatedBytes[1] = threads.getCurrentThreadAllocatedBytes();
     for (int i = 0; i < 3; i++) { // warm-up, to load classes
       world.coordinator.revoke("g", Cause.CAUSE_SWITCHOVER);
       world.run(100);
@@ -163,12 +163,12 @@ class GuardTest {
     }
     world.coordinator.revoke("g", Cause.CAUSE_SWITCHOVER);
     world.run(100);
-    assertThat(taken[1] - taken[0]).isZero();
-    world.end();
+    assertThat(allocatedBytes[1] - allocatedBytes[0]).isZero();
+    world.shutDown();
   }
 
   @Test
-  void aLogThatThrowsHoldsNobodyUp() {
+  void aThrowingLogDoesNotBlockTheAgent() {
     TurboFilter throwing =
         new TurboFilter() {
           @Override
@@ -180,16 +180,16 @@ class GuardTest {
     LOG.getLoggerContext().addTurboFilter(throwing);
     try {
       GuardWorld world = active(5, Thread::new, 10);
-      world.coordinator.fallSilent();
+      world.coordinator.stopResponding();
       world.run(5_000);
-      world.end();
+      world.shutDown();
     } finally {
       LOG.getLoggerContext().getTurboFilterList().remove(throwing);
     }
   }
 
   @Test
-  void aThousandCombinations() {
+  void survivesRandomCombinationsOfFaults() {
     for (int seed = 0; seed < COMBINATIONS; seed++) {
       try {
         combination(seed);
@@ -209,6 +209,6 @@ class GuardTest {
       world.run(random.nextLong(1, 1_500));
       world.grant();
     }
-    world.end();
+    world.shutDown();
   }
 }

@@ -55,13 +55,13 @@ final class GuardWorld {
   private long monotonic = 1_000 * MILLI;
   private long slept;
   private long paused;
-  private long wallSet;
+  private long wallClockOffset;
   private final long bootStep;
   private boolean clockFails;
-  private boolean mayDoubt;
+  private boolean clockWasDisturbed;
 
-  private boolean stackIsShort;
-  private boolean spared;
+  private boolean stackOverflows;
+  private boolean inCheck;
 
   /**
    * The time that the agent may take, after the machine resumes, to detect the suspension and find
@@ -70,8 +70,8 @@ final class GuardWorld {
   private long noticeMillis = 400;
 
   // The coordinator's view, in true time
-  private final Map<Long, Long> heard = new HashMap<>();
-  private long joinHeard;
+  private final Map<Long, Long> received = new HashMap<>();
+  private long joinReceivedAt;
   private long coveredUntil = Long.MIN_VALUE;
   private long wokeAt = Long.MIN_VALUE;
 
@@ -80,9 +80,9 @@ final class GuardWorld {
   // Service state
   boolean listenerThrows;
   Runnable whenPassive = () -> {};
-  private final List<Long> open = new ArrayList<>();
+  private final List<Long> activeEpochs = new ArrayList<>();
   private boolean paired = true;
-  private final Queue<CompletableFuture<Void>> slow = new ArrayDeque<>();
+  private final Queue<CompletableFuture<Void>> pendingCallbacks = new ArrayDeque<>();
 
   /**
    * Starts the agent.
@@ -93,13 +93,13 @@ final class GuardWorld {
     this.random = new SplittableRandom(seed);
     this.bootStep = bootStepMillis * MILLI;
     this.network = network;
-    network.serve(coordinator, io, this::heard, this::answered);
-    BootTime wall = new BootTime.WallTime(() -> (monotonic + slept + wallSet) / MILLI);
-    clock = new SuspendAwareClock(() -> monotonic, new Boot(), wall, line -> {});
+    network.serve(coordinator, io, this::received, this::onResponse);
+    BootTime wall = new BootTime.WallTime(() -> (monotonic + slept + wallClockOffset) / MILLI);
+    clock = new SuspendAwareClock(() -> monotonic, new SimulatedBootTime(), wall, line -> {});
     watchdog = new DeadlineWatchdog(clock, log);
     RuntimeThreads threads = new RuntimeThreads(io, callbacks, spare, blocking, observers);
     runtime =
-        new SharedRuntime(clock, log, watchdog, threads, network, (end, millis) -> run(millis));
+        new SharedRuntime(clock, log, watchdog, threads, network, (shutDown, millis) -> run(millis));
     agent =
         RunningAgent.start(
             AgentSettings.of(
@@ -112,10 +112,10 @@ final class GuardWorld {
   }
 
   /** Simulates the Linux boot clock, with injected failures. */
-  private final class Boot implements BootTime {
+  private final class SimulatedBootTime implements BootTime {
     @Override
     public long nanos() throws IOException {
-      if (stackIsShort && !spared && random.nextInt(4) == 0) {
+      if (stackOverflows && !inCheck && random.nextInt(4) == 0) {
         throw new StackOverflowError("injected failure");
       }
       if (clockFails) {
@@ -132,17 +132,17 @@ final class GuardWorld {
 
   // ------------------------------------------------------------------ time
 
-  void clockFails(boolean does) {
-    mayDoubt = true;
-    clockFails = does;
+  void clockFails(boolean enabled) {
+    clockWasDisturbed = true;
+    clockFails = enabled;
   }
 
   /**
    * Sets whether reading the clock may throw {@code StackOverflowError}. The test's own checks are
    * exempt.
    */
-  void stackIsShort(boolean is) {
-    stackIsShort = is;
+  void stackOverflows(boolean enabled) {
+    stackOverflows = enabled;
     noticeMillis = 1_000; // some ticks fail, and each failure is followed by a delay
   }
 
@@ -151,7 +151,7 @@ final class GuardWorld {
   }
 
   void suspend(long millis) {
-    mayDoubt = true;
+    clockWasDisturbed = true;
     slept += millis * MILLI;
     wokeAt = trueNow();
   }
@@ -161,19 +161,19 @@ final class GuardWorld {
    * clock afterwards.
    */
   void pauseByHost(long millis) {
-    mayDoubt = true;
+    clockWasDisturbed = true;
     paused += millis * MILLI;
-    wallSet += millis * MILLI;
+    wallClockOffset += millis * MILLI;
     wokeAt = trueNow();
   }
 
   void setWall(long millis) {
-    mayDoubt = true;
-    wallSet += millis * MILLI;
+    clockWasDisturbed = true;
+    wallClockOffset += millis * MILLI;
   }
 
   void run(long millis) {
-    for (long end = monotonic + millis * MILLI; monotonic < end; ) {
+    for (long shutDown = monotonic + millis * MILLI; monotonic < shutDown; ) {
       monotonic += random.nextLong(1, 20) * MILLI;
       step();
     }
@@ -187,32 +187,32 @@ final class GuardWorld {
     } catch (StackOverflowError e) {
       // The real watchdog's threads also continue after an error.
     }
-    for (int returning = slow.size(); returning > 0; returning--) {
-      slow.remove().complete(null);
+    for (int returning = pendingCallbacks.size(); returning > 0; returning--) {
+      pendingCallbacks.remove().complete(null);
     }
     while (pools.stream().filter(ManualThreads::runAll).count() > 0) {
       // A task may have submitted work to another pool.
     }
-    spared = true;
+    inCheck = true;
     check();
-    spared = false;
+    inCheck = false;
   }
 
   // ------------------------------------------------------------------ the coordinator's view
 
-  private void heard(AgentMessage message) {
+  private void received(AgentMessage message) {
     if (message.hasKeepAlive()) {
-      heard.put(message.getKeepAlive().getNumber(), trueNow());
+      received.put(message.getKeepAlive().getNumber(), trueNow());
     } else if (message.hasJoin()) {
-      joinHeard = trueNow();
+      joinReceivedAt = trueNow();
     }
   }
 
-  private void answered(CoordinatorMessage message) {
+  private void onResponse(CoordinatorMessage message) {
     if (message.hasAck()) {
-      cover(heard.getOrDefault(message.getAck().getNumber(), Long.MIN_VALUE / 2));
+      cover(received.getOrDefault(message.getAck().getNumber(), Long.MIN_VALUE / 2));
     } else if (message.hasJoinAnswer()) {
-      cover(joinHeard);
+      cover(joinReceivedAt);
     }
   }
 
@@ -225,14 +225,14 @@ final class GuardWorld {
     long now = trueNow();
     if (now >= coveredUntil) {
       boolean awake = now > wokeAt + noticeMillis * MILLI;
-      if (awake || !stackIsShort) { // a stack overflow may delay the watchdog's first tick
+      if (awake || !stackOverflows) { // a stack overflow may delay the watchdog's first tick
         assertThat(agent.lease(GROUP)).as("the agent's lease after the TTL").isEmpty();
       }
       if (awake) {
-        assertThat(open).as("epochs without an onPassive after the TTL").isEmpty();
+        assertThat(activeEpochs).as("epochs without an onPassive after the TTL").isEmpty();
       }
     }
-    if (!mayDoubt) {
+    if (!clockWasDisturbed) {
       assertThat(clock.reading().suspensions()).as("falsely detected suspensions").isZero();
     }
   }
@@ -242,25 +242,25 @@ final class GuardWorld {
   private final class Service implements AsyncRoleListener {
     @Override
     public CompletionStage<?> onActive(Lease lease) {
-      open.add(lease.epoch());
-      return answer();
+      activeEpochs.add(lease.epoch());
+      return callbackResult();
     }
 
     @Override
     public CompletionStage<?> onPassive(Lease lease, Cause cause) {
       whenPassive.run();
       paired &=
-          open.remove(
+          activeEpochs.remove(
               lease.epoch()); // recorded, because the agent would swallow an assertion error
-      return answer();
+      return callbackResult();
     }
 
-    private CompletionStage<?> answer() {
+    private CompletionStage<?> callbackResult() {
       if (listenerThrows && random.nextBoolean()) {
         throw new StackOverflowError("injected listener failure");
       }
       CompletableFuture<Void> later = new CompletableFuture<>();
-      slow.add(later);
+      pendingCallbacks.add(later);
       return later;
     }
   }
@@ -279,9 +279,9 @@ final class GuardWorld {
   // ------------------------------------------------------------------ shutdown
 
   /** Closes the runtime before the agent, as a dependency injection container may do. */
-  void end() {
+  void shutDown() {
     runtime.close();
-    assertThat(open).as("epochs without an onPassive after close").isEmpty();
+    assertThat(activeEpochs).as("epochs without an onPassive after close").isEmpty();
     agent.close();
   }
 }

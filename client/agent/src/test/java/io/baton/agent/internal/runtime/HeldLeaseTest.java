@@ -50,7 +50,7 @@ class HeldLeaseTest {
                     false,
                     Duration.ofSeconds(15),
                     runtime))) {
-      await().until(() -> coordinator.heard().stream().anyMatch(m -> m.hasJoin()));
+      await().until(() -> coordinator.received().stream().anyMatch(m -> m.hasJoin()));
       coordinator.grant("g");
       Lease lease = agent.awaitActive(Duration.ofSeconds(5)).orElseThrow();
       lease.assertActive();

@@ -27,12 +27,12 @@ final class LockOutageTest extends AgentWithCoordinator {
       await().until(() -> !agent.isConnected());
       nanos.addAndGet(Duration.ofSeconds(5).toNanos());
 
-      long begun = System.nanoTime();
+      long startNanos = System.nanoTime();
       assertThatThrownBy(() -> agent.locks().tryLock("report"))
           .isInstanceOf(LocksUnavailableException.class)
           .hasMessageContaining("no coordinator");
 
-      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(2));
     }
   }
 }

@@ -39,7 +39,7 @@ final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoClose
    * Returns whether a warning with exactly this text was logged, with the stack trace of an
    * exception whose message is {@code thrown}.
    */
-  boolean warned(String text, String thrown) {
+  boolean hasWarning(String text, String thrown) {
     return events.stream()
         .filter(event -> event.getLevel() == Level.WARN)
         .filter(event -> event.getFormattedMessage().equals(text))

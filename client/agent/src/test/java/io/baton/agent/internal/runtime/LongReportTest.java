@@ -25,7 +25,7 @@ class LongReportTest {
   private static final int SLOTS = 1_024;
 
   @Test
-  void whatFailsForManySlotsIsSaidOfEachOnOneStream() throws Exception {
+  void reportsFailuresOfManySlotsWithoutBreakingTheStream() throws Exception {
     ShardListener failing =
         new ShardListener() {
           @Override
@@ -45,21 +45,21 @@ class LongReportTest {
                 .shards(failing)
                 .readiness(Readiness.READY)
                 .start()) {
-      await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+      await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
       coordinator.grantSlots("g", SLOTS);
 
-      await().until(() -> coordinator.heardLapsed() == SLOTS);
+      await().until(() -> coordinator.lapsedCount() == SLOTS);
 
       assertThat(agent.isConnected()).isTrue();
-      assertThat(coordinator.heard().stream().filter(AgentMessage::hasOpen)).hasSize(1);
+      assertThat(coordinator.received().stream().filter(AgentMessage::hasOpen)).hasSize(1);
     }
   }
 
   @Test
-  void aStreamThatWasTooMuchIsToldFromABrokenOne() {
-    assertThat(InboundCodec.streamEnd(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
+  void distinguishesAnOverloadedStreamFromABrokenOne() {
+    assertThat(InboundCodec.closeReason(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
         .isEqualTo(new StreamCloseReason.Overloaded("RESOURCE_EXHAUSTED too large"));
-    assertThat(InboundCodec.streamEnd(Status.UNAVAILABLE, null))
+    assertThat(InboundCodec.closeReason(Status.UNAVAILABLE, null))
         .isInstanceOf(StreamCloseReason.Broken.class);
   }
 }

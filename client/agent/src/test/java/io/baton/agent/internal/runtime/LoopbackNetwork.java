@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * Responses are delivered on the given executor.
  */
 final class LoopbackNetwork extends CoordinatorChannels {
-  private Executor arrivals = Runnable::run;
+  private Executor deliveryExecutor = Runnable::run;
   private @Nullable FakeCoordinator coordinator;
-  private Consumer<AgentMessage> sent = message -> {};
-  private Consumer<CoordinatorMessage> answered = message -> {};
+  private Consumer<AgentMessage> requestHook = message -> {};
+  private Consumer<CoordinatorMessage> responseHook = message -> {};
   private boolean broken;
-  private @Nullable LoopbackCall<?, ?> present;
+  private @Nullable LoopbackCall<?, ?> currentCall;
 
   LoopbackNetwork() {
     super(Runnable::run, Runnable::run);
@@ -35,37 +35,37 @@ final class LoopbackNetwork extends CoordinatorChannels {
   /**
    * Routes calls to the given coordinator, and resets the state of any previous use.
    *
-   * @param heard called just before a message reaches the coordinator
-   * @param told called just before a message reaches the agent
+   * @param onRequest called just before a message reaches the coordinator
+   * @param onResponse called just before a message reaches the agent
    */
   void serve(
-      FakeCoordinator whom,
-      Executor answers,
-      Consumer<AgentMessage> heard,
-      Consumer<CoordinatorMessage> told) {
-    coordinator = whom;
-    arrivals = answers;
-    sent = heard;
-    answered = told;
+      FakeCoordinator target,
+      Executor executor,
+      Consumer<AgentMessage> onRequest,
+      Consumer<CoordinatorMessage> onResponse) {
+    coordinator = target;
+    deliveryExecutor = executor;
+    requestHook = onRequest;
+    responseHook = onResponse;
     broken = false;
-    present = null;
+    currentCall = null;
   }
 
   /** Sets whether opening a stream throws {@code NoClassDefFoundError}. */
-  void broken(boolean is) {
-    broken = is;
+  void broken(boolean enabled) {
+    broken = enabled;
   }
 
   /** Breaks the current stream. */
   void breakStream() {
-    LoopbackCall<?, ?> call = present;
+    LoopbackCall<?, ?> call = currentCall;
     if (call != null) {
       call.end(Status.UNAVAILABLE);
     }
   }
 
   @Override
-  public ManagedChannel to(String address) {
+  public ManagedChannel channelTo(String address) {
     if (broken) {
       throw new NoClassDefFoundError("io/grpc/Something");
     }
@@ -76,7 +76,7 @@ final class LoopbackNetwork extends CoordinatorChannels {
   @Override
   public void close() {}
 
-  void closeForGood() {
+  void closePermanently() {
     super.close();
   }
 
@@ -126,7 +126,7 @@ final class LoopbackNetwork extends CoordinatorChannels {
     private final boolean session;
     private @Nullable Listener<B> listener;
     private @Nullable StreamObserver<AgentMessage> out;
-    private boolean over;
+    private boolean ended;
 
     LoopbackCall(boolean session) {
       this.session = session;
@@ -137,14 +137,14 @@ final class LoopbackNetwork extends CoordinatorChannels {
       if (session && coordinator != null) {
         listener = responses;
         out = coordinator.session(this);
-        present = this;
+        currentCall = this;
       }
     }
 
     @Override
     public void sendMessage(A message) {
-      if (out != null && !over && message instanceof AgentMessage known) {
-        sent.accept(known);
+      if (out != null && !ended && message instanceof AgentMessage known) {
+        requestHook.accept(known);
         out.onNext(known);
       }
     }
@@ -152,17 +152,17 @@ final class LoopbackNetwork extends CoordinatorChannels {
     @Override
     @SuppressWarnings("unchecked")
     public void onNext(CoordinatorMessage message) {
-      arrive(
+      submit(
           () -> {
-            if (!over && listener != null) {
-              answered.accept(message);
-              hand((B) message, listener);
+            if (!ended && listener != null) {
+              responseHook.accept(message);
+              deliver((B) message, listener);
             }
           });
     }
 
     /** Delivers a message, and cancels the stream if the listener overflows its stack. */
-    private void hand(B message, Listener<B> to) {
+    private void deliver(B message, Listener<B> to) {
       try {
         to.onMessage(message);
       } catch (StackOverflowError e) {
@@ -171,20 +171,20 @@ final class LoopbackNetwork extends CoordinatorChannels {
     }
 
     /** Submits a delivery to the executor. The delivery is lost if the executor rejects it. */
-    private void arrive(Runnable answer) {
+    private void submit(Runnable delivery) {
       try {
-        arrivals.execute(answer);
+        deliveryExecutor.execute(delivery);
       } catch (RejectedExecutionException | OutOfMemoryError e) {
         // Simulates the failure of a connection's thread.
       }
     }
 
     void end(Status status) {
-      if (!over) {
-        over = true;
-        Listener<B> told = listener;
-        if (told != null) {
-          arrive(() -> told.onClose(status, new Metadata()));
+      if (!ended) {
+        ended = true;
+        Listener<B> receiver = listener;
+        if (receiver != null) {
+          submit(() -> receiver.onClose(status, new Metadata()));
         }
       }
     }
@@ -203,8 +203,8 @@ final class LoopbackNetwork extends CoordinatorChannels {
     public void request(int count) {}
 
     @Override
-    public void cancel(@Nullable String why, @Nullable Throwable cause) {
-      over = true;
+    public void cancel(@Nullable String reason, @Nullable Throwable cause) {
+      ended = true;
     }
 
     @Override

@@ -29,14 +29,14 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(60)
 class LostClassPathTest {
-  private final List<String> heard = new CopyOnWriteArrayList<>();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
   private final ClassPath classPath = new ClassPath();
   private FakeCoordinator coordinator;
   private AutoCloseable service;
 
   /** A second class loader for this process's class path, which can be made to fail. */
   private static final class ClassPath extends URLClassLoader {
-    private volatile boolean gone;
+    private volatile boolean unavailable;
 
     ClassPath() {
       super(
@@ -56,7 +56,7 @@ class LostClassPathTest {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      if (gone) {
+      if (unavailable) {
         throw new ClassNotFoundException(name);
       }
       return super.findClass(name);
@@ -64,17 +64,17 @@ class LostClassPathTest {
 
     @Override
     public @Nullable URL findResource(String name) {
-      return gone ? null : super.findResource(name);
+      return unavailable ? null : super.findResource(name);
     }
   }
 
   /** A service that shares only JDK classes with the test. */
   public static final class Service implements RoleListener, AutoCloseable {
-    private final List<String> told;
+    private final List<String> callLog;
     private final Agent agent;
 
-    public Service(String endpoint, List<String> told) {
-      this.told = told;
+    public Service(String endpoint, List<String> callLog) {
+      this.callLog = callLog;
       this.agent =
           Agent.builder()
               .endpoints(endpoint)
@@ -87,7 +87,7 @@ class LostClassPathTest {
 
     @Override
     public void onActive(Lease lease) {
-      told.add("active");
+      callLog.add("active");
     }
 
     @Override
@@ -95,7 +95,7 @@ class LostClassPathTest {
       try {
         lease.assertActive();
       } catch (NotActiveException e) {
-        told.add("passive");
+        callLog.add("passive");
       }
     }
 
@@ -109,39 +109,39 @@ class LostClassPathTest {
   }
 
   @BeforeEach
-  void activeInAClassLoaderOfItsOwn() throws Exception {
+  void startInASeparateClassLoader() throws Exception {
     coordinator = new FakeCoordinator(1_000);
     service =
         (AutoCloseable)
             classPath
                 .loadClass(Service.class.getName())
                 .getConstructor(String.class, List.class)
-                .newInstance(coordinator.address(), heard);
-    await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+                .newInstance(coordinator.address(), calls);
+    await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
     coordinator.grant("g");
-    await().until(() -> heard.contains("active"));
-    classPath.gone = true;
+    await().until(() -> calls.contains("active"));
+    classPath.unavailable = true;
   }
 
   @AfterEach
   void close() throws Exception {
-    classPath.gone = false;
+    classPath.unavailable = false;
     service.close();
     coordinator.close();
     classPath.close();
   }
 
   @Test
-  void theActivityEndsByItsDeadline() {
-    coordinator.fallSilent();
+  void becomesPassiveAtTheDeadline() {
+    coordinator.stopResponding();
     await()
         .dontCatchUncaughtExceptions() // other threads, such as the network's, are expected to fail
-        .untilAsserted(() -> assertThat(heard).containsExactly("active", "passive"));
+        .untilAsserted(() -> assertThat(calls).containsExactly("active", "passive"));
   }
 
   @Test
-  void theActivityEndsWhenTheAgentIsClosed() throws Exception {
+  void becomesPassiveWhenTheAgentIsClosed() throws Exception {
     service.close();
-    assertThat(heard).containsExactly("active", "passive");
+    assertThat(calls).containsExactly("active", "passive");
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ManualThreads extends AbstractExecutorService
     implements ScheduledExecutorService {
   /** Determines how the executor accepts and runs tasks. */
-  enum Mood {
+  enum Behavior {
     NORMAL,
     /** Rejects tasks, like a pool that was shut down. */
     REJECTING,
@@ -31,25 +31,25 @@ public final class ManualThreads extends AbstractExecutorService
   }
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
-  private Mood mood = Mood.NORMAL;
+  private Behavior behavior = Behavior.NORMAL;
   private boolean shutdown;
-  private Runnable before = () -> {};
+  private Runnable beforeEachTask = () -> {};
 
   /** Sets a hook that runs before each task. */
-  void before(Runnable look) {
-    before = look;
+  void beforeEachTask(Runnable hook) {
+    beforeEachTask = hook;
   }
 
-  synchronized void mood(Mood next) {
-    mood = next;
+  synchronized void behavior(Behavior next) {
+    behavior = next;
   }
 
   @Override
   public synchronized void execute(Runnable task) {
-    if (shutdown || mood == Mood.REJECTING) {
+    if (shutdown || behavior == Behavior.REJECTING) {
       throw new RejectedExecutionException("refused");
     }
-    if (mood == Mood.EXHAUSTED) {
+    if (behavior == Behavior.EXHAUSTED) {
       throw new OutOfMemoryError("unable to create native thread");
     }
     tasks.add(task);
@@ -62,7 +62,7 @@ public final class ManualThreads extends AbstractExecutorService
     boolean any = false;
     for (Runnable task = next(); task != null; task = next()) {
       try {
-        before.run();
+        beforeEachTask.run();
         task.run();
       } catch (StackOverflowError e) {
         // A real pool would replace the failed thread.
@@ -73,7 +73,7 @@ public final class ManualThreads extends AbstractExecutorService
   }
 
   private synchronized @Nullable Runnable next() {
-    return mood == Mood.STUCK ? null : tasks.poll();
+    return behavior == Behavior.STUCK ? null : tasks.poll();
   }
 
   @Override

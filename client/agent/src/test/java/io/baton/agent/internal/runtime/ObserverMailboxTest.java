@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * intermediate views.
  */
 class ObserverMailboxTest {
-  private final List<String> told = new ArrayList<>();
+  private final List<String> delivered = new ArrayList<>();
   private final List<Runnable> threads = new ArrayList<>();
   private final AsyncLog log = new AsyncLog(Thread::new);
 
@@ -32,8 +32,8 @@ class ObserverMailboxTest {
     return List.of(new ActiveMember(0, epoch, "m", "", Map.of(), true));
   }
 
-  private void tell(String group, List<ActiveMember> active) {
-    told.add(group + active.get(0).epoch());
+  private void record(String group, List<ActiveMember> active) {
+    delivered.add(group + active.get(0).epoch());
   }
 
   private void runThreads() {
@@ -42,40 +42,40 @@ class ObserverMailboxTest {
   }
 
   @Test
-  void aBusyObserverHoldsOneThreadAndIsToldOfTheLatestOnly() {
-    ObserverMailbox slot = new ObserverMailbox(this::tell, threads::add, log);
+  void aBusyObserverUsesOneThreadAndReceivesOnlyTheLatestView() {
+    ObserverMailbox mailbox = new ObserverMailbox(this::record, threads::add, log);
     for (int i = 1; i <= 1_000; i++) {
-      slot.changed("a", epoch(i));
-      slot.changed("b", epoch(i));
+      mailbox.changed("a", epoch(i));
+      mailbox.changed("b", epoch(i));
     }
     assertThat(threads).hasSize(1);
     runThreads();
-    assertThat(told).containsExactly("a1000", "b1000");
+    assertThat(delivered).containsExactly("a1000", "b1000");
   }
 
   @Test
-  void whatChangesDuringACallIsToldAfterIt() {
+  void aChangeDuringACallIsDeliveredAfterIt() {
     List<ObserverMailbox> self = new ArrayList<>();
     self.add(
         new ObserverMailbox(
             (group, active) -> {
-              if (told.isEmpty()) {
+              if (delivered.isEmpty()) {
                 self.get(0).changed(group, epoch(2));
                 self.get(0).changed(group, epoch(3));
               }
-              tell(group, active);
+              record(group, active);
             },
             threads::add,
             log));
     self.get(0).changed("a", epoch(1));
     runThreads();
-    assertThat(told).containsExactly("a1", "a3");
+    assertThat(delivered).containsExactly("a1", "a3");
     self.get(0).changed("a", epoch(4));
     runThreads();
-    assertThat(told).endsWith("a4");
+    assertThat(delivered).endsWith("a4");
   }
 
-  static List<Throwable> whatAUsersMayThrow() {
+  static List<Throwable> observerFailures() {
     return List.of(
         new IllegalStateException("unchecked"),
         new StackOverflowError("error"),
@@ -89,22 +89,22 @@ class ObserverMailboxTest {
   }
 
   @ParameterizedTest
-  @MethodSource("whatAUsersMayThrow")
-  void anObserverThatThrowsIsToldOfTheNext(Throwable thrown) {
-    ObserverMailbox slot =
+  @MethodSource("observerFailures")
+  void anObserverThatThrowsStillReceivesTheNextView(Throwable thrown) {
+    ObserverMailbox mailbox =
         new ObserverMailbox(
             (group, active) -> {
-              tell(group, active);
+              record(group, active);
               throwUndeclared(thrown);
             },
             threads::add,
             log);
-    slot.changed("a", epoch(1));
-    slot.changed("b", epoch(1));
+    mailbox.changed("a", epoch(1));
+    mailbox.changed("b", epoch(1));
     runThreads();
-    slot.changed("c", epoch(1));
+    mailbox.changed("c", epoch(1));
     runThreads();
-    assertThat(told).containsExactly("a1", "b1", "c1");
+    assertThat(delivered).containsExactly("a1", "b1", "c1");
   }
 
   @SuppressWarnings("unchecked")
@@ -122,11 +122,11 @@ class ObserverMailboxTest {
           }
           task.run();
         };
-    ObserverMailbox slot = new ObserverMailbox(this::tell, pool, log);
-    slot.changed("a", epoch(1));
-    assertThat(slot.retry()).isFalse();
+    ObserverMailbox mailbox = new ObserverMailbox(this::record, pool, log);
+    mailbox.changed("a", epoch(1));
+    assertThat(mailbox.retry()).isFalse();
     full[0] = false;
-    assertThat(slot.retry()).isTrue();
-    assertThat(told).containsExactly("a1");
+    assertThat(mailbox.retry()).isTrue();
+    assertThat(delivered).containsExactly("a1");
   }
 }

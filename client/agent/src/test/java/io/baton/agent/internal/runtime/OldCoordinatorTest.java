@@ -19,20 +19,20 @@ final class OldCoordinatorTest {
   private static final Path RECORDED = Path.of("../../proto/src/recorded");
 
   @Test
-  void aCoordinatorFromBeforeThereWerePoliciesIsFollowed() throws Exception {
-    follow("sessions-1.txt", 6, 17);
+  void worksWithACoordinatorThatPredatesLossPolicies() throws Exception {
+    replay("sessions-1.txt", 6, 17);
   }
 
   @Test
-  void aCoordinatorOfTheSecondReleaseIsFollowed() throws Exception {
-    follow("sessions-2.txt", 1_798_291_775_724L, 1_798_291_775_736L);
+  void worksWithACoordinatorOfTheSecondRelease() throws Exception {
+    replay("sessions-2.txt", 1_798_291_775_724L, 1_798_291_775_736L);
   }
 
   /**
    * Replays the session of member a, which becomes active, is switched over, becomes active again,
    * and closes.
    */
-  private static void follow(String file, long firstEpoch, long secondEpoch) throws Exception {
+  private static void replay(String file, long firstEpoch, long secondEpoch) throws Exception {
     RecordingListener listener = new RecordingListener();
     try (RecordedCoordinator coordinator = new RecordedCoordinator(RECORDED.resolve(file), 1)) {
       try (Agent agent =
@@ -53,7 +53,7 @@ final class OldCoordinatorTest {
         assertThat(agent.lease().orElseThrow().epoch()).isEqualTo(secondEpoch);
       }
       assertThat(listener.calls()).endsWith("passive CLOSING");
-      assertThat(coordinator.isOver()).isTrue();
+      assertThat(coordinator.isFinished()).isTrue();
     }
   }
 }

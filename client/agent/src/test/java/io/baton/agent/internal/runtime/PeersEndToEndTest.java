@@ -67,7 +67,7 @@ class PeersEndToEndTest {
   }
 
   private static Peer peer(FakeCoordinator coordinator) {
-    await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+    await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
     return Peer.newBuilder()
         .setMember(coordinator.lastJoin().getMember())
         .setIncarnation(coordinator.lastJoin().getIncarnation())
@@ -80,19 +80,19 @@ class PeersEndToEndTest {
     peer(coordinatorOfA);
     long epoch = coordinatorOfA.grant(GROUP);
     Lease lease = a.awaitActive(Duration.ofSeconds(5)).orElseThrow();
-    await().until(() -> coordinatorOfA.heardStarted(epoch));
-    coordinatorOfA.showPeers(GROUP, peer(coordinatorOfB));
+    await().until(() -> coordinatorOfA.hasReceivedStarted(epoch));
+    coordinatorOfA.sendPeers(GROUP, peer(coordinatorOfB));
     await()
         .until(
             () ->
-                coordinatorOfA.heard().stream()
+                coordinatorOfA.received().stream()
                     .anyMatch(m -> m.hasReport() && m.getReport().getPeersRevision() != 0));
-    coordinatorOfA.fallSilent();
+    coordinatorOfA.stopResponding();
     return lease;
   }
 
   @Test
-  void anActiveWorksOnWhileTheOtherPromisesAndNoLonger() throws Exception {
+  void theLeaseStaysValidOnlyWhileThePeerPromises() throws Exception {
     try (Agent a = agent(coordinatorOfA, "a", listenerOfA)) {
       Agent b = agent(coordinatorOfB, "b", new RecordingListener());
       Lease lease = cutOff(a);
@@ -107,14 +107,14 @@ class PeersEndToEndTest {
   }
 
   @Test
-  void whoIsGrantedTheLeaseBeginsWhenTheOtherHasStopped() throws Exception {
-    AtomicBoolean together = new AtomicBoolean();
+  void theNewHolderStartsOnlyAfterTheOldOneHasStopped() throws Exception {
+    AtomicBoolean overlapped = new AtomicBoolean();
     try (Agent a = agent(coordinatorOfA, "a", listenerOfA)) {
       RecordingListener listenerOfB =
           new RecordingListener() {
             @Override
             public void onActive(Lease granted) throws Exception {
-              together.set(a.lease().isPresent());
+              overlapped.set(a.lease().isPresent());
               super.onActive(granted);
             }
           };
@@ -125,14 +125,14 @@ class PeersEndToEndTest {
         coordinatorOfB.grant(GROUP);
 
         assertThat(b.awaitActive(Duration.ofSeconds(20))).isPresent();
-        assertThat(together).isFalse();
+        assertThat(overlapped).isFalse();
         assertThat(lease.isActive()).isFalse();
       }
     }
   }
 
   @Test
-  void whatOtherMachinesCanReachIsListenedOnOnlyWhereThatIsWanted() throws Exception {
+  void aNonLoopbackPeerPortWithoutTlsRequiresInsecurePeers() throws Exception {
     assertThatThrownBy(
             () ->
                 Agent.builder()
@@ -146,7 +146,7 @@ class PeersEndToEndTest {
   }
 
   @Test
-  void anAddressThatIsTakenIsSaidAtOnceAndNothingIsLeftBehind() throws Exception {
+  void anAddressInUseFailsStartupBeforeAnythingIsSent() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(
               () ->
@@ -159,6 +159,6 @@ class PeersEndToEndTest {
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContaining(Integer.toString(taken.getLocalPort()));
     }
-    assertThat(coordinatorOfA.heard()).isEmpty();
+    assertThat(coordinatorOfA.received()).isEmpty();
   }
 }

@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
  */
 final class ProblemReporterTest {
   private final LoggedLines lines = new LoggedLines();
-  private final AsyncLog lane = new AsyncLog(Thread::new);
-  private final ProblemReporter troubles = new ProblemReporter(lane);
+  private final AsyncLog log = new AsyncLog(Thread::new);
+  private final ProblemReporter problems = new ProblemReporter(log);
 
   @AfterEach
   void close() {
-    lane.close();
+    log.close();
     lines.close();
   }
 
-  private void look(int second, ReadinessBlocker obstacle) {
-    troubles.look("g", obstacle, why -> null, TimeUnit.SECONDS.toNanos(second));
+  private void updateAt(int second, ReadinessBlocker blocker) {
+    problems.update("g", blocker, reason -> null, TimeUnit.SECONDS.toNanos(second));
   }
 
   /**
@@ -33,51 +33,51 @@ final class ProblemReporterTest {
    * a marker line has appeared.
    */
   private void assertWarned(String... expected) {
-    lane.warn("the last line");
+    log.warn("the last line");
     await().until(() -> lines.warnings().contains("the last line"));
     assertThat(lines.warnings().subList(0, lines.warnings().size() - 1)).containsExactly(expected);
   }
 
   @Test
-  void aNormalStartIsNoNews() {
-    look(0, new ReadinessBlocker("waits", false));
-    assertThat(troubles.text()).contains("group g: waits");
-    look(29, new ReadinessBlocker("waits", false));
-    look(29, ReadinessBlocker.NONE);
-    assertThat(troubles.text()).isEmpty();
-    look(40, new ReadinessBlocker("waits", false)); // a new occurrence
-    look(69, new ReadinessBlocker("waits", false));
+  void aNormalStartLogsNoWarning() {
+    updateAt(0, new ReadinessBlocker("waits", false));
+    assertThat(problems.text()).contains("group g: waits");
+    updateAt(29, new ReadinessBlocker("waits", false));
+    updateAt(29, ReadinessBlocker.NONE);
+    assertThat(problems.text()).isEmpty();
+    updateAt(40, new ReadinessBlocker("waits", false)); // a new occurrence
+    updateAt(69, new ReadinessBlocker("waits", false));
     assertWarned();
   }
 
   @Test
-  void whatLastsIsToldOnce() {
+  void aPersistentProblemIsLoggedOnce() {
     for (int second = 0; second < 90; second += 10) {
-      look(second, new ReadinessBlocker("waits", false));
+      updateAt(second, new ReadinessBlocker("waits", false));
     }
     assertWarned("group g: waits");
   }
 
   @Test
-  void whatIsSuddenIsToldAtOnceAndAgainWhenItChanges() {
-    look(0, new ReadinessBlocker("broken", true));
-    look(1, new ReadinessBlocker("broken", true));
-    look(2, new ReadinessBlocker("worse", true));
+  void anUnexpectedProblemIsLoggedImmediatelyAndAgainWhenItChanges() {
+    updateAt(0, new ReadinessBlocker("broken", true));
+    updateAt(1, new ReadinessBlocker("broken", true));
+    updateAt(2, new ReadinessBlocker("worse", true));
     assertWarned("group g: broken", "group g: worse");
   }
 
   @Test
-  void aRefusalComesFirstAndTheWholeAgentBeforeIt() {
-    look(0, new ReadinessBlocker("waits", false));
-    troubles.said("g", "there is no group g");
-    look(1, new ReadinessBlocker("waits", false));
-    assertThat(troubles.text()).contains("group g: there is no group g");
-    troubles.said(null, "no coordinator responds");
-    assertThat(troubles.text()).contains("no coordinator responds");
-    troubles.said(null, null);
-    troubles.said("g", null);
-    look(2, new ReadinessBlocker("waits", false));
-    assertThat(troubles.text()).contains("group g: waits");
+  void anAgentProblemOutranksAJoinRejectionWhichOutranksABlocker() {
+    updateAt(0, new ReadinessBlocker("waits", false));
+    problems.report("g", "there is no group g");
+    updateAt(1, new ReadinessBlocker("waits", false));
+    assertThat(problems.text()).contains("group g: there is no group g");
+    problems.report(null, "no coordinator responds");
+    assertThat(problems.text()).contains("no coordinator responds");
+    problems.report(null, null);
+    problems.report("g", null);
+    updateAt(2, new ReadinessBlocker("waits", false));
+    assertThat(problems.text()).contains("group g: waits");
     assertWarned("group g: there is no group g", "no coordinator responds");
   }
 }

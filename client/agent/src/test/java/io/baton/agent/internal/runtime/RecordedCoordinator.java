@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     implements AutoCloseable {
   private final Server server;
-  private final Deque<Line> rest = new ArrayDeque<>();
+  private final Deque<Line> remaining = new ArrayDeque<>();
   private @Nullable StreamObserver<CoordinatorMessage> agent;
   private CoordinatorMessage lastAck;
   private long joinId;
@@ -43,18 +43,18 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
   /** Loads one stream from a file in {@code proto/src/recorded} and starts the server. */
   RecordedCoordinator(Path file, int stream) throws IOException {
     for (String line : Files.readAllLines(file)) {
-      List<String> words = List.of(line.split(" ", -1));
-      if (words.get(0).equals(Integer.toString(stream))) {
-        byte[] bytes = HexFormat.of().parseHex(words.get(2));
-        boolean up = words.get(1).equals(">");
-        rest.add(
+      List<String> fields = List.of(line.split(" ", -1));
+      if (fields.get(0).equals(Integer.toString(stream))) {
+        byte[] bytes = HexFormat.of().parseHex(fields.get(2));
+        boolean isFromAgent = fields.get(1).equals(">");
+        remaining.add(
             new Line(
-                up ? AgentMessage.parseFrom(bytes) : null,
-                up ? null : CoordinatorMessage.parseFrom(bytes)));
+                isFromAgent ? AgentMessage.parseFrom(bytes) : null,
+                isFromAgent ? null : CoordinatorMessage.parseFrom(bytes)));
       }
     }
     lastAck =
-        rest.stream()
+        remaining.stream()
             .map(Line::fromCoordinator)
             .filter(message -> message != null && message.hasAck())
             .findFirst()
@@ -72,8 +72,8 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
   }
 
   /** Returns whether the whole recording has been replayed. */
-  synchronized boolean isOver() {
-    return rest.isEmpty();
+  synchronized boolean isFinished() {
+    return remaining.isEmpty();
   }
 
   @Override
@@ -84,7 +84,7 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     return new StreamObserver<>() {
       @Override
       public void onNext(AgentMessage message) {
-        hear(message, out);
+        onMessage(message, out);
       }
 
       @Override
@@ -97,34 +97,34 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     };
   }
 
-  private synchronized void hear(AgentMessage said, StreamObserver<CoordinatorMessage> out) {
+  private synchronized void onMessage(AgentMessage received, StreamObserver<CoordinatorMessage> out) {
     agent = out;
-    if (said.hasJoin()) {
-      joinId = said.getJoin().getJoinId();
+    if (received.hasJoin()) {
+      joinId = received.getJoin().getJoinId();
     }
-    if (said.hasKeepAlive()) {
-      acknowledge(said.getKeepAlive().getNumber());
+    if (received.hasKeepAlive()) {
+      acknowledge(received.getKeepAlive().getNumber());
       return;
     }
     boolean more = true;
-    while (more && !rest.isEmpty() && isSaidBy(said)) {
-      rest.remove();
-      tellUntilTheAgentSpeaks(said.hasClose());
-      more = said.hasReport(); // one report may match several recorded ones
+    while (more && !remaining.isEmpty() && matchesNext(received)) {
+      remaining.remove();
+      sendRecordedResponses(received.hasClose());
+      more = received.hasReport(); // one report may match several recorded ones
     }
   }
 
-  private boolean isSaidBy(AgentMessage said) {
-    AgentMessage then = rest.element().fromAgent();
-    return then != null
-        && then.getMessageCase() == said.getMessageCase()
-        && (!then.hasReport() || saysAllOf(said.getReport(), then.getReport()));
+  private boolean matchesNext(AgentMessage received) {
+    AgentMessage recorded = remaining.element().fromAgent();
+    return recorded != null
+        && recorded.getMessageCase() == received.getMessageCase()
+        && (!recorded.hasReport() || containsAllOf(received.getReport(), recorded.getReport()));
   }
 
-  private static boolean saysAllOf(Report now, Report then) {
-    return now.getStartedList().containsAll(then.getStartedList())
-        && now.getStoppedList().containsAll(then.getStoppedList())
-        && epochs(now).containsAll(epochs(then));
+  private static boolean containsAllOf(Report current, Report recorded) {
+    return current.getStartedList().containsAll(recorded.getStartedList())
+        && current.getStoppedList().containsAll(recorded.getStoppedList())
+        && epochs(current).containsAll(epochs(recorded));
   }
 
   private static List<SlotEpoch> epochs(Report report) {
@@ -137,9 +137,9 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
    * Sends the recorded responses up to the next agent message that must be awaited, or to the end
    * of the recording if {@code last} is set.
    */
-  private void tellUntilTheAgentSpeaks(boolean last) {
-    while (!rest.isEmpty() && (last || !isToBeWaitedFor(rest.element().fromAgent()))) {
-      CoordinatorMessage next = rest.remove().fromCoordinator();
+  private void sendRecordedResponses(boolean last) {
+    while (!remaining.isEmpty() && (last || !mustAwait(remaining.element().fromAgent()))) {
+      CoordinatorMessage next = remaining.remove().fromCoordinator();
       if (next != null && next.hasAck()) {
         lastAck = next;
       } else if (next != null) {
@@ -148,8 +148,8 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     }
   }
 
-  private static boolean isToBeWaitedFor(@Nullable AgentMessage then) {
-    return then != null && !then.hasKeepAlive() && !(then.hasReport() && isIdle(then.getReport()));
+  private static boolean mustAwait(@Nullable AgentMessage recorded) {
+    return recorded != null && !recorded.hasKeepAlive() && !(recorded.hasReport() && isIdle(recorded.getReport()));
   }
 
   private static boolean isIdle(Report report) {
@@ -164,13 +164,13 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
 
   private void send(CoordinatorMessage message) {
     if (agent != null) {
-      CoordinatorMessage.Builder now = message.toBuilder();
-      if (now.hasJoinAnswer()) {
-        now.getJoinAnswerBuilder().setJoinId(joinId);
-      } else if (now.hasWelcome()) {
-        now.getWelcomeBuilder().getLeaderBuilder().setLeaderAddress(address()).clearCoordinators();
+      CoordinatorMessage.Builder current = message.toBuilder();
+      if (current.hasJoinAnswer()) {
+        current.getJoinAnswerBuilder().setJoinId(joinId);
+      } else if (current.hasWelcome()) {
+        current.getWelcomeBuilder().getLeaderBuilder().setLeaderAddress(address()).clearCoordinators();
       }
-      agent.onNext(now.build());
+      agent.onNext(current.build());
     }
   }
 

@@ -23,7 +23,7 @@ class RecordingListener implements RoleListener {
     calls.add("passive " + cause);
   }
 
-  final void note(String call) {
+  final void record(String call) {
     calls.add(call);
   }
 

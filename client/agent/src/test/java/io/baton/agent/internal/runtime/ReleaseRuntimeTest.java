@@ -44,12 +44,12 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     Agent agent = builder.start();
     await().until(() -> !joins().isEmpty());
     epoch = coordinator.grant(GROUP);
-    await().until(() -> coordinator.heardStarted(epoch));
+    await().until(() -> coordinator.hasReceivedStarted(epoch));
     return agent;
   }
 
   private Stream<Report> reports() {
-    return coordinator.heard().stream()
+    return coordinator.received().stream()
         .filter(AgentMessage::hasReport)
         .map(AgentMessage::getReport);
   }
@@ -82,10 +82,10 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
       agent.runIfActive(
           lease -> {
             coordinator.requestRelease(GROUP, true);
-            await().until(() -> !engine.look(GROUP).isActive());
+            await().until(() -> !engine.roleSnapshot(GROUP).isActive());
             assertThat(lease.isActive()).isTrue();
             assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(2));
-            assertThat(engine.look(GROUP).stopping()).isTrue();
+            assertThat(engine.roleSnapshot(GROUP).stopping()).isTrue();
             assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
             assertThat(agent.owns(0)).isFalse();
           });
@@ -112,13 +112,13 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
 
       coordinator.requestRelease(GROUP, true);
 
-      await().until(() -> coordinator.heardStopped(epoch) && !log.warnings().isEmpty());
+      await().until(() -> coordinator.hasReceivedStopped(epoch) && !log.warnings().isEmpty());
       assertThat(reports().flatMap(report -> report.getForcedList().stream()))
           .extracting(ForcedStop::getDetail)
           .containsOnly("killed");
       assertThat(stops(registry, "forced")).isOne();
       assertThat(log.warnings()).singleElement().asString().endsWith("forced stop: killed");
-      assertThat(log.warned(log.warnings().get(0), "killed")).isFalse();
+      assertThat(log.hasWarning(log.warnings().get(0), "killed")).isFalse();
       assertThat(agent.problem()).isEmpty();
     }
   }
@@ -129,7 +129,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
     try (Agent agent = active(builder().listener(listener))) {
       agent.fail(GROUP, "exit code 137");
 
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(listener.calls()).endsWith("passive FAILED");
       assertThat(reports().flatMap(report -> report.getLapsedList().stream()))
           .isNotEmpty()
@@ -160,7 +160,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
             up.set(false);
             long before = coordinator.keepAlives();
             await().until(() -> coordinator.keepAlives() > before);
-            assertThat(coordinator.readiness()).noneMatch(said -> said.startsWith("UNHEALTHY"));
+            assertThat(coordinator.readiness()).noneMatch(message -> message.startsWith("UNHEALTHY"));
 
             coordinator.requestRelease(GROUP, false);
             awaitReadiness("UNHEALTHY check port: connection refused");
@@ -169,14 +169,14 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aCloseThatGivesUpHasLoggedItWhenItReturns() {
+  void aCloseTimeoutIsLoggedBeforeCloseReturns() {
     CompletableFuture<Void> stop = new CompletableFuture<>();
     try (LoggedLines log = new LoggedLines()) {
       active(builder().listener(stoppingWith(stop)).closeTimeout(Duration.ofMillis(200))).close();
 
       assertThat(log.warnings())
           .anyMatch(line -> line.startsWith("close() timed out") && line.contains("group orders"));
-      assertThat(coordinator.heard()).noneMatch(said -> said.hasClose() || said.hasLeave());
+      assertThat(coordinator.received()).noneMatch(message -> message.hasClose() || message.hasLeave());
     } finally {
       stop.complete(null);
     }
@@ -184,7 +184,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
 
   @Test
   void aCommandOfTheSpecIsRunByTheGivenRunner() {
-    coordinator.checks(
+    coordinator.specChecks(
         io.baton.proto.v1.Check.newBuilder()
             .setName("ping")
             .setIntervalMillis(10)

@@ -30,7 +30,7 @@ final class ResyncEndToEndTest extends AgentWithCoordinator {
                   (runs.incrementAndGet() == 1 ? first : second).await();
                 });
     try (Agent agent = builder.start()) {
-      await().until(() -> told(250, 7));
+      await().until(() -> hasReceivedProgress(250, 7));
       assertThat(coordinator.lastReadiness()).startsWith("SYNCING");
       first.countDown();
       awaitReadiness("READY");
@@ -86,8 +86,8 @@ final class ResyncEndToEndTest extends AgentWithCoordinator {
     }
   }
 
-  private boolean told(int permille, long position) {
-    return coordinator.heard().stream()
+  private boolean hasReceivedProgress(int permille, long position) {
+    return coordinator.received().stream()
         .filter(AgentMessage::hasKeepAlive)
         .flatMap(message -> message.getKeepAlive().getProgressMap().values().stream())
         .anyMatch(

@@ -49,33 +49,33 @@ final class RunIfActiveTest {
     coordinator.close();
   }
 
-  private static Agent agent(FakeCoordinator of, RoleListener listener) {
+  private static Agent agent(FakeCoordinator server, RoleListener listener) {
     Agent agent =
         Agent.builder()
-            .endpoints(of.address())
+            .endpoints(server.address())
             .group(GROUP)
             .member("a")
             .listener(listener)
             .readiness(Readiness.READY)
             .closeTimeout(Duration.ofSeconds(3))
             .start();
-    await().until(() -> of.heard().stream().anyMatch(AgentMessage::hasJoin));
+    await().until(() -> server.received().stream().anyMatch(AgentMessage::hasJoin));
     return agent;
   }
 
-  private static long activate(FakeCoordinator of, Agent agent) throws InterruptedException {
-    long epoch = of.grant(GROUP);
+  private static long activate(FakeCoordinator server, Agent agent) throws InterruptedException {
+    long epoch = server.grant(GROUP);
     assertThat(agent.awaitActive(Duration.ofSeconds(20))).isPresent();
     return epoch;
   }
 
   /** Two members each run the job on a timer, and the lease moves while a job is running. */
   @Test
-  void aTimersJobIsNeverAtWorkTwiceAcrossASwitchover() throws Exception {
-    AtomicInteger atWork = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
+  void aScheduledJobNeverOverlapsAcrossASwitchover() throws Exception {
+    AtomicInteger running = new AtomicInteger();
+    AtomicInteger maxConcurrent = new AtomicInteger();
     List<Agent> workers = new CopyOnWriteArrayList<>();
-    CountDownLatch begun = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
     try (FakeCoordinator others = new FakeCoordinator(10_000);
         Agent first = agent(coordinator, new RecordingListener());
@@ -85,27 +85,27 @@ final class RunIfActiveTest {
             () ->
                 member.runIfActive(
                     lease -> {
-                      most.accumulateAndGet(atWork.incrementAndGet(), Math::max);
+                      maxConcurrent.accumulateAndGet(running.incrementAndGet(), Math::max);
                       workers.add(member);
-                      begun.countDown();
+                      started.countDown();
                       if (member == first) { // keep working after the lease is revoked
                         await().until(() -> member.role() == Role.PASSIVE);
-                        long said = coordinator.keepAlives();
-                        await().until(() -> coordinator.keepAlives() > said);
+                        long keepAlivesBefore = coordinator.keepAlives();
+                        await().until(() -> coordinator.keepAlives() > keepAlivesBefore);
                       }
-                      atWork.decrementAndGet();
+                      running.decrementAndGet();
                     });
         var unused = timers.scheduleWithFixedDelay(job, 0, 1, TimeUnit.MILLISECONDS);
       }
       long epoch = activate(coordinator, first);
-      begun.await();
+      started.await();
 
       coordinator.revoke(GROUP, SWITCHOVER);
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
       activate(others, second); // a real coordinator also grants only after the stop
 
       await().until(() -> workers.size() > 5);
-      assertThat(most).hasValue(1);
+      assertThat(maxConcurrent).hasValue(1);
       assertThat(workers).startsWith(first, second).containsOnlyOnce(first);
     } finally {
       timers.shutdownNow();
@@ -125,7 +125,7 @@ final class RunIfActiveTest {
   }
 
   @Test
-  void whatItThrowsReachesTheCallerAndChangesNoRole() throws Exception {
+  void anExceptionReachesTheCallerAndDoesNotChangeTheRole() throws Exception {
     try (Agent agent = agent(coordinator, new RecordingListener())) {
       long epoch = activate(coordinator, agent);
       assertThatThrownBy(
@@ -143,7 +143,7 @@ final class RunIfActiveTest {
 
   /** Nested calls must not deadlock. */
   @Test
-  void itMayBeUsedWithinItselfAndWithinCallbacks() throws Exception {
+  void canBeNestedAndCalledFromCallbacks() throws Exception {
     List<String> ran = new CopyOnWriteArrayList<>();
     CompletableFuture<Agent> itself = new CompletableFuture<>();
     RoleListener listener =
@@ -172,14 +172,14 @@ final class RunIfActiveTest {
                 ran.add("revoked " + agent.runIfActive(l -> {}));
               });
       assertThat(outer).isTrue();
-      await().until(() -> coordinator.heardStopped(epoch));
+      await().until(() -> coordinator.hasReceivedStopped(epoch));
       assertThat(ran)
           .containsExactly("onActive false", "inner true", "revoked false", "onPassive false");
     }
   }
 
   @Test
-  void whoeverOutlivesTheLeaseIsInterruptedAndTheInterruptGoesNoFurther() throws Exception {
+  void aTaskThatOutlivesTheLeaseIsInterruptedAndTheFlagIsClearedAfterwards() throws Exception {
     try (FakeCoordinator brief = new FakeCoordinator(1_000);
         Agent agent = agent(brief, new RecordingListener())) {
       long epoch = activate(brief, agent);
@@ -187,7 +187,7 @@ final class RunIfActiveTest {
       boolean ran =
           agent.runIfActive(
               lease -> {
-                brief.fallSilent();
+                brief.stopResponding();
                 try {
                   new CountDownLatch(1).await();
                 } catch (InterruptedException e) {
@@ -198,8 +198,8 @@ final class RunIfActiveTest {
       assertThat(ran).isTrue();
       assertThat(ended).containsExactly("interrupted, active: false");
       assertThat(Thread.currentThread().isInterrupted()).isFalse();
-      brief.speakAgain();
-      await().until(() -> brief.heardStopped(epoch));
+      brief.resumeResponding();
+      await().until(() -> brief.hasReceivedStopped(epoch));
     }
   }
 }

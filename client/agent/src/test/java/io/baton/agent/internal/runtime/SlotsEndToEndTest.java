@@ -39,7 +39,7 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void slotsComeAndGoTogether() {
+  void slotsAreAssignedAndRevokedInOneCall() {
     Shards shards = new Shards();
     try (Agent agent = builder().shards(shards).start()) {
       await().until(() -> !joins().isEmpty());
@@ -47,7 +47,7 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
 
       long first = coordinator.grantSlots("orders", 4);
 
-      await().until(() -> coordinator.heardStarted(first + 3));
+      await().until(() -> coordinator.hasReceivedStarted(first + 3));
       assertThat(shards.calls).containsExactly("assigned [0, 1, 2, 3]");
       assertThat(agent.owns(2)).isTrue();
       assertThat(agent.owns(4)).isFalse();
@@ -56,7 +56,7 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
 
       coordinator.revoke("orders", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
 
-      await().until(() -> coordinator.heardStopped(first + 3));
+      await().until(() -> coordinator.hasReceivedStopped(first + 3));
       assertThat(shards.calls)
           .containsExactly("assigned [0, 1, 2, 3]", "revoked [0, 1, 2, 3] SWITCHOVER");
       assertThat(agent.owns(2)).isFalse();
@@ -66,30 +66,30 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
 
   /** A sharded group rejects members that can hold only one slot. */
   @Test
-  void onlyWhoListensForSlotsSaysThatItTakesSeveral() {
+  void onlyAMemberWithAShardListenerOffersToHoldSeveralSlots() {
     try (Agent agent = builder().group("shares").member("a").shards(new Shards()).start()) {
       await().until(() -> joins().size() == 2);
       assertThat(agent.groups()).containsExactlyInAnyOrder("orders", "shares");
     }
     assertThat(
-            coordinator.heard().stream()
+            coordinator.received().stream()
                 .filter(m -> m.hasJoin() && m.getJoin().getSharesOut())
                 .map(m -> m.getJoin().getGroup()))
         .containsExactly("shares");
   }
 
   @Test
-  void aKeysOwnerIsWhoIsActiveForItsSlot() {
+  void theOwnerOfAKeyIsTheActiveMemberOfItsSlot() {
     try (Agent agent = builder().start()) {
       await().until(() -> !joins().isEmpty());
       assertThat(agent.ownerOf("customer-7")).isEmpty();
       int slot = Slots.of("customer-7", 16);
 
-      coordinator.showActive("orders", 16, member(slot, true), member((slot + 1) % 16, true));
+      coordinator.sendGroupView("orders", 16, member(slot, true), member((slot + 1) % 16, true));
       await().until(() -> agent.ownerOf("customer-7").isPresent());
       assertThat(agent.ownerOf("customer-7").orElseThrow().slot()).isEqualTo(slot);
 
-      coordinator.showActive("orders", 16, member(slot, false));
+      coordinator.sendGroupView("orders", 16, member(slot, false));
       await().until(() -> agent.ownerOf("customer-7").isEmpty());
     }
   }

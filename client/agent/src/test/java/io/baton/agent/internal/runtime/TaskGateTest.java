@@ -67,7 +67,7 @@ final class TaskGateTest {
   }
 
   @Test
-  void aTaskAroundTheOneThatIsInterruptedGoesOn() {
+  void interruptingAnInnerTaskDoesNotAffectTheOuterTask() {
     Lease held = new Slot("g", 0);
     Lease ended = new Slot("g", 1);
     TaskGate.Task outer = enter(gate, held);
@@ -79,7 +79,7 @@ final class TaskGateTest {
   }
 
   @Test
-  void aTaskAroundAnotherGroupsHearsOfItsOwnEnd() {
+  void anOuterTaskKeepsItsInterruptWhenAnInnerTaskOfAnotherGroupExits() {
     TaskGate others = new TaskGate();
     Lease a = new Slot("a", 0);
     Lease b = new Slot("b", 0);

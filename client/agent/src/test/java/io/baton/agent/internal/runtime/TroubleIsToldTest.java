@@ -55,16 +55,16 @@ final class TroubleIsToldTest {
     return Agent.builder().endpoints(coordinator.address()).group("orders").member("a");
   }
 
-  private void awaitTold(Agent agent, String readiness, String why) {
+  private void awaitReported(Agent agent, String readiness, String reason) {
     await()
         .untilAsserted(
             () -> {
-              assertThat(coordinator.lastReadiness()).isEqualTo(readiness + " " + why);
-              assertThat(agent.problem()).contains("group orders: " + why);
+              assertThat(coordinator.lastReadiness()).isEqualTo(readiness + " " + reason);
+              assertThat(agent.problem()).contains("group orders: " + reason);
             });
   }
 
-  private void awaitAllWell(Agent agent) {
+  private void awaitNoProblem(Agent agent) {
     await()
         .untilAsserted(
             () -> {
@@ -74,51 +74,51 @@ final class TroubleIsToldTest {
   }
 
   @Test
-  void thatReadyWasForgotten() {
+  void reportsThatReadyWasNotCalled() {
     try (Agent agent = builder().start()) {
-      awaitTold(agent, "SYNCING", "waiting for the service to call ready()");
+      awaitReported(agent, "SYNCING", "waiting for the service to call ready()");
       agent.ready();
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
       agent.unhealthy();
-      awaitTold(agent, "UNHEALTHY", "the service reported itself unhealthy");
+      awaitReported(agent, "UNHEALTHY", "the service reported itself unhealthy");
       assertThat(log.warnings())
           .containsExactly("group orders: the service reported itself unhealthy");
     }
   }
 
   @Test
-  void whatOnActiveThrewUntilAStartSucceeds() {
+  void reportsAnOnActiveFailureUntilAStartSucceeds() {
     AtomicReference<@Nullable String> broken = new AtomicReference<>("port 80 is taken");
     RoleListener listener =
         new RoleListener() {
           @Override
           public void onActive(Lease lease) {
-            String why = broken.get();
-            if (why != null) {
-              throw new IllegalStateException(why);
+            String reason = broken.get();
+            if (reason != null) {
+              throw new IllegalStateException(reason);
             }
           }
 
           @Override
           public void onPassive(Cause cause) {}
         };
-    String told = "could not be started: java.lang.IllegalStateException: port 80 is taken";
+    String expected = "could not be started: java.lang.IllegalStateException: port 80 is taken";
     try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
       coordinator.grant("orders");
-      await().until(() -> coordinator.readiness().contains("UNHEALTHY " + told));
-      await().until(() -> log.warned("group orders: " + told, "port 80 is taken"));
-      awaitTold(agent, "READY", told); // a candidate again, but not yet started successfully
+      await().until(() -> coordinator.readiness().contains("UNHEALTHY " + expected));
+      await().until(() -> log.hasWarning("group orders: " + expected, "port 80 is taken"));
+      awaitReported(agent, "READY", expected); // a candidate again, but not yet started successfully
 
       broken.set(null);
       coordinator.grant("orders");
-      awaitAllWell(agent);
-      assertThat(log.warnings()).containsExactly("group orders: " + told);
+      awaitNoProblem(agent);
+      assertThat(log.warnings()).containsExactly("group orders: " + expected);
     }
   }
 
   @Test
-  void whatOnPassiveThrew() {
+  void reportsAnOnPassiveFailure() {
     RoleListener listener =
         new RoleListener() {
           @Override
@@ -129,19 +129,19 @@ final class TroubleIsToldTest {
             throw new IllegalStateException("flush failed");
           }
         };
-    String told = "onPassive failed: java.lang.IllegalStateException: flush failed";
+    String expected = "onPassive failed: java.lang.IllegalStateException: flush failed";
     try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
       long epoch = coordinator.grant("orders");
-      await().until(() -> coordinator.heardStarted(epoch));
+      await().until(() -> coordinator.hasReceivedStarted(epoch));
       agent.resign();
-      awaitTold(agent, "READY", told);
-      await().until(() -> log.warned("group orders: " + told, "flush failed"));
+      awaitReported(agent, "READY", expected);
+      await().until(() -> log.hasWarning("group orders: " + expected, "flush failed"));
     }
   }
 
   @Test
-  void whatACheckFailedWith() {
+  void reportsAFailedCheck() {
     AtomicReference<@Nullable String> broken = new AtomicReference<>("connection refused");
     AgentBuilder builder =
         builder()
@@ -149,34 +149,34 @@ final class TroubleIsToldTest {
             .check(
                 "db",
                 () -> {
-                  String why = broken.get();
-                  if (why != null) {
-                    throw new IOException(why);
+                  String reason = broken.get();
+                  if (reason != null) {
+                    throw new IOException(reason);
                   }
                 },
                 ONCE);
     try (Agent agent = builder.start()) {
-      awaitTold(agent, "UNHEALTHY", "check db: connection refused");
+      awaitReported(agent, "UNHEALTHY", "check db: connection refused");
       await()
           .until(
-              () -> log.warned("group orders: check db: connection refused", "connection refused"));
+              () -> log.hasWarning("group orders: check db: connection refused", "connection refused"));
       broken.set(null);
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
     }
   }
 
   @Test
-  void thatAnOperatorHasDrainedIt() {
+  void reportsThatTheMemberIsDrained() {
     coordinator.drained = true;
     try (Agent agent = builder().readiness(Readiness.READY).start()) {
       await().until(() -> agent.problem().orElse("").equals("group orders: drained"));
       coordinator.drained = false;
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
     }
   }
 
   @Test
-  void whyTheGroupDoesNotTakeIt() {
+  void reportsWhyTheJoinWasRejected() {
     coordinator.refuseJoins(
         ErrorDetail.newBuilder()
             .setCode(ErrorCode.ERROR_CODE_NOT_FOUND)
@@ -184,13 +184,13 @@ final class TroubleIsToldTest {
             .setMessage("there is no group orders")
             .build());
     try (Agent agent = builder().readiness(Readiness.READY).start()) {
-      String told =
+      String expected =
           "group orders: there is no group orders; check the name, or create it with: baton group"
               + " create orders";
-      await().until(() -> agent.problem().orElse("").equals(told));
-      await().until(() -> log.warnings().contains(told));
+      await().until(() -> agent.problem().orElse("").equals(expected));
+      await().until(() -> log.warnings().contains(expected));
       coordinator.refuseJoins(null);
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
     }
   }
 
@@ -225,7 +225,7 @@ final class TroubleIsToldTest {
   }
 
   @Test
-  void aMarginThatCannotWorkWithTheTtlIsReportedAndTheMemberIsNoCandidate() {
+  void aMarginTooLongForTheTtlIsReportedAndMakesTheMemberUnhealthy() {
     try (Agent agent = builder().margin(Duration.ofHours(1)).readiness(Readiness.READY).start()) {
       awaitProblem(agent, "margin of 3600000 ms is too long", "TTL of 10000 ms", "raise the TTL");
       await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY the margin"));
@@ -235,11 +235,11 @@ final class TroubleIsToldTest {
   @Test
   void aProgramThatManagesReadinessGetsNoAdviceAboutReadyOrDaemonThreads() {
     try (Agent agent = builder().readiness(Readiness.SYNCING).start()) {
-      awaitTold(agent, "SYNCING", "the service is not ready");
+      awaitReported(agent, "SYNCING", "the service is not ready");
       agent.ready();
-      awaitAllWell(agent);
+      awaitNoProblem(agent);
       agent.syncing();
-      awaitTold(agent, "SYNCING", "the service is not ready");
+      awaitReported(agent, "SYNCING", "the service is not ready");
       agent.unhealthy("last line");
       await().until(() -> log.warnings().contains("group orders: last line"));
       assertThat(log.lines()).noneMatch(line -> line.contains("daemon threads"));
@@ -247,7 +247,7 @@ final class TroubleIsToldTest {
   }
 
   @Test
-  void thatTheEndpointIsNoApiPort() throws Exception {
+  void reportsThatTheEndpointIsNotAnApiPort() throws Exception {
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.start();
@@ -265,8 +265,8 @@ final class TroubleIsToldTest {
                   () ->
                       assertThat(agent.problem())
                           .hasValueSatisfying(
-                              why ->
-                                  assertThat(why)
+                              reason ->
+                                  assertThat(reason)
                                       .startsWith("no coordinator responds at 127.0.0.1:" + port)
                                       .endsWith("; is this the API port?")));
           await().until(() -> log.warnings().contains(agent.problem().orElse("")));

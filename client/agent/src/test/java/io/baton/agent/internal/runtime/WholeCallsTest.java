@@ -31,15 +31,15 @@ class WholeCallsTest {
    * A clock that jumps by one second when a callback thread reads it for the second time, and does
    * not advance otherwise.
    */
-  private static final class LeapingClock implements AgentClock {
+  private static final class JumpingClock implements AgentClock {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000L);
-    private final AtomicInteger looks = new AtomicInteger();
+    private final AtomicInteger readings = new AtomicInteger();
     private volatile boolean armed;
 
     @Override
     public long nanos() {
       boolean calling = Thread.currentThread().getName().startsWith("baton-callback");
-      if (armed && calling && looks.incrementAndGet() == 2) {
+      if (armed && calling && readings.incrementAndGet() == 2) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
       }
       return nanos.get();
@@ -66,18 +66,18 @@ class WholeCallsTest {
     }
   }
 
-  private final LeapingClock clock = new LeapingClock();
+  private final JumpingClock clock = new JumpingClock();
   private final Shards shards = new Shards();
 
   @Test
-  void whatIsHeldUnconfirmedIsAssignedWithTheRest() throws Exception {
+  void leasesHeldUnconfirmedAreAssignedWithTheRest() throws Exception {
     try (FakeCoordinator coordinator = new FakeCoordinator(1_000);
         SharedRuntime runtime = new SharedRuntime(4, clock);
         Agent agent = start(coordinator, runtime)) {
       coordinator.onCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED);
       long first = grantThree(coordinator);
 
-      await().until(() -> coordinator.heardStarted(first + 2));
+      await().until(() -> coordinator.hasReceivedStarted(first + 2));
 
       assertThat(agent.role("g")).isEqualTo(Role.ACTIVE);
       assertThat(shards.assigned).containsExactly(List.of(0, 1, 2));
@@ -85,14 +85,14 @@ class WholeCallsTest {
   }
 
   @Test
-  void whatTheDeadlineOvertakesOnTheWayIsNotAssignedInPart() throws Exception {
+  void aBatchThatExpiresDuringDispatchIsNotPartlyAssigned() throws Exception {
     try (FakeCoordinator coordinator = new FakeCoordinator(1_000);
         SharedRuntime runtime = new SharedRuntime(4, clock);
         Agent agent = start(coordinator, runtime)) {
       runtime.watchdog().close();
       long first = grantThree(coordinator);
 
-      await().until(() -> coordinator.heardStopped(first + 2));
+      await().until(() -> coordinator.hasReceivedStopped(first + 2));
 
       assertThat(agent.leases("g")).isEmpty();
       assertThat(shards.assigned).isEmpty();
@@ -112,7 +112,7 @@ class WholeCallsTest {
   }
 
   private long grantThree(FakeCoordinator coordinator) {
-    await().until(() -> coordinator.heard().stream().anyMatch(AgentMessage::hasJoin));
+    await().until(() -> coordinator.received().stream().anyMatch(AgentMessage::hasJoin));
     clock.armed = true;
     return coordinator.grantSlots("g", 3);
   }

@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
 
 final class CoordinatorChannelsTest {
   @Test
-  void agentsThatFindACoordinatorSilentTogetherShareOneNewConnection() throws Exception {
+  void agentsThatTimeOutTogetherShareOneNewConnection() throws Exception {
     try (FakeCoordinator coordinator = new FakeCoordinator(1_000);
         CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
-      ManagedChannel channel = channels.to(coordinator.address());
-      channels.distrust(coordinator.address(), 1);
+      ManagedChannel channel = channels.channelTo(coordinator.address());
+      channels.reconnectAfterTimeout(coordinator.address(), 1);
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> channel.getState(true) == ConnectivityState.READY);
 
-      channels.distrust(coordinator.address(), 2);
+      channels.reconnectAfterTimeout(coordinator.address(), 2);
       assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
 
-      channels.distrust(coordinator.address(), TimeUnit.SECONDS.toNanos(1));
+      channels.reconnectAfterTimeout(coordinator.address(), TimeUnit.SECONDS.toNanos(1));
       await().until(() -> channel.getState(false) == ConnectivityState.IDLE);
     }
   }

@@ -28,11 +28,11 @@ class LeaderWatchesTest {
   /**
    * A scheduler that records the requested delays, and runs each task either immediately or never.
    */
-  private static final class NotedDelays extends ScheduledThreadPoolExecutor {
+  private static final class RecordingScheduler extends ScheduledThreadPoolExecutor {
     private final List<Long> millis = new CopyOnWriteArrayList<>();
     private final boolean runs;
 
-    NotedDelays(boolean runs) {
+    RecordingScheduler(boolean runs) {
       super(1);
       this.runs = runs;
     }
@@ -46,8 +46,8 @@ class LeaderWatchesTest {
 
   private final ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
   private final CoordinatorChannels channels = new CoordinatorChannels(pool, pool);
-  private final List<LeaderHint> heard = new CopyOnWriteArrayList<>();
-  private final Consumer<LeaderHint> listener = heard::add;
+  private final List<LeaderHint> hints = new CopyOnWriteArrayList<>();
+  private final Consumer<LeaderHint> listener = hints::add;
 
   @AfterEach
   void stop() {
@@ -56,13 +56,13 @@ class LeaderWatchesTest {
   }
 
   @Test
-  void anAddressThatNeverAnswersIsDialledEverMoreSlowly() throws Exception {
-    NotedDelays retries = new NotedDelays(true);
-    try (FakeCoordinator mute = new FakeCoordinator(1_000);
+  void backsOffFromAnAddressThatKeepsFailing() throws Exception {
+    RecordingScheduler retries = new RecordingScheduler(true);
+    try (FakeCoordinator rejecting = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {
-      mute.refuseWatchers(true);
+      rejecting.refuseWatchers(true);
 
-      watches.listen(listener, Set.of(mute.address()));
+      watches.subscribe(listener, Set.of(rejecting.address()));
 
       await().until(() -> retries.millis.size() >= 40);
       assertThat(retries.millis.get(0)).isBetween(250L, 500L);
@@ -74,38 +74,38 @@ class LeaderWatchesTest {
   }
 
   @Test
-  void nobodyDialsBetweenTheTries() throws Exception {
+  void theChannelDoesNotReconnectBetweenRetries() throws Exception {
     String dead;
     try (FakeCoordinator closed = new FakeCoordinator(1_000)) {
       dead = closed.address();
     }
-    NotedDelays retries = new NotedDelays(false);
+    RecordingScheduler retries = new RecordingScheduler(false);
     try (LeaderWatches watches = new LeaderWatches(channels, retries)) {
-      watches.listen(listener, Set.of(dead));
+      watches.subscribe(listener, Set.of(dead));
 
       await().until(() -> retries.millis.size() == 1);
 
-      await().until(() -> !channels.isTroubled(dead));
+      await().until(() -> !channels.isReconnecting(dead));
     } finally {
       retries.shutdownNow();
     }
   }
 
   @Test
-  void anAnswerMakesTheNextDelayShortAgain() throws Exception {
-    NotedDelays retries = new NotedDelays(true);
-    try (FakeCoordinator mute = new FakeCoordinator(1_000);
+  void aResponseResetsTheBackoff() throws Exception {
+    RecordingScheduler retries = new RecordingScheduler(true);
+    try (FakeCoordinator rejecting = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {
-      mute.refuseWatchers(true);
-      watches.listen(listener, Set.of(mute.address()));
+      rejecting.refuseWatchers(true);
+      watches.subscribe(listener, Set.of(rejecting.address()));
       await().until(() -> retries.millis.size() >= 40);
-      mute.refuseWatchers(false);
-      await().until(() -> mute.watchers() == 1);
-      mute.hint(named(1, "n1:1"));
-      await().until(() -> heard.size() == 1);
+      rejecting.refuseWatchers(false);
+      await().until(() -> rejecting.watchers() == 1);
+      rejecting.hint(leaderHint(1, "n1:1"));
+      await().until(() -> hints.size() == 1);
       int before = retries.millis.size();
 
-      mute.endWatches();
+      rejecting.endWatches();
 
       await().until(() -> retries.millis.size() > before);
       assertThat(retries.millis.get(before)).isBetween(250L, 500L);
@@ -115,17 +115,17 @@ class LeaderWatchesTest {
   }
 
   @Test
-  void aNewLeaderIsDialledAtOnceHoweverLongItDidNotAnswer() throws Exception {
-    NotedDelays retries = new NotedDelays(false);
+  void connectsToANewLeaderImmediatelyDespiteItsBackoff() throws Exception {
+    RecordingScheduler retries = new RecordingScheduler(false);
     try (FakeCoordinator one = new FakeCoordinator(1_000);
         FakeCoordinator two = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {
       two.refuseWatchers(true);
-      watches.listen(listener, Set.of(one.address(), two.address()));
+      watches.subscribe(listener, Set.of(one.address(), two.address()));
       await().until(() -> one.watchers() == 1 && retries.millis.size() == 1);
       two.refuseWatchers(false);
 
-      one.hint(named(5, two.address()));
+      one.hint(leaderHint(5, two.address()));
 
       await().until(() -> two.watchers() == 1);
     } finally {
@@ -134,21 +134,21 @@ class LeaderWatchesTest {
   }
 
   @Test
-  void anAddressNobodyKnowsAnyMoreLosesItsConnection() throws Exception {
+  void closesTheConnectionToAnAddressThatNoListenerUses() throws Exception {
     try (FakeCoordinator kept = new FakeCoordinator(1_000);
         FakeCoordinator removed = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, pool)) {
-      watches.listen(listener, Set.of(kept.address(), removed.address()));
+      watches.subscribe(listener, Set.of(kept.address(), removed.address()));
       await().until(() -> kept.watchers() == 1 && removed.watchers() == 1);
 
-      watches.listen(listener, Set.of(kept.address()));
+      watches.subscribe(listener, Set.of(kept.address()));
 
       await().until(() -> removed.connections() == 0);
       assertThat(kept.connections()).isEqualTo(1);
     }
   }
 
-  private static io.baton.proto.v1.LeaderHint named(long term, String address) {
+  private static io.baton.proto.v1.LeaderHint leaderHint(long term, String address) {
     return io.baton.proto.v1.LeaderHint.newBuilder()
         .setTerm(term)
         .setLeaderAddress(address)

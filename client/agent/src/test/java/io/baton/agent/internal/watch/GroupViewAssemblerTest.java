@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests whether a watch lists a holder as active or as releasing during a handover. */
 final class GroupViewAssemblerTest {
-  private final GroupViewAssembler states = new GroupViewAssembler("orders");
+  private final GroupViewAssembler assembler = new GroupViewAssembler("orders");
 
   private GroupSnapshot after(boolean revoked, boolean releasing) {
     ActiveSlot.Builder slot =
@@ -20,8 +20,8 @@ final class GroupViewAssemblerTest {
         GroupChanges.newBuilder()
             .addActives(slot)
             .addMembers(PresentMember.newBuilder().setId("a"));
-    assertThat(states.take(WatchGroupResponse.newBuilder().setChanges(changes).build())).isTrue();
-    return states.snapshot();
+    assertThat(assembler.accept(WatchGroupResponse.newBuilder().setChanges(changes).build())).isTrue();
+    return assembler.snapshot();
   }
 
   @Test

@@ -26,8 +26,8 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
         .change(request.setActor(context.actor(reason)).build());
   }
 
-  final ExitCode tell(ChangeAccessResponse reply, String text) {
-    context.print(reply, () -> text);
+  final ExitCode printResult(ChangeAccessResponse response, String text) {
+    context.print(response, () -> text);
     return ExitCode.OK;
   }
 
@@ -44,7 +44,7 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return tell(
+      return printResult(
           change(cluster, ChangeAccessRequest.newBuilder().setRevoke(name)),
           "The account " + name + " was removed.");
     }
@@ -62,7 +62,7 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return tell(
+      return printResult(
           change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true)),
           "Access control is on.");
     }
@@ -79,7 +79,7 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
     @Override
     public ExitCode run(ClusterClient cluster) {
-      return tell(
+      return printResult(
           change(cluster, ChangeAccessRequest.newBuilder().setEnforce(false)),
           "Access control is off.");
     }

@@ -80,25 +80,25 @@ public final class AccessGrantCommand extends AccessChangeCommand {
             .setMembers(members);
     String text = name + " has the role " + role + ".";
     return token == null
-        ? tell(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
-        : tell(
-            withToken(cluster, account, token),
+        ? printResult(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
+        : printResult(
+            grantWithToken(cluster, account, token),
             text + " Its token was written to " + token + "; there is no other copy.");
   }
 
   /**
    * Grants the role with a new token. The request is sent only after the token was written to a temporary file, and the target file is replaced only after the cluster has accepted the request.
    */
-  private ChangeAccessResponse withToken(
+  private ChangeAccessResponse grantWithToken(
       ClusterClient cluster, Account.Builder account, Path file) {
     String secret = Tokens.create();
-    ChangeAccessResponse.Builder reply = ChangeAccessResponse.newBuilder();
+    ChangeAccessResponse.Builder response = ChangeAccessResponse.newBuilder();
     try {
       PrivateFile.write(
           file,
           out -> {
             out.write((secret + "\n").getBytes(UTF_8));
-            reply.mergeFrom(
+            response.mergeFrom(
                 change(
                     cluster,
                     ChangeAccessRequest.newBuilder()
@@ -107,6 +107,6 @@ public final class AccessGrantCommand extends AccessChangeCommand {
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--token: cannot write " + file + ": " + e);
     }
-    return reply.build();
+    return response.build();
   }
 }

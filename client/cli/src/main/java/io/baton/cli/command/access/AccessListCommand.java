@@ -19,8 +19,8 @@ public final class AccessListCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    GetAccessResponse reply = context.operator(cluster).access().get();
-    context.print(reply, display -> AccessText.of(reply, display));
+    GetAccessResponse response = context.operator(cluster).access().get();
+    context.print(response, display -> AccessText.of(response, display));
     return ExitCode.OK;
   }
 }

@@ -43,6 +43,6 @@ public final class CertsInitCommand implements Runnable {
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);
     }
-    context.tell("Created a certificate authority in " + ca + ". Anyone with its ca.key controls the cluster.");
+    context.printText("Created a certificate authority in " + ca + ". Anyone with its ca.key controls the cluster.");
   }
 }

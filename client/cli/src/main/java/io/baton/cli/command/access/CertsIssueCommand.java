@@ -74,9 +74,9 @@ public final class CertsIssueCommand implements Runnable {
         throw new CommandFailure(
             ExitCode.USAGE, "--host is required for a coordinator; list the hosts of its addresses");
       }
-      Instant end = Authority.in(ca).issue(name, hosts, Instant.now().plus(valid), directory);
-      context.tell(
-          "Wrote the certificate for " + name + " to " + directory + ". It is valid until " + end.truncatedTo(ChronoUnit.SECONDS) + ".");
+      Instant expiry = Authority.in(ca).issue(name, hosts, Instant.now().plus(valid), directory);
+      context.printText(
+          "Wrote the certificate for " + name + " to " + directory + ". It is valid until " + expiry.truncatedTo(ChronoUnit.SECONDS) + ".");
     } catch (NoSuchFileException e) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,

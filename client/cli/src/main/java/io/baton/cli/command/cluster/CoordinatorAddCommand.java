@@ -40,11 +40,11 @@ public final class CoordinatorAddCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    AddCoordinatorResponse reply = coordinator.add(context, cluster, id);
+    AddCoordinatorResponse response = coordinator.add(context, cluster, id);
     context.print(
-        reply,
-        reply.getCoordinatorsList(),
-        display -> ListTables.coordinators(reply.getCoordinatorsList(), display));
+        response,
+        response.getCoordinatorsList(),
+        display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;
   }
 }

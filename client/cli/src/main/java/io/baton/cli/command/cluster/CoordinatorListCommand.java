@@ -38,11 +38,11 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     ListCoordinatorsRequest request =
         ListCoordinatorsRequest.newBuilder().setLocal(read.local).build();
-    ListCoordinatorsResponse reply = context.operator(cluster).cluster().coordinators(request);
-    List<Coordinator> coordinators = reply.getCoordinatorsList();
+    ListCoordinatorsResponse response = context.operator(cluster).cluster().coordinators(request);
+    List<Coordinator> coordinators = response.getCoordinatorsList();
     Map<String, String> versions = versions(cluster, coordinators);
     if (context.format() == OutputFormat.json) {
-      JsonObject json = JsonParser.parseString(ProtoJson.pretty(reply)).getAsJsonObject();
+      JsonObject json = JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject();
       addVersions(json.getAsJsonArray("coordinators"), versions);
       context.print(PlainJson.pretty(json));
     } else {
@@ -60,11 +60,11 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
    */
   private static Map<String, String> versions(
       ClusterClient cluster, List<Coordinator> coordinators) {
-    Map<String, HelloResponse> greetings =
-        cluster.greetings(coordinators.stream().map(Coordinator::getApiAddress).toList());
+    Map<String, HelloResponse> hellos =
+        cluster.probe(coordinators.stream().map(Coordinator::getApiAddress).toList());
     Map<String, String> versions = new HashMap<>();
     for (Coordinator each : coordinators) {
-      HelloResponse hello = greetings.get(each.getApiAddress());
+      HelloResponse hello = hellos.get(each.getApiAddress());
       if (hello != null && hello.getCoordinatorId().equals(each.getId())) {
         versions.put(each.getId(), hello.getVersion());
       }

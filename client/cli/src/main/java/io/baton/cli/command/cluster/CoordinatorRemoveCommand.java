@@ -49,12 +49,12 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
             .setId(id)
             .setAllowShrink(allowShrink)
             .build();
-    RemoveCoordinatorResponse reply =
+    RemoveCoordinatorResponse response =
         context.operator(cluster).cluster().removeCoordinator(request);
     context.print(
-        reply,
-        reply.getCoordinatorsList(),
-        display -> ListTables.coordinators(reply.getCoordinatorsList(), display));
+        response,
+        response.getCoordinatorsList(),
+        display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;
   }
 }

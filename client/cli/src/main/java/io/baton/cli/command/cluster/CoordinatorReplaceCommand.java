@@ -31,16 +31,16 @@ import picocli.CommandLine.Parameters;
     })
 public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   @Parameters(index = "0", paramLabel = "OLD", description = "Id of the coordinator to remove.")
-  String old = "";
+  String oldId = "";
 
   @Parameters(
       index = "1",
       paramLabel = "NEW",
       description = "Id of the new coordinator. It must never have been used before.")
-  String fresh = "";
+  String newId = "";
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
 
@@ -55,23 +55,23 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    if (old.equals(fresh)) {
+    if (oldId.equals(newId)) {
       throw new CommandFailure(
           ExitCode.USAGE, "NEW: a coordinator id cannot be reused; choose another");
     }
     if (list(cluster).getCoordinatorsList().stream()
-        .noneMatch(known -> known.getId().equals(old))) {
+        .noneMatch(known -> known.getId().equals(oldId))) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND, "there is no coordinator " + old + "; see: baton coordinator list");
+          ExitCode.NOT_FOUND, "there is no coordinator " + oldId + "; see: baton coordinator list");
     }
-    var unused = coordinator.add(context, cluster, fresh);
+    var unused = coordinator.add(context, cluster, newId);
     awaitApplied(cluster);
-    context.notice(fresh + " has caught up and is now a voter");
-    RemoveCoordinatorResponse reply = remove(cluster);
+    context.notice(newId + " has caught up and is now a voter");
+    RemoveCoordinatorResponse response = remove(cluster);
     context.print(
-        reply,
-        reply.getCoordinatorsList(),
-        display -> ListTables.coordinators(reply.getCoordinatorsList(), display));
+        response,
+        response.getCoordinatorsList(),
+        display -> ListTables.coordinators(response.getCoordinatorsList(), display));
     return ExitCode.OK;
   }
 
@@ -90,15 +90,15 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
     long revision = list(cluster).getRevision();
     Deadline deadline = Deadline.in(requestTimeout());
     while (cluster.revisionAt(coordinator.api) < revision) {
-      if (deadline.passed()) {
+      if (deadline.hasPassed()) {
         throw new CommandFailure(
             ExitCode.OUTCOME_OPEN,
-            fresh
+            newId
                 + " was added, but is lagging or unreachable from this machine; to finish, run:"
                 + " baton coordinator remove "
-                + old);
+                + oldId);
       }
-      LockSupport.parkNanos(PAUSE.toNanos());
+      LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
     }
   }
 
@@ -110,24 +110,24 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
     RemoveCoordinatorRequest request =
         RemoveCoordinatorRequest.newBuilder()
             .setActor(context.actor(coordinator.reason))
-            .setId(old)
+            .setId(oldId)
             .build();
     Deadline deadline = Deadline.in(requestTimeout());
     while (true) {
       try {
         return context.operator(cluster).cluster().removeCoordinator(request);
       } catch (CommandFailure failure) {
-        boolean passing =
+        boolean retryable =
             failure.code() == ExitCode.OUTCOME_OPEN
                 || failure
                     .refusal()
                     .filter(refusal -> !refusal.field().equals("allow_shrink"))
                     .isPresent();
-        if (!passing || deadline.passed()) {
-          throw failure.adding(
-              fresh + " was added; to finish, run: baton coordinator remove " + old);
+        if (!retryable || deadline.hasPassed()) {
+          throw failure.withSuffix(
+              newId + " was added; to finish, run: baton coordinator remove " + oldId);
         }
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
       }
     }
   }

@@ -41,7 +41,7 @@ public final class LogLevelCommand extends ClusterSubcommand {
       names = "--for",
       paramLabel = "DURATION",
       description = "Restore the startup log levels after this duration.")
-  Duration lasting = Duration.ZERO;
+  Duration duration = Duration.ZERO;
 
   @Option(names = "--reset", description = "Restore the startup log levels now.")
   boolean reset;
@@ -50,7 +50,7 @@ public final class LogLevelCommand extends ClusterSubcommand {
       names = "--coordinator",
       paramLabel = "ID",
       description = "Show or change only this coordinator. Default: all coordinators.")
-  String only = "";
+  String coordinatorId = "";
 
   public LogLevelCommand(CliContext context) {
     super(context);
@@ -58,7 +58,7 @@ public final class LogLevelCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    if (levels.isEmpty() ? !lasting.isZero() : reset) {
+    if (levels.isEmpty() ? !duration.isZero() : reset) {
       throw new CommandFailure(
           ExitCode.USAGE,
           levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
@@ -66,9 +66,9 @@ public final class LogLevelCommand extends ClusterSubcommand {
     LogLevelsList.Builder all = LogLevelsList.newBuilder();
     ExitCode outcome = ExitCode.OK;
     ClusterAdmin admin = context.operator(cluster).cluster();
-    for (Coordinator coordinator : chosen(admin)) {
+    for (Coordinator coordinator : selectedCoordinators(admin)) {
       try {
-        all.addCoordinators(ask(admin, coordinator.getApiAddress()));
+        all.addCoordinators(getOrSetLevels(admin, coordinator.getApiAddress()));
       } catch (CommandFailure failure) {
         if (failure.code() == ExitCode.USAGE || failure.code() == ExitCode.PERMISSION) {
           throw failure;
@@ -77,30 +77,30 @@ public final class LogLevelCommand extends ClusterSubcommand {
         outcome = failure.code();
       }
     }
-    List<LogLevelsResponse> answers = all.getCoordinatorsList();
-    context.print(all.build(), answers, display -> LogLevelText.of(answers, display));
+    List<LogLevelsResponse> responses = all.getCoordinatorsList();
+    context.print(all.build(), responses, display -> LogLevelText.of(responses, display));
     return outcome;
   }
 
-  private List<Coordinator> chosen(ClusterAdmin admin) {
+  private List<Coordinator> selectedCoordinators(ClusterAdmin admin) {
     ListCoordinatorsRequest request = ListCoordinatorsRequest.newBuilder().setLocal(true).build();
     List<Coordinator> all = admin.coordinators(request).getCoordinatorsList();
     List<String> ids = all.stream().map(Coordinator::getId).toList();
-    if (!only.isEmpty() && !ids.contains(only)) {
+    if (!coordinatorId.isEmpty() && !ids.contains(coordinatorId)) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND, "there is no coordinator " + only + Spelling.suggestion(only, ids));
+          ExitCode.NOT_FOUND, "there is no coordinator " + coordinatorId + Spelling.suggestion(coordinatorId, ids));
     }
-    return all.stream().filter(one -> only.isEmpty() || one.getId().equals(only)).toList();
+    return all.stream().filter(one -> coordinatorId.isEmpty() || one.getId().equals(coordinatorId)).toList();
   }
 
-  private LogLevelsResponse ask(ClusterAdmin admin, String address) {
+  private LogLevelsResponse getOrSetLevels(ClusterAdmin admin, String address) {
     return levels.isEmpty() && !reset
         ? admin.logLevels(address)
         : admin.setLogLevels(
             address,
             SetLogLevelsRequest.newBuilder()
                 .setLevels(String.join(",", levels))
-                .setForMillis(lasting.toMillis())
+                .setForMillis(duration.toMillis())
                 .build());
   }
 }

@@ -39,20 +39,20 @@ final class OfflineRecoveryCommand {
   /**
    * Prints the plan, prompts for confirmation, and runs the action.
    */
-  void guide(CliContext context, String action, Path file) {
+  void confirmAndRun(CliContext context, String action, Path file) {
     run(context, arguments("plan-" + action, file));
     if (dryRun) {
-      context.tell("Nothing was changed.");
+      context.printText("Nothing was changed.");
       return;
     }
-    if (!yes && !context.shell().interactive()) {
+    if (!yes && !context.streams().interactive()) {
       throw new CommandFailure(
           ExitCode.USAGE, "nothing was changed; confirmation needs a terminal, or use --yes");
     }
     if (!yes
         && !context
-            .shell()
-            .confirmed("All old coordinators must be stopped permanently. Continue?")) {
+            .streams()
+            .confirm("All old coordinators must be stopped permanently. Continue?")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was changed");
     }
     run(context, arguments(action, file));
@@ -67,7 +67,7 @@ final class OfflineRecoveryCommand {
   }
 
   static void run(CliContext context, String... arguments) {
-    if (context.json()) {
+    if (context.isMachineReadable()) {
       throw new CommandFailure(
           ExitCode.USAGE, "--output: this subcommand has only text output; use its exit code in scripts");
     }
@@ -80,7 +80,7 @@ final class OfflineRecoveryCommand {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code = tool.run(new PrintWriter(out), new PrintWriter(err), arguments);
-    out.toString().lines().forEach(context::tell);
+    out.toString().lines().forEach(context::printText);
     if (code != 0) {
       throw new CommandFailure(
           Arrays.stream(ExitCode.values())

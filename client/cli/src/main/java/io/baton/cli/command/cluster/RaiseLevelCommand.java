@@ -37,8 +37,8 @@ public final class RaiseLevelCommand extends ClusterSubcommand {
             .setActor(context.actor(reason))
             .setValidateOnly(dryRun)
             .build();
-    RaiseLevelResponse reply = context.operator(cluster).cluster().raiseFeatureLevel(request);
-    context.print(reply, () -> FeatureLevelText.text(reply));
+    RaiseLevelResponse response = context.operator(cluster).cluster().raiseFeatureLevel(request);
+    context.print(response, () -> FeatureLevelText.text(response));
     return ExitCode.OK;
   }
 }

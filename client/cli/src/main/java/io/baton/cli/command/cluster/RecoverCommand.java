@@ -33,6 +33,6 @@ public final class RecoverCommand implements Runnable {
 
   @Override
   public void run() {
-    recovery.guide(context, "recover", file);
+    recovery.confirmAndRun(context, "recover", file);
   }
 }

@@ -29,6 +29,6 @@ public final class SnapshotRestoreCommand implements Runnable {
 
   @Override
   public void run() {
-    recovery.guide(context, "restore", file);
+    recovery.confirmAndRun(context, "restore", file);
   }
 }

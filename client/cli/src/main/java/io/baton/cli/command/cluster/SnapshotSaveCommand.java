@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", "The default --timeout for the transfer is 10m."},
     description = "Save a backup of the cluster's groups, accounts and history to a file.")
 public final class SnapshotSaveCommand extends ClusterSubcommand {
-  private static final Duration TRANSFER = Duration.ofMinutes(10);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(10);
 
   @Parameters(paramLabel = "FILE", description = "Backup file to write.")
   Path file = Path.of("");
@@ -32,10 +32,10 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    context.warnOfOldNews(cluster, read);
+    context.warnIfStale(cluster, read);
     SaveBackupRequest request = SaveBackupRequest.newBuilder().setLocal(read.local).build();
     long revision =
-        context.operator(cluster).cluster().saveBackup(request, file, context.timeoutOr(TRANSFER));
+        context.operator(cluster).cluster().saveBackup(request, file, context.timeoutOr(TRANSFER_TIMEOUT));
     SaveBackupResponse saved = SaveBackupResponse.newBuilder().setRevision(revision).build();
     context.print(saved, () -> "Saved revision " + revision + " to " + file + ".");
     return ExitCode.OK;

@@ -32,8 +32,8 @@ public final class AckCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     AcknowledgeRequest request =
         AcknowledgeRequest.newBuilder().setActor(context.actor(reason)).setGroup(group).build();
-    AcknowledgeResponse reply = context.operator(cluster).failovers().acknowledge(request);
-    context.print(reply, () -> "The failovers of " + group + " were acknowledged.");
+    AcknowledgeResponse response = context.operator(cluster).failovers().acknowledge(request);
+    context.print(response, () -> "The failovers of " + group + " were acknowledged.");
     return ExitCode.OK;
   }
 }

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
           + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0."
     })
 public final class DrainCommand extends ClusterSubcommand {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(1);
   private static final String LATER_NOT_FORCED =
       "handovers that begin after this command exits are not forced";
 
@@ -79,7 +79,7 @@ public final class DrainCommand extends ClusterSubcommand {
     validateOptions();
     Duration timeout = context.timeoutOr(Duration.ZERO);
     if (!timeout.isZero()) {
-      cluster.endBy(Deadline.in(timeout));
+      cluster.setOverallDeadline(Deadline.in(timeout));
     }
     Operator operator = context.operator(cluster);
     if (abort) {
@@ -90,8 +90,8 @@ public final class DrainCommand extends ClusterSubcommand {
     if (target.isHost()) {
       target.useHost(check.before(target.host), request, context);
     }
-    DrainRequest order = request.build();
-    Drain drain = force ? operator.forceDrain(order) : operator.drain(order);
+    DrainRequest drainRequest = request.build();
+    Drain drain = force ? operator.forceDrain(drainRequest) : operator.drain(drainRequest);
     if (!wait) {
       context.print(
           drain.response(),
@@ -102,7 +102,7 @@ public final class DrainCommand extends ClusterSubcommand {
       return ExitCode.OK;
     }
     List<ForcedStop> stops =
-        InterruptNotice.during(context, interrupted(order), () -> await(drain, timeout));
+        InterruptNotice.during(context, interruptNotice(drainRequest), () -> await(drain, timeout));
     if (target.isHost()) {
       check.after(target.host);
     }
@@ -119,15 +119,15 @@ public final class DrainCommand extends ClusterSubcommand {
     }
   }
 
-  private List<String> interrupted(DrainRequest order) {
+  private List<String> interruptNotice(DrainRequest drainRequest) {
     return List.of(
         "interrupted; the drain continues. To see the remaining leases: baton leases",
-        force ? LATER_NOT_FORCED : ReleaseDescriptions.options(DrainProgress.command(order)));
+        force ? LATER_NOT_FORCED : ReleaseDescriptions.options(DrainProgress.command(drainRequest)));
   }
 
   private List<ForcedStop> await(Drain drain, Duration timeout) {
     if (timeout.isZero()) {
-      drain.awaitWhileLeasesLeave(PATIENCE, context::notice);
+      drain.awaitWhileLeasesLeave(PROGRESS_TIMEOUT, context::notice);
     } else {
       drain.await(timeout, context::notice);
     }
@@ -135,18 +135,18 @@ public final class DrainCommand extends ClusterSubcommand {
   }
 
   private void report(Drain drain, List<ForcedStop> stops) {
-    if (context.json()) {
+    if (context.isMachineReadable()) {
       ForcedStopJson.print(context, drain.response(), PlainJson.of(drain.response()), stops);
     } else {
-      context.tell(DrainText.drained(target.name(), stops));
+      context.printText(DrainText.drained(target.name(), stops));
     }
   }
 
   private void abort(Operator operator, DrainRequest.Builder request) {
     GetStatusResponse before = operator.status();
     target.useDrainedHost(before, request, context);
-    AbortHandoverResponse reply = operator.abortDrain(request.build());
+    AbortHandoverResponse response = operator.abortDrain(request.build());
     String state = target.stillDrained(before).orElse(target.name() + " is no longer drained.");
-    context.print(reply, () -> DrainText.aborted(reply.getAborted()) + " " + state);
+    context.print(response, () -> DrainText.aborted(response.getAborted()) + " " + state);
   }
 }

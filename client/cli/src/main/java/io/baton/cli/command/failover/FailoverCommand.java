@@ -60,16 +60,16 @@ public final class FailoverCommand extends ClusterSubcommand {
             .setTo(to)
             .setHolderIsDead(holderIsDead)
             .build();
-    FailoverResponse reply = context.operator(cluster).failovers().failover(request);
+    FailoverResponse response = context.operator(cluster).failovers().failover(request);
     context.print(
-        reply,
+        response,
         () ->
             "Started the failover of "
                 + group
                 + ". To follow it: baton watch "
                 + group
                 + " --from-revision "
-                + reply.getRevision());
+                + response.getRevision());
     return ExitCode.OK;
   }
 }

@@ -31,7 +31,7 @@ final class HostDrainCheck {
       return HostCheck.verify(host, members);
     } catch (CommandFailure failure) {
       if (!skip) {
-        throw failure.adding("nothing was drained; " + OVERRIDE);
+        throw failure.withSuffix("nothing was drained; " + OVERRIDE);
       }
       context.notice("warning: " + failure.getMessage());
       return HostCheck.resolve(host, HostCheck.reportedHosts(members));
@@ -50,7 +50,7 @@ final class HostDrainCheck {
     try {
       HostCheck.requireHoldersReportHosts(host, members);
     } catch (CommandFailure failure) {
-      throw failure.adding("the members that report the host are drained; " + OVERRIDE);
+      throw failure.withSuffix("the members that report the host are drained; " + OVERRIDE);
     }
   }
 

@@ -32,7 +32,7 @@ public final class PauseCommand extends ClusterSubcommand {
       names = "--for",
       paramLabel = "DURATION",
       description = "Resume automatically after this duration. Default: never.")
-  Duration length = Duration.ZERO;
+  Duration duration = Duration.ZERO;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
@@ -43,27 +43,27 @@ public final class PauseCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient client) {
-    requireOne(group, cluster);
+    requireGroupOrCluster(group, cluster);
     PauseRequest request =
         PauseRequest.newBuilder()
             .setActor(context.actor(reason))
             .setGroup(group)
-            .setMillis(length.toMillis())
+            .setMillis(duration.toMillis())
             .build();
-    PauseResponse reply = context.operator(client).failovers().pause(request);
+    PauseResponse response = context.operator(client).failovers().pause(request);
     String end =
-        length.isZero()
+        duration.isZero()
             ? " until you run: baton resume " + (cluster ? "--cluster" : group)
-            : " for " + TimeFormats.setting(length.toMillis());
-    context.print(reply, () -> what(group) + " is paused" + end);
+            : " for " + TimeFormats.setting(duration.toMillis());
+    context.print(response, () -> describeTarget(group) + " is paused" + end);
     return ExitCode.OK;
   }
 
-  static String what(String group) {
+  static String describeTarget(String group) {
     return group.isEmpty() ? "The cluster" : "Group " + group;
   }
 
-  static void requireOne(String group, boolean cluster) {
+  static void requireGroupOrCluster(String group, boolean cluster) {
     if (group.isEmpty() != cluster) {
       throw new CommandFailure(ExitCode.USAGE, "specify either GROUP or --cluster");
     }

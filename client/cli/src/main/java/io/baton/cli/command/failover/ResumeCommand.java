@@ -35,23 +35,23 @@ public final class ResumeCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient client) {
-    PauseCommand.requireOne(group, cluster);
+    PauseCommand.requireGroupOrCluster(group, cluster);
     PauseRequest request =
         PauseRequest.newBuilder().setActor(context.actor(reason)).setGroup(group).build();
 
     Operator operator = context.operator(client);
     GetStatusResponse before = operator.status();
-    PauseResponse reply = operator.failovers().resume(request);
-    Optional<String> left = group.isEmpty() ? groupsPaused(before) : clusterPaused(before);
+    PauseResponse response = operator.failovers().resume(request);
+    Optional<String> remaining = group.isEmpty() ? groupsPaused(before) : clusterPaused(before);
     context.print(
-        reply,
+        response,
         () ->
-            PauseCommand.what(group)
+            PauseCommand.describeTarget(group)
                 + " is no longer paused"
-                + left.map(", but "::concat).orElse("")
+                + remaining.map(", but "::concat).orElse("")
                 + ".");
-    if (context.json()) {
-      left.ifPresent(context::notice);
+    if (context.isMachineReadable()) {
+      remaining.ifPresent(context::notice);
     }
     return ExitCode.OK;
   }

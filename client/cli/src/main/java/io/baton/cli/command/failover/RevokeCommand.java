@@ -53,16 +53,16 @@ public final class RevokeCommand extends ClusterSubcommand {
             .setSlot(slot)
             .setFrom(from)
             .build();
-    RevokeResponse reply = context.operator(cluster).failovers().revoke(request);
+    RevokeResponse response = context.operator(cluster).failovers().revoke(request);
     context.print(
-        reply,
+        response,
         () ->
             "Revoked the lease of "
-                + reply.getFrom()
+                + response.getFrom()
                 + ". To follow the handover: baton watch "
                 + group
                 + " --from-revision "
-                + reply.getRevision());
+                + response.getRevision());
     return ExitCode.OK;
   }
 }

@@ -19,37 +19,37 @@ final class SwitchoverAbort {
   private SwitchoverAbort() {}
 
   /** Fails if no handover was aborted, so that a script does not assume that the holder stays. */
-  static void run(CliContext context, ClusterClient cluster, SwitchoverRequest order) {
+  static void run(CliContext context, ClusterClient cluster, SwitchoverRequest switchover) {
     Optional<Lease> lease =
-        context.operator(cluster).groups().leases(order.getGroup()).stream()
-            .filter(l -> l.getSlot() == order.getSlot())
+        context.operator(cluster).groups().leases(switchover.getGroup()).stream()
+            .filter(l -> l.getSlot() == switchover.getSlot())
             .findFirst();
     String holder = lease.map(Lease::getMember).orElse("nobody");
-    if (!order.getFrom().isEmpty() && !order.getFrom().equals(holder)) {
-      throw nothingAborted(order, "the holder is " + holder + ", not " + order.getFrom());
+    if (!switchover.getFrom().isEmpty() && !switchover.getFrom().equals(holder)) {
+      throw nothingAborted(switchover, "the holder is " + holder + ", not " + switchover.getFrom());
     }
     SlotName.Builder slot =
-        SlotName.newBuilder().setGroup(order.getGroup()).setSlot(order.getSlot());
+        SlotName.newBuilder().setGroup(switchover.getGroup()).setSlot(switchover.getSlot());
     AbortHandoverRequest request =
         AbortHandoverRequest.newBuilder()
-            .setActor(order.getActor())
+            .setActor(switchover.getActor())
             .setSelector(HandoverSelector.newBuilder().setSlot(slot))
             .build();
-    AbortHandoverResponse reply = context.operator(cluster).abortHandovers(request);
-    if (reply.getAborted() == 0) {
-      throw nothingAborted(order, lease.map(SwitchoverAbort::whyNot).orElse("the slot is free"));
+    AbortHandoverResponse response = context.operator(cluster).abortHandovers(request);
+    if (response.getAborted() == 0) {
+      throw nothingAborted(switchover, lease.map(SwitchoverAbort::reasonNotAborted).orElse("the slot is free"));
     }
     context.print(
-        reply,
+        response,
         () ->
             "Aborted the handover of "
-                + HandoverTracker.where(order)
+                + HandoverTracker.slotLabel(switchover)
                 + ". "
                 + holder
                 + " keeps the role, under a new epoch if it had begun to stop.");
   }
 
-  private static String whyNot(Lease lease) {
+  private static String reasonNotAborted(Lease lease) {
     if (lease.getRevokedAtRevision() != 0) {
       return "the lease of " + lease.getMember() + " is already revoked";
     }
@@ -64,14 +64,14 @@ final class SwitchoverAbort {
     };
   }
 
-  private static CommandFailure nothingAborted(SwitchoverRequest order, String reason) {
+  private static CommandFailure nothingAborted(SwitchoverRequest switchover, String reason) {
     return new CommandFailure(
         ExitCode.PRECONDITION,
         "no handover of "
-            + HandoverTracker.where(order)
+            + HandoverTracker.slotLabel(switchover)
             + " was aborted: "
             + reason
             + "; see: baton leases "
-            + order.getGroup());
+            + switchover.getGroup());
   }
 }

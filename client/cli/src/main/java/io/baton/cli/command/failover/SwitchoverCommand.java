@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
           + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0."
     })
 public final class SwitchoverCommand extends ClusterSubcommand {
-  private static final Duration HANDOVER = Duration.ofMinutes(1);
+  private static final Duration HANDOVER_TIMEOUT = Duration.ofMinutes(1);
 
   @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
@@ -100,9 +100,9 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     validateOptions();
     Duration timeout = context.timeoutOr(Duration.ZERO);
     if (!timeout.isZero()) {
-      cluster.endBy(Deadline.in(timeout));
+      cluster.setOverallDeadline(Deadline.in(timeout));
     }
-    SwitchoverRequest order =
+    SwitchoverRequest request =
         SwitchoverRequest.newBuilder()
             .setActor(context.actor(reason))
             .setGroup(group)
@@ -113,44 +113,44 @@ public final class SwitchoverCommand extends ClusterSubcommand {
             .setForce(force)
             .build();
     if (abort) {
-      SwitchoverAbort.run(context, cluster, order);
+      SwitchoverAbort.run(context, cluster, request);
       return ExitCode.OK;
     }
-    Switchover switchover = context.operator(cluster).switchover(order);
+    Switchover switchover = context.operator(cluster).switchover(request);
     SwitchoverResponse begun = switchover.response();
     if (!wait) {
-      context.print(begun, () -> announcement(order, begun));
+      context.print(begun, () -> announcement(request, begun));
       return ExitCode.OK;
     }
-    Consumer<Switchover.Step> steps = step -> tell(cluster, step);
+    Consumer<Switchover.Step> steps = step -> printStep(cluster, step);
     Switchover.Result result =
         InterruptNotice.during(
             context,
-            interrupted(order, begun),
+            interruptNotice(request, begun),
             () ->
                 timeout.isZero()
-                    ? switchover.awaitWhileHolderFinishes(patienceByDefault(deadline), steps)
+                    ? switchover.awaitWhileHolderFinishes(defaultTimeout(deadline), steps)
                     : switchover.await(timeout, steps));
-    if (context.json()) {
+    if (context.isMachineReadable()) {
       ForcedStopJson.print(
-          context, begun, done(begun, result), result.forcedStop().stream().toList());
+          context, begun, resultJson(begun, result), result.forcedStop().stream().toList());
     } else {
-      context.tell(HandoverTracker.summary(order, result));
+      context.printText(HandoverTracker.summary(request, result));
     }
     return ExitCode.OK;
   }
 
-  private static List<String> interrupted(SwitchoverRequest order, SwitchoverResponse begun) {
+  private static List<String> interruptNotice(SwitchoverRequest request, SwitchoverResponse begun) {
     return List.of(
         "interrupted; the handover of "
-            + HandoverTracker.where(order)
+            + HandoverTracker.slotLabel(request)
             + " continues: "
-            + HandoverTracker.watch(order, begun),
-        ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
+            + HandoverTracker.watchCommand(request, begun),
+        ReleaseDescriptions.options(HandoverTracker.command(request, begun)));
   }
 
   /** Returns the machine-readable result of a completed switchover. */
-  private JsonObject done(SwitchoverResponse begun, Switchover.Result result) {
+  private JsonObject resultJson(SwitchoverResponse begun, Switchover.Result result) {
     JsonObject json = new JsonObject();
     json.addProperty("group", group);
     json.addProperty("slot", slot);
@@ -173,30 +173,30 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   }
 
   /** Returns the default timeout: the wait for a candidate, plus the usual time for a handover. */
-  static Duration patienceByDefault(Duration deadline) {
-    return deadline.plus(HANDOVER);
+  static Duration defaultTimeout(Duration deadline) {
+    return deadline.plus(HANDOVER_TIMEOUT);
   }
 
   /**
    * Returns the message for {@code --no-wait}. It is not yet known whether the switchover must wait
    * for a candidate, so the wording covers both cases.
    */
-  private String announcement(SwitchoverRequest order, SwitchoverResponse begun) {
-    String what =
+  private String announcement(SwitchoverRequest request, SwitchoverResponse begun) {
+    String action =
         deadline.isZero()
-            ? " is stepping down" + (slot == 0 ? "" : " from " + HandoverTracker.where(order))
+            ? " is stepping down" + (slot == 0 ? "" : " from " + HandoverTracker.slotLabel(request))
             : " will hand over "
-                + HandoverTracker.where(order)
+                + HandoverTracker.slotLabel(request)
                 + " if "
                 + (to.isEmpty() ? "another member" : to)
                 + " is a candidate within "
                 + TimeFormats.setting(deadline.toMillis());
-    return begun.getFrom() + what + ". Follow the handover: " + HandoverTracker.watch(order, begun);
+    return begun.getFrom() + action + ". Follow the handover: " + HandoverTracker.watchCommand(request, begun);
   }
 
-  private void tell(ClusterClient cluster, Switchover.Step step) {
-    if (!context.json()) {
-      context.tell(step.waits() ? step.text() + whyItWaits(cluster) : step.text());
+  private void printStep(ClusterClient cluster, Switchover.Step step) {
+    if (!context.isMachineReadable()) {
+      context.printText(step.waits() ? step.text() + waitReason(cluster) : step.text());
     }
   }
 
@@ -204,11 +204,11 @@ public final class SwitchoverCommand extends ClusterSubcommand {
    * Returns why the switchover is waiting. This is informational, so a failed request returns an
    * empty string.
    */
-  private String whyItWaits(ClusterClient cluster) {
+  private String waitReason(ClusterClient cluster) {
     ExplainRequest request = ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build();
     try {
       String why =
-          ExplanationText.whyNot(to, context.operator(cluster).failovers().explain(request));
+          ExplanationText.exclusionReasons(to, context.operator(cluster).failovers().explain(request));
       return why.isEmpty() ? "" : ": " + why;
     } catch (CommandFailure unknown) {
       return "";

@@ -34,11 +34,11 @@ public final class UndrainCommand extends ClusterSubcommand {
     Operator operator = context.operator(cluster);
     GetStatusResponse before = operator.status();
     target.useDrainedHost(before, request, context);
-    DrainResponse reply = operator.undrain(request.build());
-    Optional<String> left = target.stillDrained(before);
-    context.print(reply, () -> left.orElse(target.name() + " may be active again."));
-    if (context.json()) {
-      left.ifPresent(context::notice);
+    DrainResponse response = operator.undrain(request.build());
+    Optional<String> remaining = target.stillDrained(before);
+    context.print(response, () -> remaining.orElse(target.name() + " may be active again."));
+    if (context.isMachineReadable()) {
+      remaining.ifPresent(context::notice);
     }
     return ExitCode.OK;
   }

@@ -31,7 +31,7 @@ public final class ApplyCommand extends ClusterSubcommand {
   /**
    * The maximum number of group names in an error message.
    */
-  private static final int NAMED = 10;
+  private static final int MAX_NAMES = 10;
 
   @Option(
       names = {"-f", "--file"},
@@ -52,11 +52,11 @@ public final class ApplyCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    List<GroupFile> files = SpecFiles.read(file, context.shell());
+    List<GroupFile> files = SpecFiles.read(file, context.streams());
     GroupStore store = new GroupStore(cluster, context.actor(reason));
     List<GroupChange> planned;
     try (ProgressLine progress =
-        new ProgressLine(context.shell(), "groups checked", files.size())) {
+        new ProgressLine(context.streams(), "groups checked", files.size())) {
       planned = GroupChange.plan(files, store, progress);
     }
     ApplyReport report = new ApplyReport(context, store, dryRun, files.size());
@@ -74,12 +74,12 @@ public final class ApplyCommand extends ClusterSubcommand {
     Map<String, GroupChange> done = new HashMap<>();
     planned.stream().filter(GroupChange::isEmpty).forEach(same -> done.put(same.name(), same));
     List<GroupToApply> wanted =
-        changes.stream().map(c -> c.wanted(c.result().getSpecRevision())).toList();
+        changes.stream().map(c -> c.toRequest(c.result().getSpecRevision())).toList();
     List<ErrorDetail> details = new ArrayList<>();
-    List<String> refused = new ArrayList<>();
+    List<String> rejections = new ArrayList<>();
     int[] known = {0};
     try (ProgressLine progress =
-        new ProgressLine(context.shell(), "groups stored", changes.size())) {
+        new ProgressLine(context.streams(), "groups stored", changes.size())) {
       store.apply(
           wanted,
           GroupStore.Mode.STORE,
@@ -88,20 +88,20 @@ public final class ApplyCommand extends ClusterSubcommand {
             progress.step();
             if (result.hasRefusal()) {
               details.add(result.getRefusal());
-              refused.add(change.file().refused(result.getRefusal()) + "; it was not applied");
+              rejections.add(change.file().formatRejection(result.getRefusal()) + "; it was not applied");
             } else {
-              done.put(change.name(), change.stored(result));
+              done.put(change.name(), change.withStoredResult(result));
             }
           });
     } catch (CommandFailure failure) {
       addInOrder(planned, done, report);
-      report.printUnanswered();
-      throw failure.adding("not confirmed as applied: " + names(changes, known[0]));
+      report.printWithoutCluster();
+      throw failure.withSuffix("not confirmed as applied: " + names(changes, known[0]));
     }
     addInOrder(planned, done, report);
     report.print();
-    if (!refused.isEmpty()) {
-      throw new CommandFailure(GroupStore.code(details.get(0)), refused);
+    if (!rejections.isEmpty()) {
+      throw new CommandFailure(GroupStore.exitCode(details.get(0)), rejections);
     }
   }
 
@@ -119,9 +119,9 @@ public final class ApplyCommand extends ClusterSubcommand {
   }
 
   private static String names(List<GroupChange> changes, int from) {
-    List<GroupChange> left = changes.subList(from, changes.size());
+    List<GroupChange> remaining = changes.subList(from, changes.size());
     String names =
-        left.stream().limit(NAMED).map(GroupChange::name).collect(Collectors.joining(", "));
-    return left.size() > NAMED ? names + " and " + (left.size() - NAMED) + " more" : names;
+        remaining.stream().limit(MAX_NAMES).map(GroupChange::name).collect(Collectors.joining(", "));
+    return remaining.size() > MAX_NAMES ? names + " and " + (remaining.size() - MAX_NAMES) + " more" : names;
   }
 }

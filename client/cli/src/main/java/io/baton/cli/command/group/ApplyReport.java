@@ -26,12 +26,12 @@ final class ApplyReport {
   /**
    * If a file has more groups than this, the report lists only the changed groups, without diffs.
    */
-  private static final int FEW = 10;
+  private static final int MAX_DETAILED_GROUPS = 10;
 
   private final CliContext context;
   private final GroupStore store;
   private final boolean dryRun;
-  private final boolean few;
+  private final boolean detailed;
   private final boolean single;
   private final List<GroupChange> changes = new ArrayList<>();
 
@@ -43,7 +43,7 @@ final class ApplyReport {
     this.context = context;
     this.store = store;
     this.dryRun = dryRun;
-    this.few = groups <= FEW;
+    this.detailed = groups <= MAX_DETAILED_GROUPS;
     this.single = groups == 1;
   }
 
@@ -62,37 +62,37 @@ final class ApplyReport {
   /**
    * Prints the report without further requests, for use when the cluster has stopped responding.
    */
-  void printUnanswered() {
+  void printWithoutCluster() {
     print(Map.of());
   }
 
   void print() {
-    boolean asks = context.format() == OutputFormat.json && !dryRun && !changes.isEmpty();
-    print(asks ? stored() : Map.of());
+    boolean readsBack = context.format() == OutputFormat.json && !dryRun && !changes.isEmpty();
+    print(readsBack ? readStoredGroups() : Map.of());
   }
 
   /**
    * Reads the stored groups back. A failure is only a warning, because the applied changes must be reported even if the cluster has stopped responding.
    */
-  private Map<String, Group> stored() {
+  private Map<String, Group> readStoredGroups() {
     Map<String, Group> found = new HashMap<>();
     try {
-      if (!few) {
+      if (!detailed) {
         return store.all();
       }
       for (GroupChange change : changes) {
         store.find(change.name()).ifPresent(group -> found.put(change.name(), group));
       }
-    } catch (CommandFailure unanswered) {
-      context.notice("warning: the groups could not be read again: " + unanswered.getMessage());
+    } catch (CommandFailure failure) {
+      context.notice("warning: the groups could not be read again: " + failure.getMessage());
     }
     return found;
   }
 
   private void print(Map<String, Group> present) {
     if (context.format() == OutputFormat.json) {
-      changes.forEach(change -> context.print(ProtoJson.pretty(asReleased(change, present))));
-    } else if (context.json()) {
+      changes.forEach(change -> context.print(ProtoJson.pretty(legacyForm(change, present))));
+    } else if (context.isMachineReadable()) {
       printPlain();
     } else {
       context.print(Group.getDefaultInstance(), this::text);
@@ -103,7 +103,7 @@ final class ApplyReport {
   /**
    * Returns the group as it is stored, which is what the first release printed for {@code -o json}.
    */
-  private static Group asReleased(GroupChange change, Map<String, Group> present) {
+  private static Group legacyForm(GroupChange change, Map<String, Group> present) {
     return present.getOrDefault(
         change.name(),
         Group.newBuilder().setName(change.name()).setSpec(change.result().getAfter()).build());
@@ -114,7 +114,7 @@ final class ApplyReport {
     for (GroupChange change : changes) {
       JsonObject group = new JsonObject();
       group.addProperty("name", change.name());
-      group.addProperty("result", change.word());
+      group.addProperty("result", change.outcome());
       group.addProperty("stored", !dryRun && !change.isEmpty());
       JsonArray diff = new JsonArray();
       change.diff().forEach(diff::add);
@@ -132,11 +132,11 @@ final class ApplyReport {
   private String text(Display display) {
     List<String> lines = new ArrayList<>();
     for (GroupChange change : changes) {
-      if (few || !change.isEmpty()) {
+      if (detailed || !change.isEmpty()) {
         String would = dryRun && !change.isEmpty() ? "would be " : "";
-        lines.add("group " + change.name() + ": " + would + change.word());
+        lines.add("group " + change.name() + ": " + would + change.outcome());
       }
-      if (few) {
+      if (detailed) {
         change.diff().forEach(line -> lines.add("  " + line));
       }
       if (single && !change.isEmpty()) {
@@ -144,13 +144,13 @@ final class ApplyReport {
       }
     }
     if (!single) {
-      lines.add(sum());
+      lines.add(summary());
     }
     return String.join("\n", lines);
   }
 
-  private String sum() {
-    long created = changes.stream().filter(GroupChange::creates).count();
+  private String summary() {
+    long created = changes.stream().filter(GroupChange::isCreation).count();
     long unchanged = changes.stream().filter(GroupChange::isEmpty).count();
     return String.format(
         Locale.ROOT,
@@ -168,7 +168,7 @@ final class ApplyReport {
   private void printWarnings() {
     List<GroupChange> warned =
         changes.stream().filter(change -> change.result().getWarningsCount() > 0).toList();
-    if (!few && !warned.isEmpty()) {
+    if (!detailed && !warned.isEmpty()) {
       context.notice(
           "warning: " + warned.size() + " of the groups have warnings; see: baton groups");
       return;

@@ -71,7 +71,7 @@ final class ExternalEditor implements AutoCloseable {
     }
     try {
       Files.deleteIfExists(file);
-    } catch (IOException left) {
+    } catch (IOException ignored) {
       // A leftover file in the temporary directory is harmless.
     }
   }

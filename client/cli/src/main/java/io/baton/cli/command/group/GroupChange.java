@@ -21,11 +21,11 @@ record GroupChange(GroupFile file, AppliedGroup result) {
    */
   static List<GroupChange> plan(List<GroupFile> files, GroupStore store, ProgressLine progress) {
     List<GroupChange> planned = new ArrayList<>();
-    List<String> refused = new ArrayList<>();
+    List<String> rejections = new ArrayList<>();
     List<ErrorDetail> details = new ArrayList<>();
     try {
       store.apply(
-          files.stream().map(file -> wanted(file, 0)).toList(),
+          files.stream().map(file -> toRequest(file, 0)).toList(),
           GroupStore.Mode.TRY,
           (group, result) -> {
             GroupFile file = files.get(planned.size());
@@ -33,19 +33,19 @@ record GroupChange(GroupFile file, AppliedGroup result) {
             progress.step();
             if (result.hasRefusal()) {
               details.add(result.getRefusal());
-              refused.add(file.refused(result.getRefusal()));
+              rejections.add(file.formatRejection(result.getRefusal()));
             }
           });
     } catch (CommandFailure failure) {
-      throw failure.adding("nothing was changed");
+      throw failure.withSuffix("nothing was changed");
     }
-    if (!refused.isEmpty()) {
-      throw new CommandFailure(GroupStore.code(details.get(0)), refused);
+    if (!rejections.isEmpty()) {
+      throw new CommandFailure(GroupStore.exitCode(details.get(0)), rejections);
     }
     return planned;
   }
 
-  private static GroupToApply wanted(GroupFile file, long revision) {
+  private static GroupToApply toRequest(GroupFile file, long revision) {
     return GroupToApply.newBuilder()
         .setName(file.name())
         .setSpec(file.spec())
@@ -56,14 +56,14 @@ record GroupChange(GroupFile file, AppliedGroup result) {
   /**
    * Returns a request to store the group, which fails if the group's spec no longer has the given revision.
    */
-  GroupToApply wanted(long revision) {
-    return wanted(file, revision);
+  GroupToApply toRequest(long revision) {
+    return toRequest(file, revision);
   }
 
   /**
    * Returns a copy with the revision and the warnings of the stored group.
    */
-  GroupChange stored(AppliedGroup done) {
+  GroupChange withStoredResult(AppliedGroup done) {
     return new GroupChange(
         file,
         result.toBuilder()
@@ -77,7 +77,7 @@ record GroupChange(GroupFile file, AppliedGroup result) {
     return file.name();
   }
 
-  boolean creates() {
+  boolean isCreation() {
     return !result.hasBefore();
   }
 
@@ -88,15 +88,15 @@ record GroupChange(GroupFile file, AppliedGroup result) {
   /**
    * Returns the outcome: {@code created}, {@code changed} or {@code unchanged}.
    */
-  String word() {
-    return creates() ? "created" : isEmpty() ? "unchanged" : "changed";
+  String outcome() {
+    return isCreation() ? "created" : isEmpty() ? "unchanged" : "changed";
   }
 
   /**
    * Returns the lines of the diff, or an empty list if nothing changes.
    */
   List<String> diff() {
-    return creates()
+    return isCreation()
         ? SpecDiff.ofNew(name(), file.spec())
         : SpecDiff.between(name(), result.getBefore(), result.getAfter());
   }

@@ -43,9 +43,9 @@ public final class GroupCreateCommand extends ClusterSubcommand {
             .setName(name)
             .setSpec(wanted)
             .build();
-    CreateGroupResponse reply = context.operator(cluster).groups().create(request);
-    context.print(reply, () -> GroupText.describe(reply.getGroup()));
-    context.warnings(reply.getGroup());
+    CreateGroupResponse response = context.operator(cluster).groups().create(request);
+    context.print(response, () -> GroupText.describe(response.getGroup()));
+    context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }
 }

@@ -41,11 +41,11 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    boolean ask = !yes && context.shell().interactive();
-    if (ask
+    boolean prompt = !yes && context.streams().interactive();
+    if (prompt
         && !context
-            .shell()
-            .confirmed("Delete group " + name + "? Its active member will step down.")) {
+            .streams()
+            .confirm("Delete group " + name + "? Its active member will step down.")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
     }
     DeleteGroupRequest request =
@@ -56,18 +56,18 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
             .build();
     GroupAdmin groups = context.operator(cluster).groups();
     List<Lease> ended = groups.leases(name);
-    DeleteGroupResponse reply = groups.delete(request);
+    DeleteGroupResponse response = groups.delete(request);
     if (!ended.isEmpty()) {
       context.notice(
           ListTables.actives(ended) + " was active in group " + name + ", and must now stop");
     }
     context.print(
-        reply,
+        response,
         () ->
             "Group "
                 + name
                 + " is being deleted (revision "
-                + reply.getRevision()
+                + response.getRevision()
                 + "); the name can be reused once its lease has ended.");
     return ExitCode.OK;
   }

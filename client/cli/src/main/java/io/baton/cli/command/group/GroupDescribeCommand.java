@@ -34,10 +34,10 @@ public final class GroupDescribeCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     GetGroupRequest request =
         GetGroupRequest.newBuilder().setLocal(read.local).setName(name).build();
-    GetGroupResponse reply = context.operator(cluster).groups().get(request);
-    Group group = reply.getGroup();
-    context.printGroup(reply, group, display -> GroupText.describe(group));
-    context.warnOfOldNews(cluster, read);
+    GetGroupResponse response = context.operator(cluster).groups().get(request);
+    Group group = response.getGroup();
+    context.printGroup(response, group, display -> GroupText.describe(group));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

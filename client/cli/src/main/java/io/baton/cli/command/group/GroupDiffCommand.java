@@ -35,25 +35,25 @@ public final class GroupDiffCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    List<GroupFile> files = SpecFiles.read(file, context.shell());
+    List<GroupFile> files = SpecFiles.read(file, context.streams());
     GroupStore store = new GroupStore(cluster, context.actor(""));
     List<GroupChange> changes;
     try (ProgressLine progress =
-        new ProgressLine(context.shell(), "groups compared", files.size())) {
+        new ProgressLine(context.streams(), "groups compared", files.size())) {
       changes =
           GroupChange.plan(files, store, progress).stream()
               .filter(change -> !change.isEmpty())
               .toList();
     }
     // The first release printed text for -o json here, so that format still does.
-    if (context.json() && context.format() != OutputFormat.json) {
+    if (context.isMachineReadable() && context.format() != OutputFormat.json) {
       ApplyReport report = new ApplyReport(context, store, true, files.size());
       changes.forEach(report::add);
       report.printPlain();
     } else {
       for (GroupChange change : changes) {
         context.print("group " + change.name());
-        change.diff().forEach(context::tell);
+        change.diff().forEach(context::printText);
       }
     }
     return changes.isEmpty() ? ExitCode.OK : ExitCode.FAILED;

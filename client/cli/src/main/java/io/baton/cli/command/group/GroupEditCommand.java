@@ -39,13 +39,13 @@ public final class GroupEditCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     GroupStore store = new GroupStore(cluster, context.actor(reason));
-    Group present =
+    Group current =
         store
             .find(name)
             .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND, "there is no group " + name));
-    String original = SpecText.of(name, present.getSpec());
+    String original = SpecText.of(name, current.getSpec());
     String text = original;
-    try (ExternalEditor editor = ExternalEditor.open(context.shell().environment())) {
+    try (ExternalEditor editor = ExternalEditor.open(context.streams().environment())) {
       while (true) {
         text = editor.edit(text);
         if (text.equals(original)) {
@@ -53,9 +53,9 @@ public final class GroupEditCommand extends ClusterSubcommand {
           return ExitCode.OK;
         }
         try {
-          return store(text, present, store);
+          return store(text, current, store);
         } catch (CommandFailure failure) {
-          if (!isToBeEditedAgain(failure)) {
+          if (!shouldEditAgain(failure)) {
             context.notice("your edits were saved in " + editor.keep());
             throw failure;
           }
@@ -67,27 +67,27 @@ public final class GroupEditCommand extends ClusterSubcommand {
   /**
    * Prompts the user to edit again if the text is invalid. Other failures, such as a concurrent change, cannot be fixed in the editor.
    */
-  private boolean isToBeEditedAgain(CommandFailure failure) {
-    if (failure.code() != ExitCode.USAGE || !context.shell().interactive()) {
+  private boolean shouldEditAgain(CommandFailure failure) {
+    if (failure.code() != ExitCode.USAGE || !context.streams().interactive()) {
       return false;
     }
     failure.lines().forEach(context::notice);
-    return context.shell().confirmed("edit again?");
+    return context.streams().confirm("edit again?");
   }
 
-  private ExitCode store(String text, Group present, GroupStore store) {
-    List<GroupFile> files = SpecFiles.parse(name, text, context.shell().environment());
+  private ExitCode store(String text, Group current, GroupStore store) {
+    List<GroupFile> files = SpecFiles.parse(name, text, context.streams().environment());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
       throw new CommandFailure(ExitCode.USAGE, "the file must contain exactly one group, and its name cannot be changed");
     }
     GroupChange planned =
-        GroupChange.plan(files, store, new ProgressLine(context.shell(), "", 1)).get(0);
+        GroupChange.plan(files, store, new ProgressLine(context.streams(), "", 1)).get(0);
     ApplyReport report = new ApplyReport(context, store, false, 1);
     if (planned.isEmpty()) {
       report.add(planned);
     } else {
       store.apply(
-          List.of(planned.wanted(present.getSpecRevision())),
+          List.of(planned.toRequest(current.getSpecRevision())),
           GroupStore.Mode.STORE,
           (group, result) -> report.add(stored(planned, result)));
     }
@@ -98,8 +98,8 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private static GroupChange stored(GroupChange planned, AppliedGroup result) {
     if (result.hasRefusal()) {
       throw new CommandFailure(
-          GroupStore.code(result.getRefusal()), planned.file().refused(result.getRefusal()));
+          GroupStore.exitCode(result.getRefusal()), planned.file().formatRejection(result.getRefusal()));
     }
-    return planned.stored(result);
+    return planned.withStoredResult(result);
   }
 }

@@ -57,16 +57,16 @@ public final class GroupSetCommand extends ClusterSubcommand {
             .build();
     long oldTtlMillis = spec.ttl.isZero() ? 0 : ttlMillis(cluster);
     // GroupAdmin.update would repeat the feature level check, which must precede the read above.
-    UpdateGroupResponse reply =
+    UpdateGroupResponse response =
         cluster.command((stub, id) -> stub.updateGroup(request.toBuilder().setId(id).build()));
-    context.print(reply, () -> GroupText.describe(reply.getGroup()));
+    context.print(response, () -> GroupText.describe(response.getGroup()));
     if (spec.ttl.toMillis() < oldTtlMillis) {
       context.notice(
           "no lease expires under the new TTL until the old TTL ("
               + TimeFormats.setting(oldTtlMillis)
               + ") has passed");
     }
-    context.warnings(reply.getGroup());
+    context.printWarnings(response.getGroup());
     return ExitCode.OK;
   }
 

@@ -41,8 +41,8 @@ final class ModeOptions {
                     "n-active", Mode.MODE_N_ACTIVE,
                     "sharded", Mode.MODE_SHARDED,
                     "all-active", Mode.MODE_ALL_ACTIVE)));
-      } catch (IllegalArgumentException wrong) {
-        throw new TypeConversionException(String.valueOf(wrong.getMessage()));
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
       }
     }
   }

@@ -27,21 +27,21 @@ final class SpecFiles {
   /**
    * Reads the file, or standard input if the path is {@code -}. Throws a {@link CommandFailure} with one line for each error.
    */
-  static List<GroupFile> read(String path, ProcessStreams shell) {
+  static List<GroupFile> read(String path, ProcessStreams streams) {
     boolean piped = path.equals("-");
     String name = piped ? "stdin" : path;
-    try (InputStream in = piped ? shell.in() : Files.newInputStream(Path.of(path))) {
+    try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new CommandFailure(ExitCode.USAGE, name + ": the file is larger than " + MAX_BYTES + " bytes");
       }
-      return parse(name, SavedText.decode(bytes), shell.environment());
+      return parse(name, SavedText.decode(bytes), streams.environment());
     } catch (IOException unreadable) {
-      throw new CommandFailure(ExitCode.USAGE, name + ": " + why(unreadable));
+      throw new CommandFailure(ExitCode.USAGE, name + ": " + describe(unreadable));
     }
   }
 
-  private static String why(IOException unreadable) {
+  private static String describe(IOException unreadable) {
     if (unreadable instanceof NoSuchFileException) {
       return "no such file";
     }
@@ -53,8 +53,8 @@ final class SpecFiles {
   static List<GroupFile> parse(String name, String text, Map<String, String> environment) {
     try {
       return SpecFile.read(name, text, environment);
-    } catch (InvalidSettingsException wrong) {
-      throw new CommandFailure(ExitCode.USAGE, wrong.mistakes());
+    } catch (InvalidSettingsException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, invalid.mistakes());
     }
   }
 }

@@ -50,8 +50,8 @@ final class SpecOptions {
                 Map.of(
                     "force", OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE,
                     "abort", OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT)));
-      } catch (IllegalArgumentException wrong) {
-        throw new TypeConversionException(String.valueOf(wrong.getMessage()));
+      } catch (IllegalArgumentException invalid) {
+        throw new TypeConversionException(String.valueOf(invalid.getMessage()));
       }
     }
   }

@@ -45,25 +45,25 @@ public final class DoctorCommand implements Callable<Integer> {
     List<String> endpoints =
         context.parsedEndpoints().stream().map(Endpoint::toString).distinct().toList();
     Credentials credentials = context.credentials();
-    ClientFacts asker =
+    ClientFacts client =
         new ClientFacts(
             VersionCommand.version(),
             endpoints,
-            context.hasStandingEndpoints(),
+            context.hasEnvironmentEndpoints(),
             CertificateReader.of(credentials));
-    try (FactCollector survey = new FactCollector(credentials, context.timeout())) {
-      Assessment assessment = Assessment.of(survey.facts(asker, this::completed));
+    try (FactCollector collector = new FactCollector(credentials, context.timeout())) {
+      Assessment assessment = Assessment.of(collector.facts(client, this::fetchRemainingPages));
       context.printPlain(
           () -> json(assessment), display -> AssessmentText.render(assessment, display));
       return assessment.code().number();
     }
   }
 
-  private GetStatusResponse completed(Endpoint leader, GetStatusResponse status) {
+  private GetStatusResponse fetchRemainingPages(Endpoint leader, GetStatusResponse status) {
     try (ClusterClient cluster =
         new ClusterClient(
             List.of(leader), context.credentials(), context.timeout(), context::notice)) {
-      return new PagedLister(cluster, true).completed(status);
+      return new PagedLister(cluster, true).complete(status);
     } catch (CommandFailure failure) {
       context.notice("warning: only the first page of groups is checked: " + failure.lines().get(0));
       return status;
@@ -74,11 +74,11 @@ public final class DoctorCommand implements Callable<Integer> {
     JsonArray subjects = new JsonArray();
     JsonArray findings = new JsonArray();
     for (CheckReport subject : assessment.subjects()) {
-      JsonObject looked = new JsonObject();
-      looked.addProperty("name", subject.name());
-      looked.addProperty("result", subject.result());
-      looked.addProperty("measured", subject.measured());
-      subjects.add(looked);
+      JsonObject item = new JsonObject();
+      item.addProperty("name", subject.name());
+      item.addProperty("result", subject.result());
+      item.addProperty("measured", subject.measured());
+      subjects.add(item);
       subject.findings().forEach(finding -> findings.add(json(subject, finding)));
     }
     JsonObject json = new JsonObject();

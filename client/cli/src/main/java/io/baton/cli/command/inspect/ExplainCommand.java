@@ -50,9 +50,9 @@ public final class ExplainCommand extends ClusterSubcommand {
             .setSlot(slot)
             .setAtRevision(at)
             .build();
-    ExplainResponse reply = context.operator(cluster).failovers().explain(request);
-    context.print(reply, display -> ExplanationText.of(group, slot, reply, display));
-    context.warnOfOldNews(cluster, read);
+    ExplainResponse response = context.operator(cluster).failovers().explain(request);
+    context.print(response, display -> ExplanationText.of(group, slot, response, display));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

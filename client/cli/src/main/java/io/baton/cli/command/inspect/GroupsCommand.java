@@ -25,10 +25,10 @@ public final class GroupsCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     ListGroupsRequest request = ListGroupsRequest.newBuilder().setLocal(read.local).build();
-    ListGroupsResponse reply = context.operator(cluster).groups().list(request);
+    ListGroupsResponse response = context.operator(cluster).groups().list(request);
     context.printGroups(
-        reply, reply.getGroupsList(), display -> ListTables.groups(reply.getGroupsList(), display));
-    context.warnOfOldNews(cluster, read);
+        response, response.getGroupsList(), display -> ListTables.groups(response.getGroupsList(), display));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

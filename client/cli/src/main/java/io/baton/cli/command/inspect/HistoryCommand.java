@@ -87,9 +87,9 @@ public final class HistoryCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    check();
+    validateOptions();
     boolean newestFirst = fromRevision == 0;
-    ListEventsRequest question =
+    ListEventsRequest request =
         ListEventsRequest.newBuilder()
             .setLocal(read.local)
             .setGroup(group)
@@ -104,7 +104,7 @@ public final class HistoryCommand extends ClusterSubcommand {
             Set.copyOf(causes),
             handovers);
     ListEventsResponse found =
-        HistoryPages.read(context.operator(cluster).history(), question, filter, limit);
+        HistoryPages.read(context.operator(cluster).history(), request, filter, limit);
     List<Event> events = new ArrayList<>(found.getEventsList());
     if (newestFirst) {
       Collections.reverse(events);
@@ -118,8 +118,8 @@ public final class HistoryCommand extends ClusterSubcommand {
       context.notice(
           "showing only the newest " + limit + " events; for more, use -n " + 10 * limit);
     }
-    sayWhatIsGone(cluster, found);
-    if (events.isEmpty() && !group.isEmpty() && cluster.lacksGroup(group)) {
+    reportCompaction(cluster, found);
+    if (events.isEmpty() && !group.isEmpty() && cluster.isGroupMissing(group)) {
       context.notice("there is no group " + group + " at present; see: baton groups");
     }
     return ExitCode.OK;
@@ -136,7 +136,7 @@ public final class HistoryCommand extends ClusterSubcommand {
         : ListTables.eventsOfGroup(events, display);
   }
 
-  private void check() {
+  private void validateOptions() {
     if (!groupOption.isEmpty() && !group.isEmpty() && !groupOption.equals(group)) {
       throw new CommandFailure(
           ExitCode.USAGE, "specify at most one group, not both " + group + " and " + groupOption);
@@ -151,17 +151,17 @@ public final class HistoryCommand extends ClusterSubcommand {
    * Returns whether the query reaches into the compacted part of the history, of which only some
    * events are retained.
    */
-  private boolean isBefore(ListEventsResponse found, long compacted) {
+  private boolean reachesCompacted(ListEventsResponse found, long compacted) {
     return fromRevision == 0
         ? found.getEventsList().stream().anyMatch(event -> event.getRevision() <= compacted)
         : fromRevision <= compacted;
   }
 
-  private void sayWhatIsGone(ClusterClient cluster, ListEventsResponse found) {
+  private void reportCompaction(ClusterClient cluster, ListEventsResponse found) {
     long compacted = found.getCompactedRevision();
     Optional<Event> oldest = oldestAfterSince(cluster, found);
     if (found.getLastingRevision() != 0 && found.getLastingRevision() <= compacted) {
-      if (isBefore(found, compacted) || oldest.isPresent()) {
+      if (reachesCompacted(found, compacted) || oldest.isPresent()) {
         context.notice(
             "up to revision "
                 + compacted

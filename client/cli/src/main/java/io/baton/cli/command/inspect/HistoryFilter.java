@@ -25,7 +25,7 @@ record HistoryFilter(
     causes = Set.copyOf(causes);
   }
 
-  boolean wants(Event event) {
+  boolean matches(Event event) {
     Cause cause = handovers ? event.getHandover().getCause() : event.getCause();
     return event.getAtMillis() >= sinceMillis
         && event.getAtMillis() <= untilMillis
@@ -39,11 +39,11 @@ record HistoryFilter(
   /**
    * Returns whether this event is so old that no earlier event can match.
    */
-  boolean endsAt(Event event) {
+  boolean endsSearch(Event event) {
     return event.getAtMillis() < sinceMillis - SKEW_MILLIS;
   }
 
-  boolean wantsAll() {
+  boolean matchesAll() {
     return equals(ALL);
   }
 }

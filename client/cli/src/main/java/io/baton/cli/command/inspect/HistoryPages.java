@@ -14,18 +14,18 @@ import java.util.Optional;
  * or empty page is not necessarily the last one.
  */
 final class HistoryPages {
-  private static final int PAGE = 1_000;
+  private static final int MAX_PAGE_SIZE = 1_000;
 
   private final EventHistory history;
-  private final ListEventsRequest question;
+  private final ListEventsRequest query;
   private final HistoryFilter filter;
   private final int limit;
   private final List<Event> found = new ArrayList<>();
 
   private HistoryPages(
-      EventHistory history, ListEventsRequest question, HistoryFilter filter, int limit) {
+      EventHistory history, ListEventsRequest query, HistoryFilter filter, int limit) {
     this.history = history;
-    this.question = question;
+    this.query = query;
     this.filter = filter;
     this.limit = limit;
   }
@@ -36,8 +36,8 @@ final class HistoryPages {
    * @param limit the maximum number of events
    */
   static ListEventsResponse read(
-      EventHistory history, ListEventsRequest question, HistoryFilter filter, int limit) {
-    return new HistoryPages(history, question, filter, limit).read();
+      EventHistory history, ListEventsRequest query, HistoryFilter filter, int limit) {
+    return new HistoryPages(history, query, filter, limit).read();
   }
 
   /** Returns the first event of any group at or after the given revision. */
@@ -51,23 +51,23 @@ final class HistoryPages {
    * Returns the given group's retained events from the compacted history, followed by the
    * uncompacted events of all groups.
    */
-  static ListEventsResponse around(EventHistory history, boolean local, String group) {
+  static ListEventsResponse readForTimeline(EventHistory history, boolean local, String group) {
     ListEventsRequest all = ListEventsRequest.newBuilder().setLocal(local).build();
     HistoryPages pages = new HistoryPages(history, all, HistoryFilter.ALL, Integer.MAX_VALUE);
     ListEventsResponse first = pages.page(0);
     long compacted = first.getCompactedRevision();
     if (first.getLastingRevision() == 0 || compacted == 0) {
-      return pages.readOn(first);
+      return pages.readRemaining(first);
     }
-    ListEventsResponse whole = from(history, all.toBuilder().setFromRevision(compacted + 1));
+    ListEventsResponse uncompacted = from(history, all.toBuilder().setFromRevision(compacted + 1));
     ListEventsResponse older =
         from(
             history,
             all.toBuilder().setGroup(group).setFromRevision(compacted).setNewestFirst(true));
     List<Event> events = new ArrayList<>(older.getEventsList());
     Collections.reverse(events);
-    events.addAll(whole.getEventsList());
-    return whole.toBuilder().clearEvents().addAllEvents(events).build();
+    events.addAll(uncompacted.getEventsList());
+    return uncompacted.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
   private static ListEventsResponse from(EventHistory history, ListEventsRequest.Builder all) {
@@ -75,40 +75,40 @@ final class HistoryPages {
   }
 
   private ListEventsResponse read() {
-    return readOn(page(question.getFromRevision()));
+    return readRemaining(page(query.getFromRevision()));
   }
 
-  private ListEventsResponse readOn(ListEventsResponse first) {
+  private ListEventsResponse readRemaining(ListEventsResponse first) {
     ListEventsResponse page = first;
-    long next = take(page);
+    long next = collect(page);
     while (next != 0 && found.size() < limit) {
       page = page(next);
-      next = take(page);
+      next = collect(page);
     }
     return page.toBuilder().clearEvents().addAllEvents(found).setNextRevision(next).build();
   }
 
   private ListEventsResponse page(long from) {
-    return history.page(question.toBuilder().setFromRevision(from).setLimit(pageSize()).build());
+    return history.page(query.toBuilder().setFromRevision(from).setLimit(pageSize()).build());
   }
 
   private int pageSize() {
-    return filter.wantsAll() ? Math.min(PAGE, limit - found.size()) : PAGE;
+    return filter.matchesAll() ? Math.min(MAX_PAGE_SIZE, limit - found.size()) : MAX_PAGE_SIZE;
   }
 
   /**
    * Collects the page's matching events. Returns the revision at which the next page starts, or 0
    * if there is nothing more to read.
    */
-  private long take(ListEventsResponse page) {
+  private long collect(ListEventsResponse page) {
     for (Event event : page.getEventsList()) {
       if (found.size() == limit) {
         return event.getRevision();
       }
-      if (question.getNewestFirst() && filter.endsAt(event)) {
+      if (query.getNewestFirst() && filter.endsSearch(event)) {
         return 0;
       }
-      if (filter.wants(event)) {
+      if (filter.matches(event)) {
         found.add(event);
       }
     }

@@ -28,10 +28,10 @@ public final class LeasesCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     ListLeasesRequest request =
         ListLeasesRequest.newBuilder().setLocal(read.local).setGroup(group).build();
-    ListLeasesResponse reply = context.operator(cluster).groups().leases(request);
+    ListLeasesResponse response = context.operator(cluster).groups().leases(request);
     context.print(
-        reply, reply.getLeasesList(), display -> ListTables.leases(reply.getLeasesList(), display));
-    context.warnOfOldNews(cluster, read);
+        response, response.getLeasesList(), display -> ListTables.leases(response.getLeasesList(), display));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

@@ -28,10 +28,10 @@ public final class LocksCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     ListLocksRequest request =
         ListLocksRequest.newBuilder().setLocal(read.local).setGroup(group).build();
-    ListLocksResponse reply = context.operator(cluster).groups().locks(request);
+    ListLocksResponse response = context.operator(cluster).groups().locks(request);
     context.print(
-        reply, reply.getClaimsList(), display -> ListTables.locks(reply.getClaimsList(), display));
-    context.warnOfOldNews(cluster, read);
+        response, response.getClaimsList(), display -> ListTables.locks(response.getClaimsList(), display));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

@@ -31,12 +31,12 @@ public final class MembersCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     ListMembersRequest request =
         ListMembersRequest.newBuilder().setLocal(read.local).setGroup(group).build();
-    ListMembersResponse reply = context.operator(cluster).groups().members(request);
+    ListMembersResponse response = context.operator(cluster).groups().members(request);
     context.print(
-        reply,
-        reply.getMembersList(),
-        display -> ListTables.members(reply.getMembersList(), display));
-    context.warnOfOldNews(cluster, read);
+        response,
+        response.getMembersList(),
+        display -> ListTables.members(response.getMembersList(), display));
+    context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }
 }

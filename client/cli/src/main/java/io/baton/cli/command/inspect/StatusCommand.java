@@ -53,14 +53,14 @@ public final class StatusCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
-    GetStatusResponse whole = read.local ? operator.localStatus() : operator.status();
-    GetStatusResponse status = group.isEmpty() ? whole : only(whole);
-    Set<String> answering = answering(cluster, whole);
+    GetStatusResponse fullStatus = read.local ? operator.localStatus() : operator.status();
+    GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
+    Set<String> answering = answering(cluster, fullStatus);
     StatusDiagnosis diagnosis =
         group.isEmpty()
             ? StatusDiagnosis.ofCluster(status, answering)
             : StatusDiagnosis.ofGroup(status, status.getGroups(0));
-    int possibleLevel = check ? 0 : possibleLevel(cluster, whole);
+    int possibleLevel = check ? 0 : possibleLevel(cluster, fullStatus);
     if (context.format() == OutputFormat.json) {
       context.print(StatusJson.of(status, diagnosis, possibleLevel));
     } else {
@@ -72,7 +72,7 @@ public final class StatusCommand extends ClusterSubcommand {
                   ? diagnosis.text()
                   : StatusText.render(status, answering, possibleLevel, display));
     }
-    return check ? code(diagnosis.health()) : ExitCode.OK;
+    return check ? exitCode(diagnosis.health()) : ExitCode.OK;
   }
 
   /**
@@ -92,7 +92,7 @@ public final class StatusCommand extends ClusterSubcommand {
     }
   }
 
-  private static ExitCode code(HealthStatus health) {
+  private static ExitCode exitCode(HealthStatus health) {
     return switch (health) {
       case OK -> ExitCode.OK;
       case WARNING -> ExitCode.WARNING;
@@ -101,7 +101,7 @@ public final class StatusCommand extends ClusterSubcommand {
     };
   }
 
-  private GetStatusResponse only(GetStatusResponse status) {
+  private GetStatusResponse filterByGroup(GetStatusResponse status) {
     List<Group> named =
         status.getGroupsList().stream().filter(g -> g.getName().equals(group)).toList();
     if (named.isEmpty()) {
@@ -118,7 +118,7 @@ public final class StatusCommand extends ClusterSubcommand {
         .build();
   }
 
-  static GetStatusResponse ask(Operator operator, boolean local) {
+  static GetStatusResponse fetchStatus(Operator operator, boolean local) {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
     return operator.cluster().overview(request);
   }
@@ -126,6 +126,6 @@ public final class StatusCommand extends ClusterSubcommand {
   static Set<String> answering(ClusterClient cluster, GetStatusResponse status) {
     List<String> addresses =
         status.getCoordinatorsList().stream().map(Coordinator::getApiAddress).toList();
-    return Set.copyOf(cluster.answering(addresses));
+    return Set.copyOf(cluster.reachableAddresses(addresses));
   }
 }

@@ -27,7 +27,7 @@ final class StatusJson {
     if (possibleLevel > 0) {
       json.addProperty("possible_level", possibleLevel);
     }
-    return PRETTY.toJson(judged(json, status, diagnosis));
+    return PRETTY.toJson(addDiagnosis(json, status, diagnosis));
   }
 
   /**
@@ -36,10 +36,10 @@ final class StatusJson {
   static JsonObject plain(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
     JsonObject json = PlainJson.of(status);
     json.addProperty("possibleLevel", possibleLevel > 0 ? possibleLevel : status.getFeatureLevel());
-    return judged(json, status, diagnosis);
+    return addDiagnosis(json, status, diagnosis);
   }
 
-  private static JsonObject judged(
+  private static JsonObject addDiagnosis(
       JsonObject json, GetStatusResponse status, StatusDiagnosis diagnosis) {
     json.addProperty("health", diagnosis.health().name());
     JsonArray problems = new JsonArray();

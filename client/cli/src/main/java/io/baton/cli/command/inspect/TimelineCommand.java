@@ -42,8 +42,8 @@ import picocli.CommandLine.Parameters;
           + " no such group in the cluster or its history."
     })
 public final class TimelineCommand extends ClusterSubcommand {
-  private static final int LEAST_WIDTH = 40;
-  private static final int MOST_WIDTH = 1_000;
+  private static final int MIN_WIDTH = 40;
+  private static final int MAX_WIDTH = 1_000;
 
   /**
    * Read before the arguments are parsed, so that a relative {@code --since} never covers more than
@@ -75,18 +75,18 @@ public final class TimelineCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    check();
+    validateOptions();
     ListEventsResponse all =
-        HistoryPages.around(context.operator(cluster).history(), read.local, group);
+        HistoryPages.readForTimeline(context.operator(cluster).history(), read.local, group);
     List<Event> events = withDrains(cluster, all);
     History history =
         new History(group, events, all.getCompactedRevision(), hosts(cluster, events));
-    if (!history.knowsGroup()) {
+    if (!history.containsGroup()) {
       GetGroupRequest request =
           GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
       context.operator(cluster).groups().get(request);
     }
-    context.printPicture(ofGroup(all, history), () -> picture(history));
+    context.printDiagram(ofGroup(all, history), () -> renderDiagram(history));
     return ExitCode.OK;
   }
 
@@ -97,8 +97,8 @@ public final class TimelineCommand extends ClusterSubcommand {
   private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
     List<Event> events = new ArrayList<>(all.getEventsList());
     long compacted = all.getCompactedRevision();
-    int whole = (int) events.stream().filter(e -> e.getRevision() <= compacted).count();
-    if (compacted == 0 || whole == events.size()) {
+    int firstUncompacted = (int) events.stream().filter(e -> e.getRevision() <= compacted).count();
+    if (compacted == 0 || firstUncompacted == events.size()) {
       return events;
     }
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(read.local).build();
@@ -106,11 +106,11 @@ public final class TimelineCommand extends ClusterSubcommand {
         context.operator(cluster).cluster().overview(request).getDrainedHostsList()) {
       if (events.stream().noneMatch(event -> isDrainOf(event, host))) {
         events.add(
-            whole,
+            firstUncompacted,
             Event.newBuilder()
                 .setType("HOST_DRAINED")
                 .putDetails("host", host)
-                .setAtMillis(events.get(whole).getAtMillis())
+                .setAtMillis(events.get(firstUncompacted).getAtMillis())
                 .build());
       }
     }
@@ -122,21 +122,21 @@ public final class TimelineCommand extends ClusterSubcommand {
         && event.getDetailsOrDefault("host", "").equals(host);
   }
 
-  private void check() {
-    if (width != 0 && (width < LEAST_WIDTH || width > MOST_WIDTH)) {
+  private void validateOptions() {
+    if (width != 0 && (width < MIN_WIDTH || width > MAX_WIDTH)) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--width: " + width + " is not between " + LEAST_WIDTH + " and " + MOST_WIDTH);
+          "--width: " + width + " is not between " + MIN_WIDTH + " and " + MAX_WIDTH);
     }
   }
 
-  private String picture(History history) {
-    Terminal terminal = context.shell().terminal();
-    int shown = context.display().columns();
-    int usual = shown == 0 ? Terminal.Size.USUAL.columns() : shown;
-    int columns = Math.max(LEAST_WIDTH, width == 0 ? usual : width);
+  private String renderDiagram(History history) {
+    Terminal terminal = context.streams().terminal();
+    int displayWidth = context.display().columns();
+    int defaultWidth = displayWidth == 0 ? Terminal.Size.DEFAULT.columns() : displayWidth;
+    int columns = Math.max(MIN_WIDTH, width == 0 ? defaultWidth : width);
     Timeline timeline = Timeline.of(history, now.toEpochMilli());
-    boolean blocks = terminal.shows(TimelineText.BLOCKS);
+    boolean blocks = terminal.canDisplay(TimelineText.BLOCKS);
     Display list = width == 0 ? context.display() : new Display(width, false);
     return TimelineText.render(timeline, since.toEpochMilli(), columns, blocks, list);
   }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
           + " coordinator reachable, 4 no leader or quorum."
     })
 public final class TopCommand extends ClusterSubcommand {
-  private static final Duration LEAST_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
   @Option(
       names = "--interval",
@@ -52,50 +52,50 @@ public final class TopCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    check();
-    if (count == 0 && context.shell().terminal().live() && !context.json()) {
-      live(cluster);
+    validateOptions();
+    if (count == 0 && context.streams().terminal().stdoutIsTerminal() && !context.isMachineReadable()) {
+      runFullScreen(cluster);
     } else {
       print(cluster, Math.max(1, count));
     }
     return ExitCode.OK;
   }
 
-  private void check() {
+  private void validateOptions() {
     if (count < 0) {
       throw new CommandFailure(ExitCode.USAGE, "--count: " + count + " must be at least 1");
     }
-    if (interval.compareTo(LEAST_INTERVAL) < 0) {
+    if (interval.compareTo(MIN_INTERVAL) < 0) {
       throw new CommandFailure(
           ExitCode.USAGE, "--interval: " + interval.toMillis() + "ms is less than 100ms");
     }
   }
 
   private void print(ClusterClient cluster, int times) {
-    for (int time = 0; time < times && !context.shell().out().checkError(); time++) {
+    for (int time = 0; time < times && !context.streams().out().checkError(); time++) {
       if (time > 0) {
         sleep();
       }
-      GetStatusResponse status = StatusCommand.ask(context.operator(cluster), read.local);
+      GetStatusResponse status = StatusCommand.fetchStatus(context.operator(cluster), read.local);
       String gap = time == 0 ? "" : "\n";
       context.printNext(status, display -> gap + text(cluster, status).stripTrailing());
     }
   }
 
   /** Redraws the screen until the thread is interrupted or standard output is closed. */
-  private void live(ClusterClient cluster) {
+  private void runFullScreen(ClusterClient cluster) {
     // Fetch the status before switching screens, so that an error stays visible.
-    String last = text(cluster, StatusCommand.ask(context.operator(cluster), read.local));
-    FullScreenView screen = new FullScreenView(context.shell().out());
-    Thread atTheEnd = new Thread(screen::close, "screen");
-    Runtime.getRuntime().addShutdownHook(atTheEnd);
+    String last = text(cluster, StatusCommand.fetchStatus(context.operator(cluster), read.local));
+    FullScreenView screen = new FullScreenView(context.streams().out());
+    Thread shutdownHook = new Thread(screen::close, "screen");
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
     try (screen) {
       String frame = last;
-      while (!context.shell().out().checkError()) {
-        screen.draw(frame, context.shell().terminal().size().get().rows());
+      while (!context.streams().out().checkError()) {
+        screen.draw(frame, context.streams().terminal().size().get().rows());
         sleep();
         try {
-          last = text(cluster, StatusCommand.ask(context.operator(cluster), read.local));
+          last = text(cluster, StatusCommand.fetchStatus(context.operator(cluster), read.local));
           frame = last;
         } catch (CommandFailure failure) {
           frame =
@@ -103,14 +103,14 @@ public final class TopCommand extends ClusterSubcommand {
         }
       }
     } finally {
-      forget(atTheEnd);
+      removeHook(shutdownHook);
     }
   }
 
-  private static void forget(Thread hook) {
+  private static void removeHook(Thread hook) {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException ending) {
+    } catch (IllegalStateException shuttingDown) {
       // The hook is already running.
     }
   }

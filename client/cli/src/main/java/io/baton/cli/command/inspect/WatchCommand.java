@@ -50,9 +50,9 @@ public final class WatchCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (snapshot) {
-      check();
+      validateSnapshotOptions();
     }
-    if (!group.isEmpty() && cluster.lacksGroup(group)) {
+    if (!group.isEmpty() && cluster.isGroupMissing(group)) {
       context.notice("there is no group " + group + " at present; waiting for it to be created");
     }
     if (snapshot) {
@@ -66,10 +66,10 @@ public final class WatchCommand extends ClusterSubcommand {
   /** Prints the event. Returns false if standard output has been closed. */
   private boolean print(Event event) {
     context.printNext(event, display -> EventLine.of(event, display));
-    return !context.shell().out().checkError();
+    return !context.streams().out().checkError();
   }
 
-  private void check() {
+  private void validateSnapshotOptions() {
     if (group.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--snapshot requires GROUP");
     }
@@ -81,6 +81,6 @@ public final class WatchCommand extends ClusterSubcommand {
 
   private boolean print(WatchGroupResponse message) {
     context.printNext(message, display -> String.join("\n", GroupViewLines.of(group, message)));
-    return !context.shell().out().checkError();
+    return !context.streams().out().checkError();
   }
 }

@@ -63,8 +63,8 @@ public final class KubernetesCommand implements Callable<Integer> {
             ? KubernetesRouter.service(endpoints, group, slot, namespace, service)
             : KubernetesRouter.label(endpoints, group, slot, namespace, label)) {
       LongRunningCommand.run(context, kubernetes::problem);
-    } catch (IllegalArgumentException wrong) {
-      throw new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage()));
+    } catch (IllegalArgumentException invalid) {
+      throw new CommandFailure(ExitCode.USAGE, String.valueOf(invalid.getMessage()));
     }
     return ExitCode.OK.number();
   }

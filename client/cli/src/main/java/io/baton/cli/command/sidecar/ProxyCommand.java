@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ProxyCommand implements Callable<Integer> {
   /** The bind address if {@code --listen} has no host, as in other tools. */
-  private static final String ANYWHERE = "0.0.0.0";
+  private static final String ALL_INTERFACES = "0.0.0.0";
 
   private final CliContext context;
 
@@ -54,7 +54,7 @@ public final class ProxyCommand implements Callable<Integer> {
       description =
           "How long to hold a new connection while no member is active. Default: 30s. The name"
               + " --patience is deprecated.")
-  Duration patience = Duration.ofSeconds(30);
+  Duration holdTimeout = Duration.ofSeconds(30);
 
   public ProxyCommand(CliContext context) {
     this.context = context;
@@ -62,14 +62,14 @@ public final class ProxyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Endpoint bind = Endpoint.parse(listen.startsWith(":") ? ANYWHERE + listen : listen);
+    Endpoint bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
     try (TcpProxy proxy =
         TcpProxy.open(
             List.of(context.endpoints()),
             group,
             slot,
             new InetSocketAddress(bind.host(), bind.port()),
-            patience)) {
+            holdTimeout)) {
       context.notice("proxying " + listen + " to the active member of " + group);
       LongRunningCommand.run(context, proxy::problem);
     } catch (IOException e) {

@@ -91,7 +91,7 @@ final class RunMemberOptions {
   boolean specCommands;
 
   String id(CliContext context) {
-    return member.isEmpty() ? context.shell().host().toLowerCase(Locale.ROOT) : member;
+    return member.isEmpty() ? context.streams().host().toLowerCase(Locale.ROOT) : member;
   }
 
   /** Returns an agent builder with these options. The supervisor adds the state directory. */

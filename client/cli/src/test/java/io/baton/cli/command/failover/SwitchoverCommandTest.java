@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 
 final class SwitchoverCommandTest {
   @Test
-  void theWaitingHasTimeForTheDeadlineAndTheHandover() {
-    assertThat(SwitchoverCommand.patienceByDefault(Duration.ZERO)).isEqualTo(Duration.ofMinutes(1));
-    assertThat(SwitchoverCommand.patienceByDefault(Duration.ofMinutes(5)))
+  void theDefaultTimeoutCoversTheDeadlineAndTheHandover() {
+    assertThat(SwitchoverCommand.defaultTimeout(Duration.ZERO)).isEqualTo(Duration.ofMinutes(1));
+    assertThat(SwitchoverCommand.defaultTimeout(Duration.ofMinutes(5)))
         .isEqualTo(Duration.ofMinutes(6));
   }
 }

@@ -6,7 +6,7 @@ import org.springframework.boot.actuate.health.HealthIndicator;
 
 /** Provides the shared tests with the parts that are specific to Spring Boot 3. */
 final class OwnVersion {
-  static final String BEGINS = "3.5.";
+  static final String VERSION_PREFIX = "3.5.";
 
   private OwnVersion() {}
 

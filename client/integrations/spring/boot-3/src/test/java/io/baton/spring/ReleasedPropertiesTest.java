@@ -21,7 +21,7 @@ class ReleasedPropertiesTest {
       Path.of("../core/target/classes/META-INF/spring-configuration-metadata.json");
   private static final Path RELEASED =
       Path.of("../../../../proto/src/recorded/released/spring.txt");
-  private static final Path NOW = Path.of("target/released/spring.txt");
+  private static final Path CURRENT = Path.of("target/released/spring.txt");
 
   @Test
   void releasedPropertiesKeepTheirNamesTypesAndDefaults() throws IOException {
@@ -35,8 +35,8 @@ class ReleasedPropertiesTest {
                   property.path("type").asText(),
                   defaultValue.isMissingNode() ? "" : " = " + defaultValue));
     }
-    Files.createDirectories(NOW.getParent());
-    Files.write(NOW, properties);
+    Files.createDirectories(CURRENT.getParent());
+    Files.write(CURRENT, properties);
 
     assertThat(Files.readAllLines(RELEASED))
         .filteredOn(line -> !properties.contains(line.substring(line.indexOf(' ') + 1)))

@@ -51,7 +51,7 @@ final class ActuatorTest {
         instances.start("a", beans -> {}, "baton.margin=1h").getBean(AgentReport.class);
 
     await()
-        .atMost(Diary.PATIENCE)
+        .atMost(Diary.TIMEOUT)
         .until(() -> String.valueOf(report.details().get("problem")).contains("margin"));
     assertThat(report.details()).containsEntry("role", "PASSIVE");
   }
@@ -64,12 +64,12 @@ final class ActuatorTest {
             .getBean(AgentReport.class);
 
     await()
-        .atMost(Diary.PATIENCE)
+        .atMost(Diary.TIMEOUT)
         .until(() -> report.details().toString().contains("baton group create mail"));
   }
 
   @Test
-  void theRoleFollowsTheHealthThatIsNamed() {
+  void theRoleFollowsTheConfiguredHealthIndicator() {
     AtomicBoolean up = new AtomicBoolean(true);
     instances.start(
         "a",

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records the events of a test's applications, in order. Thread-safe. */
 final class Diary {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -21,6 +21,6 @@ final class Diary {
   }
 
   void awaitLine(String line) {
-    await(line).atMost(PATIENCE).until(() -> lines.contains(line));
+    await(line).atMost(TIMEOUT).until(() -> lines.contains(line));
   }
 }

@@ -85,7 +85,7 @@ final class FenceSetupTest {
     applications.start("a", beans -> {});
 
     await()
-        .atMost(Diary.PATIENCE)
+        .atMost(Diary.TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(output)

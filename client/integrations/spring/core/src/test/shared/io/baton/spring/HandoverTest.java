@@ -1,6 +1,6 @@
 package io.baton.spring;
 
-import static io.baton.spring.Diary.PATIENCE;
+import static io.baton.spring.Diary.TIMEOUT;
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,12 +48,12 @@ final class HandoverTest {
   static class Reports {
     private final String member;
     private final Diary diary;
-    private final CountDownLatch mayEnd;
+    private final CountDownLatch mayFinish;
 
-    Reports(String member, Diary diary, CountDownLatch mayEnd) {
+    Reports(String member, Diary diary, CountDownLatch mayFinish) {
       this.member = member;
       this.diary = diary;
-      this.mayEnd = mayEnd;
+      this.mayFinish = mayFinish;
     }
 
     @Scheduled(fixedDelay = 20)
@@ -61,7 +61,7 @@ final class HandoverTest {
     void send() throws InterruptedException {
       Lease lease = CurrentLease.get();
       diary.add(member + " begins");
-      mayEnd.await();
+      mayFinish.await();
       lease.assertActive();
       diary.add(
           member + (lease.isReleaseRequested() ? " ends after the release request" : " ends"));
@@ -73,15 +73,15 @@ final class HandoverTest {
     }
   }
 
-  private ConfigurableApplicationContext reports(String member, CountDownLatch mayEnd)
+  private ConfigurableApplicationContext startReports(String member, CountDownLatch mayFinish)
       throws IOException {
     return instances.start(
         member,
-        beans -> beans.registerBean(Reports.class, () -> new Reports(member, diary, mayEnd)),
-        "spring.config.location=" + propertiesOfTheReadme(member).toUri());
+        beans -> beans.registerBean(Reports.class, () -> new Reports(member, diary, mayFinish)),
+        "spring.config.location=" + writeReadmeProperties(member).toUri());
   }
 
-  private Path propertiesOfTheReadme(String member) throws IOException {
+  private Path writeReadmeProperties(String member) throws IOException {
     String readme = Files.readString(Path.of("../../../../README.md"));
     int begin = readme.indexOf("baton:\n");
     String yaml = readme.substring(begin, readme.indexOf("```", begin));
@@ -93,20 +93,20 @@ final class HandoverTest {
 
   @Test
   void aSwitchoverWaitsForTheJob() throws IOException {
-    assertThat(SpringBootVersion.getVersion()).startsWith(OwnVersion.BEGINS);
-    CountDownLatch mayEnd = new CountDownLatch(1);
-    ConfigurableApplicationContext a = reports("a", mayEnd);
+    assertThat(SpringBootVersion.getVersion()).startsWith(OwnVersion.VERSION_PREFIX);
+    CountDownLatch mayFinish = new CountDownLatch(1);
+    ConfigurableApplicationContext a = startReports("a", mayFinish);
     diary.awaitLine("a begins");
-    ConfigurableApplicationContext b = reports("b", new CountDownLatch(0));
+    ConfigurableApplicationContext b = startReports("b", new CountDownLatch(0));
     instances.cluster.awaitReady(GROUP, "b");
     long first = a.getBean(Reports.class).epoch();
     assertThatThrownBy(b.getBean(Reports.class)::epoch).isInstanceOf(NotActiveException.class);
 
     instances.cluster.switchover(GROUP, "b");
-    await().atMost(PATIENCE).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
+    await().atMost(TIMEOUT).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
     instances.cluster.advanceTime(Instances.LONG_JOB);
     assertThat(instances.cluster.active(GROUP)).isEmpty();
-    mayEnd.countDown();
+    mayFinish.countDown();
 
     diary.awaitLine("b ends");
     assertThat(diary.lines())
@@ -117,16 +117,16 @@ final class HandoverTest {
 
   @Test
   void aShutdownWaitsForTheJobUpToTheDemoteDeadline() throws IOException {
-    CountDownLatch mayEnd = new CountDownLatch(1);
-    ConfigurableApplicationContext a = reports("a", mayEnd);
+    CountDownLatch mayFinish = new CountDownLatch(1);
+    ConfigurableApplicationContext a = startReports("a", mayFinish);
     diary.awaitLine("a begins");
-    reports("b", new CountDownLatch(0));
+    startReports("b", new CountDownLatch(0));
     instances.cluster.awaitReady(GROUP, "b");
 
     CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
-    await().atMost(PATIENCE).until(() -> instances.cluster.active(GROUP).isEmpty());
+    await().atMost(TIMEOUT).until(() -> instances.cluster.active(GROUP).isEmpty());
     instances.cluster.advanceTime(Instances.LONG_JOB);
-    mayEnd.countDown();
+    mayFinish.countDown();
 
     closed.join();
     diary.awaitLine("b ends");
@@ -142,7 +142,7 @@ final class HandoverTest {
 
     try (GroupWatch watch =
         GroupWatch.builder().endpoints(instances.cluster.endpoint()).group(GROUP).open()) {
-      await().atMost(PATIENCE).until(() -> watch.latest().members().size() == 3);
+      await().atMost(TIMEOUT).until(() -> watch.latest().members().size() == 3);
       List<String> hosts =
           watch.latest().members().values().stream().map(GroupMember::host).toList();
       assertThat(hosts.get(0)).isNotEmpty();
@@ -150,10 +150,10 @@ final class HandoverTest {
     }
   }
 
-  static class Parts implements DisposableBean {
+  static class LifecycleRecorder implements DisposableBean {
     private final Diary diary;
 
-    Parts(Diary diary) {
+    LifecycleRecorder(Diary diary) {
       this.diary = diary;
     }
 
@@ -198,12 +198,12 @@ final class HandoverTest {
   }
 
   @Test
-  void itIsActiveAfterItsStartAndPassiveBeforeItsEnd() {
+  void becomesActiveAfterStartupAndPassiveBeforeBeansAreDestroyed() {
     ConfigurableApplicationContext a =
         instances.start(
             "a",
             beans -> {
-              beans.registerBean(Parts.class, () -> new Parts(diary));
+              beans.registerBean(LifecycleRecorder.class, () -> new LifecycleRecorder(diary));
               beans.registerBean(ApplicationRunner.class, () -> arguments -> warmUp(beans));
             });
     instances.cluster.awaitActive(GROUP, "a");
@@ -222,7 +222,7 @@ final class HandoverTest {
   }
 
   private void warmUp(ConfigurableApplicationContext context) {
-    await().atMost(PATIENCE).until(context.getBean(Agent.class)::isConnected);
+    await().atMost(TIMEOUT).until(context.getBean(Agent.class)::isConnected);
     instances.cluster.advanceTime(Duration.ofSeconds(30));
     diary.add("is warm");
   }
@@ -241,7 +241,7 @@ final class HandoverTest {
     }
   }
 
-  record Opening(Mail mail, Diary diary) {
+  record CallsMailOnActive(Mail mail, Diary diary) {
     @OnActive
     void open() {
       diary.add("prepared under " + mail.prepare());
@@ -249,14 +249,14 @@ final class HandoverTest {
   }
 
   @Test
-  void aGuardedMethodRunsFromOnActiveAndOnTheThreadOfAsync() throws Exception {
+  void aGuardedMethodRunsFromOnActiveAndOnAnAsyncThread() throws Exception {
     ConfigurableApplicationContext a =
         instances.start(
             "a",
             beans -> {
               beans.registerBean(Mail.class);
               beans.registerBean(
-                  Opening.class, () -> new Opening(beans.getBean(Mail.class), diary));
+                  CallsMailOnActive.class, () -> new CallsMailOnActive(beans.getBean(Mail.class), diary));
             });
     instances.cluster.awaitActive(GROUP, "a");
 

@@ -1,6 +1,6 @@
 package io.baton.spring;
 
-import static io.baton.spring.Diary.PATIENCE;
+import static io.baton.spring.Diary.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class Inbox {
   }
 
   void awaitHolding() {
-    holding.orTimeout(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    holding.orTimeout(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   void release() {
@@ -115,7 +115,7 @@ final class Inbox {
   void awaitAll(List<String> messages) {
     await()
         .pollInterval(Duration.ofMillis(50))
-        .atMost(PATIENCE.multipliedBy(2))
+        .atMost(TIMEOUT.multipliedBy(2))
         .until(() -> missing(messages), missing -> missing == 0);
   }
 
@@ -125,6 +125,6 @@ final class Inbox {
   }
 
   static void awaitThat(Callable<Boolean> condition) {
-    await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE.multipliedBy(2)).until(condition);
+    await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT.multipliedBy(2)).until(condition);
   }
 }

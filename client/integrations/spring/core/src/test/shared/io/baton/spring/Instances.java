@@ -25,8 +25,8 @@ final class Instances implements AutoCloseable {
    */
   static final Duration LONG_JOB = Duration.ofSeconds(90);
 
-  private static final Duration PROMOTE = Duration.ofSeconds(30);
-  private static final Duration DEMOTE = Duration.ofMinutes(3);
+  private static final Duration PROMOTE_DEADLINE = Duration.ofSeconds(30);
+  private static final Duration DEMOTE_DEADLINE = Duration.ofMinutes(3);
 
   final TestCluster cluster = TestCluster.start();
   private final List<ConfigurableApplicationContext> running = new ArrayList<>();
@@ -44,7 +44,7 @@ final class Instances implements AutoCloseable {
   static class Application {}
 
   Instances() {
-    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(PROMOTE, DEMOTE));
+    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(PROMOTE_DEADLINE, DEMOTE_DEADLINE));
   }
 
   ConfigurableApplicationContext start(

@@ -199,7 +199,7 @@ final class JdbcFencingTest {
           pay(a, "early");
           applications.supersede();
           await()
-              .atMost(Diary.PATIENCE)
+              .atMost(Diary.TIMEOUT)
               .until(
                   () -> {
                     successor.run();

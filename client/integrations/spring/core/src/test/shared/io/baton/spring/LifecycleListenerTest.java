@@ -1,6 +1,6 @@
 package io.baton.spring;
 
-import static io.baton.spring.Diary.PATIENCE;
+import static io.baton.spring.Diary.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -131,7 +131,7 @@ final class LifecycleListenerTest {
     cutOff();
 
     diary.awaitLine("second stops");
-    await().atMost(PATIENCE).until(this::isAnEmergencyLater);
+    await().atMost(TIMEOUT).until(this::isAnEmergencyLater);
     assertThat(diary.lines()).noneMatch(line -> line.startsWith("passive"));
     instances.cluster.heal("a");
   }

@@ -222,7 +222,7 @@ final class ListenerStartupTest {
 
   @Test
   void aSkippableMethodInAnUnknownContainerIsRejected() {
-    JmsListenerContainerFactory<?> factory = endpoint -> new PauseTest.Consuming("a", new Diary());
+    JmsListenerContainerFactory<?> factory = endpoint -> new PauseTest.RecordingContainer("a", new Diary());
     assertFails(
         application
             .withBean(

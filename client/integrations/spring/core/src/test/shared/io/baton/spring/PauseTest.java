@@ -35,13 +35,13 @@ final class PauseTest {
   }
 
   /** A listener container that records its starts and stops, and needs no broker. */
-  public static final class Consuming implements MessageListenerContainer {
+  public static final class RecordingContainer implements MessageListenerContainer {
     private final String member;
     private final Diary diary;
     private volatile boolean autoStartup = true;
     private volatile boolean running;
 
-    Consuming(String member, Diary diary) {
+    RecordingContainer(String member, Diary diary) {
       this.member = member;
       this.diary = diary;
     }
@@ -105,12 +105,12 @@ final class PauseTest {
     JmsListenerEndpointRegistry registry = new JmsListenerEndpointRegistry();
     SimpleJmsListenerEndpoint endpoint = new SimpleJmsListenerEndpoint();
     endpoint.setId("orders");
-    registry.registerListenerContainer(endpoint, any -> new Consuming(member, diary));
+    registry.registerListenerContainer(endpoint, any -> new RecordingContainer(member, diary));
     beans.registerBean(JmsListenerEndpointRegistry.class, () -> registry);
   }
 
   @Test
-  void onlyTheActiveListens() {
+  void listenersRunOnlyOnTheActiveMember() {
     instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=orders");
     instances.cluster.awaitActive(GROUP, "a");
     instances.start("b", beans -> addListener("b", beans), "baton.while-active.listeners=*");
@@ -123,7 +123,7 @@ final class PauseTest {
   }
 
   @Test
-  void aListenerThatIsNotThereEndsTheStart() {
+  void anUnknownListenerFailsStartup() {
     assertThatThrownBy(
             () ->
                 instances.start(
@@ -145,7 +145,7 @@ final class PauseTest {
     }
   }
 
-  private Cleaning cleaning(String member) {
+  private Cleaning startCleaning(String member) {
     return instances
         .start(
             member,
@@ -156,44 +156,44 @@ final class PauseTest {
   }
 
   @Test
-  void allScheduledMethodsCanBeLeftToTheActive() {
-    Cleaning a = cleaning("a");
+  void allScheduledMethodsCanBeRestrictedToTheActiveMember() {
+    Cleaning a = startCleaning("a");
     instances.cluster.awaitActive(GROUP, "a");
 
-    cleaning("b").clean();
+    startCleaning("b").clean();
     a.clean();
 
     assertThat(diary.lines()).containsExactly("a");
   }
 
-  static class Hidden {
+  static class FinalGuardedMethod {
     @OnlyWhileActive
     final void pay() {}
   }
 
   @Test
-  void aMethodThatCannotBeGuardedEndsTheStart() {
-    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Hidden.class)))
+  void aMethodThatCannotBeGuardedFailsStartup() {
+    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(FinalGuardedMethod.class)))
         .hasStackTraceContaining("pay(): is private, final or static");
   }
 
-  static class Hanging {
+  static class GuardedJob {
     @OnlyWhileActive
     void run(Runnable work) {
       work.run();
     }
 
     @OnlyWhileActive(orThrow = true)
-    void insist() {}
+    void runOrThrow() {}
   }
 
   @Test
-  void aMessageThatComesWhileListenersStartIsHandled() {
+  void aMessageThatArrivesWhileListenersStartIsHandled() {
     instances.start(
         "a",
         beans -> {
-          Runnable message = () -> beans.getBean(Hanging.class).run(() -> diary.add("handled"));
-          beans.registerBean(Hanging.class);
+          Runnable message = () -> beans.getBean(GuardedJob.class).run(() -> diary.add("handled"));
+          beans.registerBean(GuardedJob.class);
           beans.registerBean(
               "backlog",
               LifecycleListenerTest.Listener.class,
@@ -209,17 +209,17 @@ final class PauseTest {
   }
 
   @Test
-  void listenersStopThoughAMethodHangsAndStartAgainAfterAnAbort() {
-    Hanging job =
+  void listenersStopEvenIfAMethodHangsAndRestartAfterAnAbortedHandover() {
+    GuardedJob job =
         instances
             .start(
                 "a",
                 beans -> {
                   addListener("a", beans);
-                  beans.registerBean(Hanging.class);
+                  beans.registerBean(GuardedJob.class);
                 },
                 "baton.while-active.listeners=*")
-            .getBean(Hanging.class);
+            .getBean(GuardedJob.class);
     instances.cluster.awaitActive(GROUP, "a");
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
@@ -229,13 +229,13 @@ final class PauseTest {
           instances.cluster.switchover(GROUP, "b");
           diary.awaitLine("a stops");
           job.run(() -> diary.add("a takes its next step"));
-          job.insist();
+          job.runOrThrow();
           instances.cluster.abortHandover(GROUP, "a");
-          await().atMost(Diary.PATIENCE).until(() -> diary.lines().size() == 4);
+          await().atMost(Diary.TIMEOUT).until(() -> diary.lines().size() == 4);
 
           instances.cluster.partition("a");
           instances.cluster.advanceTime(CurrentLease.get().remaining());
-          assertThatThrownBy(job::insist).isInstanceOf(NotActiveException.class);
+          assertThatThrownBy(job::runOrThrow).isInstanceOf(NotActiveException.class);
         });
 
     assertThat(diary.lines())
@@ -244,7 +244,7 @@ final class PauseTest {
   }
 
   @Test
-  void aContextThatIsStoppedHandsOverAndComesBackPassive() {
+  void aStoppedContextHandsOverAndRestartsAsPassive() {
     var a =
         instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=*");
     instances.cluster.awaitActive(GROUP, "a");
@@ -260,7 +260,7 @@ final class PauseTest {
   }
 
   @Test
-  void anAgentThatWouldStartNoListenerEndsTheStart() {
+  void aCustomAgentBeanThatWouldNotStartListenersFailsStartup() {
     assertThatThrownBy(
             () ->
                 instances.start(
@@ -274,12 +274,12 @@ final class PauseTest {
         .hasStackTraceContaining("declare an AgentStarter instead");
   }
 
-  static class Secretive {
+  static class FinalOnPassiveMethod {
     @OnPassive
     final void flush() {}
   }
 
-  static class Impatient {
+  static class ReturnsFutureWithoutAsync {
     @OnlyWhileActive
     Future<String> pay() {
       return new CompletableFuture<>();
@@ -287,10 +287,10 @@ final class PauseTest {
   }
 
   @Test
-  void whatAHandoverCouldNotWaitForEndsTheStart() {
-    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Secretive.class)))
+  void aMethodThatAHandoverCannotWaitForFailsStartup() {
+    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(FinalOnPassiveMethod.class)))
         .hasStackTraceContaining("flush(): is private or final");
-    assertThatThrownBy(() -> instances.start("b", beans -> beans.registerBean(Impatient.class)))
+    assertThatThrownBy(() -> instances.start("b", beans -> beans.registerBean(ReturnsFutureWithoutAsync.class)))
         .hasStackTraceContaining("can return before its work is done");
   }
 }

@@ -53,7 +53,7 @@ final class PropertyCoverageTest {
         .toList();
   }
 
-  private static List<String> rowsOfTheManual(String marker) throws IOException {
+  private static List<String> documentedKeys(String marker) throws IOException {
     String page = Files.readString(Path.of("../../../../docs/guides/spring.md"));
     return Pattern.compile("(?m)^\\| `([a-z.-]+)` " + marker)
         .matcher(page.substring(page.indexOf("## Properties")))
@@ -77,8 +77,8 @@ final class PropertyCoverageTest {
 
   @Test
   void theManualListsEveryProperty() throws IOException {
-    assertThat(rowsOfTheManual("")).containsExactlyInAnyOrderElementsOf(keys());
-    assertThat(rowsOfTheManual("\\*"))
+    assertThat(documentedKeys("")).containsExactlyInAnyOrderElementsOf(keys());
+    assertThat(documentedKeys("\\*"))
         .containsExactlyInAnyOrderElementsOf(keysOf(ExtendedProperties.Group.class, "").toList());
   }
 }

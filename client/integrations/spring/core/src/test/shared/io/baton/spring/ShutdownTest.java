@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 final class ShutdownTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();
-  private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> mayFinish = new CompletableFuture<>();
 
   @EnableSchedulerLock(defaultLockAtMostFor = "1d")
   static class Jobs {
@@ -46,7 +46,7 @@ final class ShutdownTest {
 
   @AfterEach
   void stop() {
-    mayEnd.complete(true);
+    mayFinish.complete(true);
     instances.close();
   }
 
@@ -62,7 +62,7 @@ final class ShutdownTest {
     Runnable longJob =
         () -> {
           diary.add("a begins");
-          mayEnd.join();
+          mayFinish.join();
           diary.add("a ends");
         };
     Jobs jobsOfA = a.getBean(Jobs.class);
@@ -72,10 +72,10 @@ final class ShutdownTest {
     a.close();
     instances.cluster.advanceTime(Instances.LONG_JOB);
     run.accept(b, () -> diary.add("b overlaps"));
-    mayEnd.complete(true);
+    mayFinish.complete(true);
 
     await()
-        .atMost(Diary.PATIENCE)
+        .atMost(Diary.TIMEOUT)
         .until(
             () -> {
               run.accept(b, () -> diary.add("b runs"));

@@ -66,7 +66,7 @@ final class StartupDiagnosticsTest {
           baton.groups.mail.whileActive.all=true  | baton.groups.mail.whileactive   | listeners
           baton.fence.enabled=true                | baton.fence.enabled:            | spring.datasource.url
           """)
-  void aWrongPropertyIsNamed(String property, String named, String fix, CapturedOutput output) {
+  void reportsAnInvalidPropertyWithItsFix(String property, String named, String fix, CapturedOutput output) {
     assertThat(report(output, Plain.class, property)).containsSubsequence(named, "Action:", fix);
   }
 
@@ -139,7 +139,7 @@ final class StartupDiagnosticsTest {
   void anUnreachableCoordinatorNamesTheProperty(CapturedOutput output) {
     try (ConfigurableApplicationContext application = start(Plain.class)) {
       await()
-          .atMost(Diary.PATIENCE)
+          .atMost(Diary.TIMEOUT)
           .until(() -> output.getAll().contains("coordinator at baton.endpoints=127.0.0.1:1"));
       assertThat(application.getBean(AgentReport.class).details().get("problem"))
           .asString()

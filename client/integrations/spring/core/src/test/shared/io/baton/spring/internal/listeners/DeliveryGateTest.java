@@ -99,7 +99,7 @@ final class DeliveryGateTest {
   }
 
   @Test
-  void theMessageInHandIsAcknowledgedAndTheContainerTakesNoOther() throws Throwable {
+  void aReleaseAcknowledgesTheCurrentMessageAndStopsTheContainer() throws Throwable {
     FakeLease lease = activate();
 
     gate.deliver(

@@ -17,7 +17,7 @@ final class ShutdownTimesTest {
     "spring.task.execution.shutdown.await-termination-period, 90s, 10, 30, 32",
     "baton.close-timeout, 20s, 300, 18, 20"
   })
-  void workHasTheLongestTimeThatASettingAllows(
+  void usesTheLongestTimeThatAnySettingAllows(
       String key, String value, int demoteDeadline, int interrupt, int proceed) {
     MockEnvironment environment =
         new MockEnvironment()
