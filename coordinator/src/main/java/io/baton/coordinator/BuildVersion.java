@@ -5,9 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/**
- * Reads the version of this build from a classpath resource.
- */
+/** Reads the version of this build from a classpath resource. */
 final class BuildVersion {
   private static final String RESOURCE = "version.properties";
 

@@ -6,7 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes resources in the reverse of the order in which they were added. If one fails to close, the error is logged and the others are still closed. Thread-safe.
+ * Closes resources in the reverse of the order in which they were added. If one fails to close, the
+ * error is logged and the others are still closed. Thread-safe.
  */
 final class CloseableStack implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);

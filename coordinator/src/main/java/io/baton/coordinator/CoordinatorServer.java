@@ -59,7 +59,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles and runs one coordinator: its data directory, Raft log, core thread and network servers.
+ * Assembles and runs one coordinator: its data directory, Raft log, core thread and network
+ * servers.
  */
 final class CoordinatorServer {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
@@ -90,7 +91,9 @@ final class CoordinatorServer {
   }
 
   /**
-   * Starts all components and blocks until this coordinator is serving. On the first start, this includes waiting for the other coordinators to come up.
+   * Starts all components and blocks until this coordinator is serving. On the first start, this
+   * includes waiting for the other coordinators to come up.
+   *
    * @throws IOException if startup fails; the message gives the reason
    */
   void start() throws IOException, InterruptedException {
@@ -100,12 +103,14 @@ final class CoordinatorServer {
     Path data = raft.directory();
     DataDirectory directory =
         resources.add(
-            inDirectory(data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
+            inDirectory(
+                data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
     DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, diskBounds()));
     RocksStore store =
         resources.add(inDirectory(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
     if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
-      throw new UnusableDirectoryException("the restore into " + data + " did not finish; run it again");
+      throw new UnusableDirectoryException(
+          "the restore into " + data + " did not finish; run it again");
     }
     Ticker ticker = System::nanoTime;
     CoreThread core =
@@ -144,7 +149,8 @@ final class CoordinatorServer {
             () -> bootstrapCommands(directory),
             () -> disk.level() != DiskSpaceGuard.Level.OK,
             new EventLogger(ticker).withListener(hooks::onEvent).withListener(metrics::onEvent));
-    CoordinatorCore node = callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
+    CoordinatorCore node =
+        callOnCore(core, () -> new CoordinatorCore(settings, ports, store.reload()));
     CoreThreadQueries queries = new CoreThreadQueries(node, core);
     RatisVoterChanges voterChanges =
         resources.add(new RatisVoterChanges(raft, directory, log, peers, queries::submit));
@@ -155,7 +161,8 @@ final class CoordinatorServer {
     AuthInterceptor auth =
         new AuthInterceptor(trust, config.limits(), node::access, AuditLog.open());
     PageAuthorizer pages =
-        new PageAuthorizer(trust.credentials(), (name, page) -> auth.canSeeIdentity(name), AuditLog.open());
+        new PageAuthorizer(
+            trust.credentials(), (name, page) -> auth.canSeeIdentity(name), AuditLog.open());
     OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
     PageAuthorizer viewers =
         new PageAuthorizer(
@@ -208,7 +215,9 @@ final class CoordinatorServer {
 
     disk.startMonitoring(faults);
     bootstrapLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
-    inDirectory(data, () -> log.start(metrics.listener(node), queries::entities, core::completedClientTasks));
+    inDirectory(
+        data,
+        () -> log.start(metrics.listener(node), queries::entities, core::completedClientTasks));
     core.scheduleTicks(node::tick, node::nextTickNanos);
     peerService.setRegistry(queries::registryEntry);
     peerService.setPeerDownCheck(log::checkPeerDown);
@@ -233,7 +242,8 @@ final class CoordinatorServer {
   }
 
   /**
-   * Shuts down gracefully: rejects new work, transfers leadership and closes all components. Blocks for up to about two seconds for the transfer, plus the time that Ratis needs to close.
+   * Shuts down gracefully: rejects new work, transfers leadership and closes all components. Blocks
+   * for up to about two seconds for the transfer, plus the time that Ratis needs to close.
    */
   void stop() {
     beforeClose.run();
@@ -284,22 +294,19 @@ final class CoordinatorServer {
                 readiness::notReadyReason));
   }
 
-  /**
-   * A startup step that accesses a directory and returns a result.
-   */
+  /** A startup step that accesses a directory and returns a result. */
   private interface DirectoryTask<T> {
     T run() throws IOException;
   }
 
-  /**
-   * A startup step that accesses a directory and has no result.
-   */
+  /** A startup step that accesses a directory and has no result. */
   private interface StartAction {
     void run() throws IOException;
   }
 
   /**
-   * Runs a step and makes sure that an I/O error names both the path and the reason, because the JDK often omits one of them. Unusable-directory and bind errors already name both.
+   * Runs a step and makes sure that an I/O error names both the path and the reason, because the
+   * JDK often omits one of them. Unusable-directory and bind errors already name both.
    */
   private static <T> T inDirectory(Path directory, DirectoryTask<T> work) throws IOException {
     try {
@@ -320,14 +327,13 @@ final class CoordinatorServer {
         });
   }
 
-  /**
-   * Starts a server on an address.
-   */
+  /** Starts a server on an address. */
   private interface PortOpener<T> {
     T open(InetSocketAddress address) throws IOException;
   }
 
-  private static <T> T openPort(String name, HostPort bind, PortOpener<T> opener) throws IOException {
+  private static <T> T openPort(String name, HostPort bind, PortOpener<T> opener)
+      throws IOException {
     try {
       return opener.open(bind.resolve());
     } catch (IOException | IllegalArgumentException e) {
@@ -343,7 +349,8 @@ final class CoordinatorServer {
 
   // ------------------------------------------------------------------ shutdown
 
-  private static void drainAndTransferLeadership(CoordinatorCore node, CoreThread core, RatisLog log) {
+  private static void drainAndTransferLeadership(
+      CoordinatorCore node, CoreThread core, RatisLog log) {
     core.execute(node::drain);
     if (log.status().role() != LogStatus.RaftRole.LEADER) {
       return;

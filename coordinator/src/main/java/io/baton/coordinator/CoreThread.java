@@ -11,7 +11,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single thread that owns the replicated state and the service layer. It runs queued tasks in order, and runs the tick when it is due. The number of queued client tasks is bounded. Tasks from the Raft log and stream-close notifications are not bounded here, because they must not be lost and their sources already limit them.
+ * The single thread that owns the replicated state and the service layer. It runs queued tasks in
+ * order, and runs the tick when it is due. The number of queued client tasks is bounded. Tasks from
+ * the Raft log and stream-close notifications are not bounded here, because they must not be lost
+ * and their sources already limit them.
+ *
  * <p>Any exception on this thread is treated as a broken invariant and stops the process.
  */
 final class CoreThread implements CoreQueue {
@@ -34,6 +38,7 @@ final class CoreThread implements CoreQueue {
 
   /**
    * Starts the thread.
+   *
    * @param maxClientTasks the maximum number of queued client tasks
    * @param errorHandler receives any uncaught exception, after which the thread exits
    */
@@ -45,9 +50,7 @@ final class CoreThread implements CoreQueue {
     thread.start();
   }
 
-  /**
-   * Schedules {@code tick} to run whenever it is due, and at least every 50 ms.
-   */
+  /** Schedules {@code tick} to run whenever it is due, and at least every 50 ms. */
   void scheduleTicks(Runnable tick, LongSupplier nextTickNanos) {
     execute(() -> tickSchedule = new TickSchedule(tick, nextTickNanos));
   }
@@ -72,9 +75,7 @@ final class CoreThread implements CoreQueue {
     return true;
   }
 
-  /**
-   * Returns the number of client tasks completed so far. May be called from any thread.
-   */
+  /** Returns the number of client tasks completed so far. May be called from any thread. */
   long completedClientTasks() {
     return completedClientTasks.get();
   }
@@ -104,7 +105,8 @@ final class CoreThread implements CoreQueue {
   }
 
   /**
-   * Returns whether the given time has been reached. The clock must be read after the due time has been computed, because the due time may be "now".
+   * Returns whether the given time has been reached. The clock must be read after the due time has
+   * been computed, because the due time may be "now".
    */
   private boolean isPast(long nanos) {
     return ticker.nanos() - nanos >= 0;
@@ -117,19 +119,22 @@ final class CoreThread implements CoreQueue {
   }
 
   /**
-   * Returns when the next tick is due. Ticks are at least 1 ms apart, so that a tick that cannot make progress yet does not spin.
+   * Returns when the next tick is due. Ticks are at least 1 ms apart, so that a tick that cannot
+   * make progress yet does not spin.
    */
   private long nextDueNanos(long lastTickNanos) {
     long latest = lastTickNanos + TICK_NANOS;
     if (tickSchedule == null) {
       return latest;
     }
-    long wanted = Math.max(tickSchedule.nextTickNanos().getAsLong(), lastTickNanos + MIN_TICK_NANOS);
+    long wanted =
+        Math.max(tickSchedule.nextTickNanos().getAsLong(), lastTickNanos + MIN_TICK_NANOS);
     return Math.min(latest, wanted);
   }
 
   /**
-   * Stops the thread after the current task, and waits up to one second for it to exit. Must not be called on the core thread.
+   * Stops the thread after the current task, and waits up to one second for it to exit. Must not be
+   * called on the core thread.
    */
   void stop() {
     stopped = true;

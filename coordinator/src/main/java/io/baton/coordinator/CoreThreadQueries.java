@@ -17,9 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/**
- * Adapts {@link CoordinatorApi} to the callbacks that the Raft layer needs.
- */
+/** Adapts {@link CoordinatorApi} to the callbacks that the Raft layer needs. */
 final class CoreThreadQueries {
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -30,7 +28,8 @@ final class CoreThreadQueries {
   }
 
   /**
-   * Submits a command that the coordinator itself issues. The future fails if the request is refused. May be called from any thread.
+   * Submits a command that the coordinator itself issues. The future fails if the request is
+   * refused. May be called from any thread.
    */
   CompletableFuture<Outcome> submit(Command command, Actor actor) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -40,13 +39,16 @@ final class CoreThreadQueries {
   }
 
   /**
-   * Looks up a coordinator in the applied state. The future fails if the core thread's queue is full. May be called from any thread.
+   * Looks up a coordinator in the applied state. The future fails if the core thread's queue is
+   * full. May be called from any thread.
    */
   CompletableFuture<CoordinatorRegistry.Entry> registryEntry(String id) {
     CompletableFuture<CoordinatorRegistry.Entry> entry = new CompletableFuture<>();
     boolean accepted =
         core.offer(() -> api.read(false, view -> entry(view, id), ResponseHandler.into(entry)));
-    return accepted ? entry : CompletableFuture.failedFuture(new IllegalStateException("overloaded"));
+    return accepted
+        ? entry
+        : CompletableFuture.failedFuture(new IllegalStateException("overloaded"));
   }
 
   private static CoordinatorRegistry.Entry entry(StateView view, String id) {
@@ -57,7 +59,8 @@ final class CoreThreadQueries {
   }
 
   /**
-   * Checks the revision that another coordinator has applied, to detect a rolled-back data directory. May be called from any thread.
+   * Checks the revision that another coordinator has applied, to detect a rolled-back data
+   * directory. May be called from any thread.
    */
   void onPeerRevision(String coordinator, String clusterId, long revision) {
     core.execute(
@@ -70,9 +73,7 @@ final class CoreThreadQueries {
                 ResponseHandler.into(new CompletableFuture<>())));
   }
 
-  /**
-   * Returns all entities of the state, for a snapshot. Must be called on the core thread.
-   */
+  /** Returns all entities of the state, for a snapshot. Must be called on the core thread. */
   Stream<Entity> entities() {
     CompletableFuture<Stream<Entity>> entities = new CompletableFuture<>();
     api.read(false, view -> view.state().unorderedEntities(), ResponseHandler.into(entities));

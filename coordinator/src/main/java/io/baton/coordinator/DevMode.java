@@ -30,7 +30,9 @@ final class DevMode {
   private DevMode() {}
 
   /**
-   * Returns the address to listen on if {@code --api} is not given. macOS runs AirPlay Receiver on port 7000. If the next port is occupied too, another coordinator is running, and startup must fail as usual.
+   * Returns the address to listen on if {@code --api} is not given. macOS runs AirPlay Receiver on
+   * port 7000. If the next port is occupied too, another coordinator is running, and startup must
+   * fail as usual.
    */
   static String defaultApi(String osName, IntPredicate isFree) {
     boolean airPlay =
@@ -38,9 +40,7 @@ final class DevMode {
     return airPlay ? FALLBACK_API : DEFAULT_API;
   }
 
-  /**
-   * Returns whether a server can listen on the given port of the loopback address.
-   */
+  /** Returns whether a server can listen on the given port of the loopback address. */
   static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.isBound();
@@ -49,9 +49,7 @@ final class DevMode {
     }
   }
 
-  /**
-   * Adds advice to the message if startup failed because a port is occupied.
-   */
+  /** Adds advice to the message if startup failed because a port is occupied. */
   static IOException withRemedy(IOException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof BindException) {
@@ -65,9 +63,7 @@ final class DevMode {
     return failure;
   }
 
-  /**
-   * Returns the YAML configuration of a single-coordinator cluster.
-   */
+  /** Returns the YAML configuration of a single-coordinator cluster. */
   static String configuration(String api) throws UsageException {
     Matcher matcher = API.matcher(api);
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_533) {
@@ -89,7 +85,8 @@ final class DevMode {
   }
 
   /**
-   * Deletes a directory tree on a best-effort basis. Files that cannot be deleted are left for the operating system to clean up.
+   * Deletes a directory tree on a best-effort basis. Files that cannot be deleted are left for the
+   * operating system to clean up.
    */
   static void delete(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {

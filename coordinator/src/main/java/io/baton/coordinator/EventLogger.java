@@ -13,7 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each history event as one line of {@code key=value} pairs. Logging is limited to 200 events per second, because the core thread would otherwise do little else under load. Events over the limit appear only in the history. Owned by the core thread.
+ * Logs each history event as one line of {@code key=value} pairs. Logging is limited to 200 events
+ * per second, because the core thread would otherwise do little else under load. Events over the
+ * limit appear only in the history. Owned by the core thread.
  */
 final class EventLogger implements EventJournal {
   private static final Logger LOG = LoggerFactory.getLogger("baton");
@@ -39,7 +41,9 @@ final class EventLogger implements EventJournal {
       Map<String, Object> fields = fields(event);
       LOG.atInfo().addKeyValue("change", fields).log(line(fields));
     } else if (eventsInWindow == MAX_EVENTS_PER_SECOND + 1) {
-      LOG.info("event logging is throttled from rev={} for up to one second; see 'baton history'", event.revision());
+      LOG.info(
+          "event logging is throttled from rev={} for up to one second; see 'baton history'",
+          event.revision());
     }
   }
 
@@ -49,7 +53,8 @@ final class EventLogger implements EventJournal {
   }
 
   /**
-   * Returns the event's non-empty fields in the order in which they are logged. The timestamp comes from the leader, so it is the same in every coordinator's log.
+   * Returns the event's non-empty fields in the order in which they are logged. The timestamp comes
+   * from the leader, so it is the same in every coordinator's log.
    */
   static Map<String, Object> fields(HistoryEvent event) {
     Map<String, Object> fields = new LinkedHashMap<>();
@@ -78,7 +83,8 @@ final class EventLogger implements EventJournal {
   }
 
   /**
-   * Quotes and escapes a value if needed, so that client input cannot break the line or forge a {@code key=value} pair.
+   * Quotes and escapes a value if needed, so that client input cannot break the line or forge a
+   * {@code key=value} pair.
    */
   private static String quoteIfNeeded(String value) {
     boolean plain = value.chars().allMatch(c -> c > ' ' && c < 127 && c != '"' && c != '=');

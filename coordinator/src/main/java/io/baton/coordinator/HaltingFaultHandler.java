@@ -5,7 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Halts the process after a fatal error, so that a coordinator never keeps running in a broken state. The cause is printed as the last line. Other threads run until the halt, but their log output is discarded.
+ * Halts the process after a fatal error, so that a coordinator never keeps running in a broken
+ * state. The cause is printed as the last line. Other threads run until the halt, but their log
+ * output is discarded.
  */
 final class HaltingFaultHandler implements FaultHandler {
   private static final long HALT_TIMEOUT_MILLIS = 1_000;
@@ -22,9 +24,7 @@ final class HaltingFaultHandler implements FaultHandler {
     return new IllegalStateException(what, cause);
   }
 
-  /**
-   * Halts after a delay from another thread, in case writing to stderr blocks.
-   */
+  /** Halts after a delay from another thread, in case writing to stderr blocks. */
   private static void scheduleHalt() {
     Thread halt =
         new Thread(

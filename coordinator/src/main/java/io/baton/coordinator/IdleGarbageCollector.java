@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Triggers a full GC when the coordinator is idle. The serial collector collects the old generation only when it is full. Without this class, an idle coordinator would keep its peak memory usage, and would pause at a busy moment instead.
+ * Triggers a full GC when the coordinator is idle. The serial collector collects the old generation
+ * only when it is full. Without this class, an idle coordinator would keep its peak memory usage,
+ * and would pause at a busy moment instead.
  */
 final class IdleGarbageCollector implements AutoCloseable {
   private static final long CHECK_INTERVAL_MILLIS = 1_000;
   private static final String SERIAL_OLD_GEN_POOL = "Tenured Gen";
 
-  /**
-   * Larger heaps may hold so much live data that a full GC takes seconds.
-   */
+  /** Larger heaps may hold so much live data that a full GC takes seconds. */
   private static final long MAX_HEAP_BYTES = 1L << 30;
 
   private final MemoryPoolMXBean oldGen;
@@ -40,8 +40,11 @@ final class IdleGarbageCollector implements AutoCloseable {
   }
 
   /**
-   * Starts checking once per second. Does nothing unless the JVM uses the serial collector with a small heap.
-   * @param isLeader whether this coordinator is the leader, in which case a pause may cause an election
+   * Starts checking once per second. Does nothing unless the JVM uses the serial collector with a
+   * small heap.
+   *
+   * @param isLeader whether this coordinator is the leader, in which case a pause may cause an
+   *     election
    */
   static AutoCloseable start(BooleanSupplier isLeader) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
@@ -49,7 +52,10 @@ final class IdleGarbageCollector implements AutoCloseable {
         IdleGarbageCollector collector = new IdleGarbageCollector(pool, isLeader);
         var unused =
             collector.thread.scheduleWithFixedDelay(
-                collector::collectIfIdle, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                collector::collectIfIdle,
+                CHECK_INTERVAL_MILLIS,
+                CHECK_INTERVAL_MILLIS,
+                TimeUnit.MILLISECONDS);
         return collector;
       }
     }

@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Collects this coordinator's data for {@code baton doctor}: disk latency, peer connectivity and configuration. Thread-safe.
+ * Collects this coordinator's data for {@code baton doctor}: disk latency, peer connectivity and
+ * configuration. Thread-safe.
  */
 final class LocalDiagnostics implements Diagnostics {
   private static final Duration MIN_PROBE_INTERVAL = Duration.ofSeconds(5);
@@ -65,6 +66,8 @@ final class LocalDiagnostics implements Diagnostics {
         credentials.isSecure() ? trust.mode().name().toLowerCase(Locale.ROOT) : "",
         config.isExposed(),
         credentials.isSecure() ? credentials.keys().chain() : List.of(),
-        credentials.isSecure() ? List.of(credentials.keys().trust().getAcceptedIssuers()) : List.of());
+        credentials.isSecure()
+            ? List.of(credentials.keys().trust().getAcceptedIssuers())
+            : List.of());
   }
 }

@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entry point of {@code baton server}. On any error, the process prints the cause as its last line and exits with status 2 for invalid arguments or configuration, or with status 1 otherwise.
+ * The entry point of {@code baton server}. On any error, the process prints the cause as its last
+ * line and exits with status 2 for invalid arguments or configuration, or with status 1 otherwise.
  */
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -39,9 +40,7 @@ public final class Main {
 
   private Main() {}
 
-  /**
-   * Starts the server, which runs until the process is signaled to stop.
-   */
+  /** Starts the server, which runs until the process is signaled to stop. */
   public static void main(String[] arguments) {
     GrpcLogBridge.install();
     Thread.setDefaultUncaughtExceptionHandler(Main::onUncaughtException);
@@ -78,9 +77,7 @@ public final class Main {
 
   // ------------------------------------------------------------------ configuration
 
-  /**
-   * Validates the TLS settings, and prints the effective configuration and any warnings.
-   */
+  /** Validates the TLS settings, and prints the effective configuration and any warnings. */
   private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
     var unused = loaded.config().readTrust();
     loaded.effective().forEach(System.out::println);
@@ -122,7 +119,9 @@ public final class Main {
       return DevMode.temporaryDirectory();
     } catch (IOException e) {
       throw new IOException(
-          "cannot create a temporary directory for --dev: " + FileErrors.format(Path.of(System.getProperty("java.io.tmpdir")), e) + "; choose another location with --node.data-dir=DIRECTORY",
+          "cannot create a temporary directory for --dev: "
+              + FileErrors.format(Path.of(System.getProperty("java.io.tmpdir")), e)
+              + "; choose another location with --node.data-dir=DIRECTORY",
           e);
     }
   }
@@ -201,7 +200,8 @@ public final class Main {
   }
 
   /**
-   * Runs as the shutdown hook, on SIGTERM or Ctrl-C. Halting after a close that hangs loses no data, because the Raft log is the source of truth.
+   * Runs as the shutdown hook, on SIGTERM or Ctrl-C. Halting after a close that hangs loses no
+   * data, because the Raft log is the source of truth.
    */
   private static void stop(CoordinatorServer server, Runnable cleanup) {
     stopping = true;
@@ -218,7 +218,8 @@ public final class Main {
   }
 
   /**
-   * Prints the cause as the last line of output and halts. Does nothing during shutdown, because a startup that fails due to the shutdown is not an error.
+   * Prints the cause as the last line of output and halts. Does nothing during shutdown, because a
+   * startup that fails due to the shutdown is not an error.
    */
   private static void exit(int code, String lastLine) {
     if (stopping) {
@@ -230,7 +231,8 @@ public final class Main {
   }
 
   /**
-   * Halts the process after an uncaught exception. The thread's work would remain undone, so a restart is safer than continuing.
+   * Halts the process after an uncaught exception. The thread's work would remain undone, so a
+   * restart is safer than continuing.
    */
   private static void onUncaughtException(Thread thread, Throwable cause) {
     if (stopping) {
@@ -240,9 +242,7 @@ public final class Main {
     throw new HaltingFaultHandler().fatal("thread " + thread.getName() + " failed", cause);
   }
 
-  /**
-   * Flushes and stops the logging system. Later log messages are dropped.
-   */
+  /** Flushes and stops the logging system. Later log messages are dropped. */
   static void flushLog() {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
       logback.stop();

@@ -25,15 +25,11 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Wraps the coordinator's components with counters, and builds the {@code /metrics} page.
- */
+/** Wraps the coordinator's components with counters, and builds the {@code /metrics} page. */
 final class MetricsWiring {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsWiring.class);
 
-  /**
-   * Well below Prometheus's default scrape timeout of ten seconds.
-   */
+  /** Well below Prometheus's default scrape timeout of ten seconds. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
   private final ServerConfig config;
@@ -42,9 +38,7 @@ final class MetricsWiring {
   private final HandoverCounters handovers;
   private volatile Instant backedUp = Instant.EPOCH;
 
-  /**
-   * Creates the counters. Must be called before the Raft log is started.
-   */
+  /** Creates the counters. Must be called before the Raft log is started. */
   MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
     this.config = config;
     this.log = log;
@@ -61,16 +55,12 @@ final class MetricsWiring {
     return logCounters.instrument(node);
   }
 
-  /**
-   * Updates the handover counters for a history event.
-   */
+  /** Updates the handover counters for a history event. */
   void onEvent(HistoryEvent event) {
     handovers.count(event);
   }
 
-  /**
-   * Records that the state as of the given time is backed up. May be called from any thread.
-   */
+  /** Records that the state as of the given time is backed up. May be called from any thread. */
   void backedUp(Instant at) {
     backedUp = at;
   }
@@ -95,7 +85,9 @@ final class MetricsWiring {
         .gauge("baton_coordinator_info", "The cluster name and this coordinator's id.", () -> 1);
     File data = RaftWiring.of(config).directory().toFile();
     meters.gauge(
-        "baton_disk_free_bytes", "Free space on the file system of the data directory.", data::getUsableSpace);
+        "baton_disk_free_bytes",
+        "Free space on the file system of the data directory.",
+        data::getUsableSpace);
     CertificateExpiryGauge.register(credentials, meters);
     config.backup().ifPresent(backup -> describe(meters, backup));
   }

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Converts the server configuration to a {@link RaftConfig}, so that the Raft layer does not depend on configuration files and flags.
+ * Converts the server configuration to a {@link RaftConfig}, so that the Raft layer does not depend
+ * on configuration files and flags.
  */
 final class RaftWiring {
   /**
-   * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes one or two seconds.
+   * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes one
+   * or two seconds.
    */
   private static final long MAX_REPLAY_BYTES = 4 << 20;
 
@@ -55,7 +57,8 @@ final class RaftWiring {
   }
 
   /**
-   * Returns all configured coordinators. Their directory ids are empty, and are filled in at bootstrap.
+   * Returns all configured coordinators. Their directory ids are empty, and are filled in at
+   * bootstrap.
    */
   static List<CoordinatorInfo> coordinators(ServerConfig config) {
     return config.coordinators().stream().map(RaftWiring::coordinator).toList();

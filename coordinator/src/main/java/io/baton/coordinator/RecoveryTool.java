@@ -30,17 +30,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Implements the file operations of {@code baton snapshot verify}, {@code baton snapshot restore} and {@code baton recover}. The CLI looks this tool up by name, so it does not depend on any server class.
- * <p>The arguments are the action, the backup file, and then the arguments of {@code baton server}. An action that starts with {@code plan-} is a dry run: it prints what would happen and changes nothing.
+ * Implements the file operations of {@code baton snapshot verify}, {@code baton snapshot restore}
+ * and {@code baton recover}. The CLI looks this tool up by name, so it does not depend on any
+ * server class.
+ *
+ * <p>The arguments are the action, the backup file, and then the arguments of {@code baton server}.
+ * An action that starts with {@code plan-} is a dry run: it prints what would happen and changes
+ * nothing.
  */
 public final class RecoveryTool implements ToolProvider {
   private static final int EXIT_FAILURE = 1;
   private static final int EXIT_USAGE = 2;
   private static final int EXIT_REFUSED = 5;
 
-  /**
-   * Creates the tool. Called by the service loader.
-   */
+  /** Creates the tool. Called by the service loader. */
   public RecoveryTool() {}
 
   @Override
@@ -100,25 +103,37 @@ public final class RecoveryTool implements ToolProvider {
     BackupFormatter.contents(backup).forEach(out::println);
     BackupFormatter.consequences(backup, Instant.now().getEpochSecond()).forEach(out::println);
     out.println(
-        "Directory: " + data + " (coordinator " + config.node().id() + ")" + (DataDirectory.holdsData(data) ? "; its current contents will be moved aside" : ""));
+        "Directory: "
+            + data
+            + " (coordinator "
+            + config.node().id()
+            + ")"
+            + (DataDirectory.holdsData(data) ? "; its current contents will be moved aside" : ""));
   }
 
   /**
-   * Checks that the backup can be restored with this configuration. In particular, the original cluster must be stopped, because two clusters with the same id would each have an active member.
+   * Checks that the backup can be restored with this configuration. In particular, the original
+   * cluster must be stopped, because two clusters with the same id would each have an active
+   * member.
    */
   private static void requireRestorable(Backup backup, ServerConfig config) throws IOException {
     if (!backup.clusterName().equals(config.cluster())) {
       throw new UnusableDirectoryException(
-          "the backup is from cluster " + backup.clusterName() + ", but the configuration is for cluster " + config.cluster());
+          "the backup is from cluster "
+              + backup.clusterName()
+              + ", but the configuration is for cluster "
+              + config.cluster());
     }
     TrustSettings trust = config.readTrust();
     if (backup.state().access().enforced() && !trust.requiresAuthentication()) {
       throw new UnusableDirectoryException(
-          "access control is enabled in the backup, but the configuration does not require TLS. Set tls.ca, tls.cert and tls.key first. You can use a new CA: baton certs init");
+          "access control is enabled in the backup, but the configuration does not require TLS. Set"
+              + " tls.ca, tls.cert and tls.key first. You can use a new CA: baton certs init");
     }
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data) && !DataDirectory.wasUsed(data)) {
-      throw new UnusableDirectoryException(data + " is not empty and is not a Baton data directory");
+      throw new UnusableDirectoryException(
+          data + " is not empty and is not a Baton data directory");
     }
     Map<String, String> idByAddress = new TreeMap<>();
     Stream.concat(
@@ -130,7 +145,10 @@ public final class RecoveryTool implements ToolProvider {
       List<String> running = peers.findServing(backup.state().cluster().id(), idByAddress);
       if (!running.isEmpty()) {
         throw new UnusableDirectoryException(
-            "this cluster is still running at " + String.join(", ", running) + "; stop all of its coordinators first. If a majority still have their disks, use 'baton coordinator replace' instead, which loses no data");
+            "this cluster is still running at "
+                + String.join(", ", running)
+                + "; stop all of its coordinators first. If a majority still have their disks, use"
+                + " 'baton coordinator replace' instead, which loses no data");
       }
     }
   }
@@ -144,9 +162,16 @@ public final class RecoveryTool implements ToolProvider {
     }
     BackupRestorer.restore(backup, data, config.node().id());
     out.println(
-        "Restored " + config.node().id() + ". Restore the same file on every coordinator (" + config.coordinators().stream().map(CoordinatorEntry::id).collect(Collectors.joining(", ")) + "):");
+        "Restored "
+            + config.node().id()
+            + ". Restore the same file on every coordinator ("
+            + config.coordinators().stream()
+                .map(CoordinatorEntry::id)
+                .collect(Collectors.joining(", "))
+            + "):");
     out.println("  baton snapshot restore " + file + " --config FILE");
-    out.println("Then start all of them. Never start a coordinator from an older data directory again.");
+    out.println(
+        "Then start all of them. Never start a coordinator from an older data directory again.");
   }
 
   private static void recover(Path file, ServerConfig config, PrintWriter out) throws IOException {
@@ -160,11 +185,15 @@ public final class RecoveryTool implements ToolProvider {
     Path data = config.node().dataDir();
     if (Files.exists(file) || file.startsWith(data)) {
       throw new UnusableDirectoryException(
-          file + " already exists or is inside the data directory; choose another file with --to. If an interrupted recovery wrote this file, continue with 'baton snapshot restore'");
+          file
+              + " already exists or is inside the data directory; choose another file with --to. If"
+              + " an interrupted recovery wrote this file, continue with 'baton snapshot restore'");
     }
     if (!DataDirectory.wasUsed(data)) {
       throw new UnusableDirectoryException(
-          data + " is not a Baton data directory; run this command on a coordinator whose disk survived");
+          data
+              + " is not a Baton data directory; run this command on a coordinator whose disk"
+              + " survived");
     }
     FileChannel lock = DataDirectory.lock(data);
     try (lock) {

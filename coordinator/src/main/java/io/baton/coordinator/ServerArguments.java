@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed command line of {@code baton server}.
+ *
  * @param config the path of the configuration file, or null if none was given
  * @param devApi the API address of a development server
  * @param apiGiven whether {@code devApi} was set with {@code --api}
@@ -40,18 +41,14 @@ record ServerArguments(
         --help          print this help
       """;
 
-  /**
-   * Thrown if the command line is invalid.
-   */
+  /** Thrown if the command line is invalid. */
   static final class UsageException extends Exception {
     UsageException(String message) {
       super(message);
     }
   }
 
-  /**
-   * Parses the arguments. A leading {@code server} argument is ignored.
-   */
+  /** Parses the arguments. A leading {@code server} argument is ignored. */
   static ServerArguments parse(List<String> arguments) throws UsageException {
     Parser parser = new Parser();
     int first = !arguments.isEmpty() && arguments.get(0).equals("server") ? 1 : 0;
@@ -73,9 +70,7 @@ record ServerArguments(
     private @Nullable String api;
     private final Map<String, String> flags = new LinkedHashMap<>();
 
-    /**
-     * Parses one argument, and returns whether it also consumed the next one as its value.
-     */
+    /** Parses one argument, and returns whether it also consumed the next one as its value. */
     boolean parseArgument(String argument, @Nullable String next) throws UsageException {
       if (!argument.startsWith("--") || argument.length() == 2) {
         throw new UsageException("unexpected argument '" + argument + "'");
@@ -123,7 +118,8 @@ record ServerArguments(
         throw new UsageException("--check requires --config and cannot be used with --dev");
       }
       if (api != null && !dev) {
-        throw new UsageException("--api requires --dev; otherwise, set the addresses in the configuration file");
+        throw new UsageException(
+            "--api requires --dev; otherwise, set the addresses in the configuration file");
       }
       return new ServerArguments(
           help,

@@ -1,12 +1,11 @@
 package io.baton.coordinator;
 
 /**
- * The mode in which the server was started. It depends only on the command line, never on stored data.
+ * The mode in which the server was started. It depends only on the command line, never on stored
+ * data.
  */
 enum ServerMode {
-  /**
-   * Started with {@code --config}.
-   */
+  /** Started with {@code --config}. */
   CONFIGURED,
 
   /**
@@ -19,9 +18,7 @@ enum ServerMode {
    */
   DEV_TEMPORARY;
 
-  /**
-   * Returns whether joining an unknown group creates it.
-   */
+  /** Returns whether joining an unknown group creates it. */
   boolean createsGroups() {
     return this != CONFIGURED;
   }

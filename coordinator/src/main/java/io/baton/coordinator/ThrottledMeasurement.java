@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how often an expensive measurement runs, however often it is requested. Callers share the same result while the measurement is running, and for a minimum interval afterwards. Thread-safe.
+ * Limits how often an expensive measurement runs, however often it is requested. Callers share the
+ * same result while the measurement is running, and for a minimum interval afterwards. Thread-safe.
  */
 final class ThrottledMeasurement<T> {
   private final long minIntervalNanos;
@@ -24,7 +25,8 @@ final class ThrottledMeasurement<T> {
   }
 
   /**
-   * Returns the current result, and starts a new measurement if one is due. Each caller gets its own copy of the future.
+   * Returns the current result, and starts a new measurement if one is due. Each caller gets its
+   * own copy of the future.
    */
   synchronized CompletableFuture<T> get(Supplier<T> measurement) {
     if (last == null || (last.isDone() && ticker.nanos() - endedNanos >= minIntervalNanos)) {

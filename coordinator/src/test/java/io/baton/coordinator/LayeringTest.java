@@ -57,7 +57,8 @@ class LayeringTest {
 
   @ArchTest static final ArchRule raftDependsOnNoOtherAdapter = adapter("raft", "codec", "disk");
 
-  @ArchTest static final ArchRule storageDependsOnNoOtherAdapter = adapter("storage", "codec", "disk");
+  @ArchTest
+  static final ArchRule storageDependsOnNoOtherAdapter = adapter("storage", "codec", "disk");
 
   @ArchTest static final ArchRule configDependsOnNoAdapter = adapter("config");
 

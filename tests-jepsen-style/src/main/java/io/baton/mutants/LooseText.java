@@ -1,13 +1,15 @@
 package io.baton.mutants;
 
 /**
- * Replaces text while ignoring whitespace, so that line breaks and indentation do not affect a match.
+ * Replaces text while ignoring whitespace, so that line breaks and indentation do not affect a
+ * match.
  */
 final class LooseText {
   private LooseText() {}
 
   /**
    * Replaces the only occurrence of {@code before} in {@code text} with {@code after}.
+   *
    * @throws IllegalArgumentException if {@code before} does not occur exactly once
    */
   static String replaceOnce(String text, String before, String after) {
@@ -16,7 +18,10 @@ final class LooseText {
     int at = withoutWhitespace.indexOf(wanted);
     if (wanted.isEmpty() || at < 0 || withoutWhitespace.indexOf(wanted, at + 1) >= 0) {
       throw new IllegalArgumentException(
-          "the text to replace " + (at < 0 ? "was not found" : "occurs more than once") + ":\n" + before);
+          "the text to replace "
+              + (at < 0 ? "was not found" : "occurs more than once")
+              + ":\n"
+              + before);
     }
     return text.substring(0, position(text, at))
         + after.strip()
@@ -28,7 +33,8 @@ final class LooseText {
   }
 
   /**
-   * Returns the index of the non-whitespace character that is preceded by the given number of non-whitespace characters.
+   * Returns the index of the non-whitespace character that is preceded by the given number of
+   * non-whitespace characters.
    */
   private static int position(String text, int before) {
     int position = 0;

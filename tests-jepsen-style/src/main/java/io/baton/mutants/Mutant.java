@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A known bug, read from a file in the {@code mutants} directory. The file has a four-line header, followed by the source edits that introduce the bug. A mutant without edits is the unmodified code and serves as a control.
+ * A known bug, read from a file in the {@code mutants} directory. The file has a four-line header,
+ * followed by the source edits that introduce the bug. A mutant without edits is the unmodified
+ * code and serves as a control.
+ *
  * @param description a description of the bug
  * @param rule the protocol rule or guarantee that the bug violates
  * @param catcher the command that is run to detect the bug
@@ -19,13 +22,12 @@ public record Mutant(
     String description, String rule, String catcher, List<String> caughtBy, List<Edit> changes) {
   private static final String FILE = "in ";
 
-  /**
-   * An edit of one source file: the lines to find, and the lines that replace them.
-   */
+  /** An edit of one source file: the lines to find, and the lines that replace them. */
   public record Edit(String file, List<String> before, List<String> after) {}
 
   /**
    * Parses a mutant file.
+   *
    * @throws IllegalArgumentException if the file is malformed
    */
   public static Mutant read(Path file) throws IOException {
@@ -63,7 +65,8 @@ public record Mutant(
       } else if (line.startsWith("+") && !changes.isEmpty()) {
         changes.get(changes.size() - 1).after().add(line.substring(1));
       } else if (!line.isBlank()) {
-        throw new IllegalArgumentException("expected a line that starts with \"in \", \"-\" or \"+\", but found \"" + line + "\"");
+        throw new IllegalArgumentException(
+            "expected a line that starts with \"in \", \"-\" or \"+\", but found \"" + line + "\"");
       }
       last = line;
     }
@@ -72,6 +75,7 @@ public record Mutant(
 
   /**
    * Returns the contents of the edited files with the bug applied, keyed by path.
+   *
    * @param root the root directory of the repository
    * @throws IllegalArgumentException if the text that an edit replaces does not occur exactly once
    */

@@ -6,13 +6,16 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Applies a mutant and writes the modified source files, which {@code scripts/mutants} then compiles.
+ * Applies a mutant and writes the modified source files, which {@code scripts/mutants} then
+ * compiles.
  */
 public final class MutantMain {
   private MutantMain() {}
 
   /**
-   * Writes the modified files and prints their paths. The arguments are the mutant file, the repository root and the output directory. Exits with code 1 if the mutant does not apply to the sources.
+   * Writes the modified files and prints their paths. The arguments are the mutant file, the
+   * repository root and the output directory. Exits with code 1 if the mutant does not apply to the
+   * sources.
    */
   public static void main(String[] args) throws IOException {
     try {

@@ -1,6 +1,4 @@
-/**
- * Injects known bugs into the sources to verify that the tests detect them.
- */
+/** Injects known bugs into the sources to verify that the tests detect them. */
 @NullMarked
 package io.baton.mutants;
 

@@ -7,7 +7,8 @@ import java.util.Formatter;
 import java.util.Objects;
 
 /**
- * Counts how often each fault was injected, each coverage case occurred, and each failover rule decided an outcome.
+ * Counts how often each fault was injected, each coverage case occurred, and each failover rule
+ * decided an outcome.
  */
 public final class Coverage {
   private final EnumMap<CoverageCase, Long> cases = new EnumMap<>(CoverageCase.class);
@@ -18,9 +19,7 @@ public final class Coverage {
     cases.merge(coverageCase, 1L, Long::sum);
   }
 
-  /**
-   * Records that a failover rule decided an outcome.
-   */
+  /** Records that a failover rule decided an outcome. */
   public void recordRule(FailoverRule rule) {
     rules.merge(rule, 1L, Long::sum);
   }
@@ -47,15 +46,14 @@ public final class Coverage {
     return faults.getOrDefault(kind, 0L);
   }
 
-  /**
-   * Returns the total number of injected faults.
-   */
+  /** Returns the total number of injected faults. */
   long faults() {
     return faults.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /**
-   * Lists the faults, and then the coverage cases grouped by invariant. Entries that never occurred are listed with a count of 0.
+   * Lists the faults, and then the coverage cases grouped by invariant. Entries that never occurred
+   * are listed with a count of 0.
    */
   @Override
   public String toString() {

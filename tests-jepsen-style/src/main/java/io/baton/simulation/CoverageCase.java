@@ -38,7 +38,8 @@ import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 
 /**
- * The situations that exercise each invariant. A run in which none of an invariant's cases occurs is weak evidence that the invariant holds.
+ * The situations that exercise each invariant. A run in which none of an invariant's cases occurs
+ * is weak evidence that the invariant holds.
  */
 public enum CoverageCase {
   EXPIRED(OneHolderPerSlot.class, "lease expired"),
@@ -54,12 +55,15 @@ public enum CoverageCase {
   COPIED_PROOF_REFUSED(
       OneHolderPerSlot.class, "twin rejected with a copied proof that names the live process"),
   LATE_JOIN(OneHolderPerSlot.class, "join arrived after its sender had died"),
-  SELF_DEMOTION_REPORTED(OneHolderPerSlot.class, "lease revoked because its holder reported a lapse"),
+  SELF_DEMOTION_REPORTED(
+      OneHolderPerSlot.class, "lease revoked because its holder reported a lapse"),
 
   EXPIRY_OVERTAKEN(ValidLeaseIsCovered.class, "expiry rejected because of a later renewal"),
-  TAKEOVER_OVERTAKEN(ValidLeaseIsCovered.class, "takeover rejected because the old session had renewed"),
+  TAKEOVER_OVERTAKEN(
+      ValidLeaseIsCovered.class, "takeover rejected because the old session had renewed"),
   TTL_LOWERED(ValidLeaseIsCovered.class, "TTL lowered while agents relied on the longer TTL"),
-  TTL_HELD_TWICE(ValidLeaseIsCovered.class, "TTL lowered again before the previous change had settled"),
+  TTL_HELD_TWICE(
+      ValidLeaseIsCovered.class, "TTL lowered again before the previous change had settled"),
   TTL_SETTLED(ValidLeaseIsCovered.class, "lowered TTL settled"),
   RENEWED_UNDER_REVOCATION(ValidLeaseIsCovered.class, "keepalive acknowledged for a revoked lease"),
 
@@ -68,17 +72,22 @@ public enum CoverageCase {
   RELIED_ON_PEERS(PeersKeepPromises.class, "active member relied only on its peers' promises"),
   HOLDER_VOUCHED_DEAD(PeersKeepPromises.class, "operator declared the last holder dead"),
 
-  SILENT_HOLDER_TIMED(SlotIsFilledInTime.class, "slot checked just after its holder's TTL had passed"),
-  VERDICT_AFTER_LOST_TIME(NoEarlyExpiry.class, "expiry or takeover proposed after the leader's lease clock had stalled"),
+  SILENT_HOLDER_TIMED(
+      SlotIsFilledInTime.class, "slot checked just after its holder's TTL had passed"),
+  VERDICT_AFTER_LOST_TIME(
+      NoEarlyExpiry.class,
+      "expiry or takeover proposed after the leader's lease clock had stalled"),
   DEAF_LEADER(
-      IsolatedLeaderStepsDown.class, "leader without responses from a majority was about to step down"),
+      IsolatedLeaderStepsDown.class,
+      "leader without responses from a majority was about to step down"),
 
   SUSPENDED_HOLDER(OnlyLaterKeepalivesConfirm.class, "holder's machine suspended"),
   SUSPENDED_IN_FLIGHT(
       OnlyLaterKeepalivesConfirm.class, "keepalive sent before a suspension acknowledged after it"),
 
   SUSPENDED_JOINING(
-      OnlyLaterKeepalivesConfirm.class, "response to a join sent before a suspension arrived after it"),
+      OnlyLaterKeepalivesConfirm.class,
+      "response to a join sent before a suspension arrived after it"),
 
   RELEASE_REQUESTED(HandoversWaitForTheHolder.class, "planned move began with a release request"),
   WAITED_MANY_TTLS(
@@ -135,7 +144,8 @@ public enum CoverageCase {
 
   WATCH_COMPACTED(WatchesMatchHistory.class, "watch received COMPACTED"),
   WATCH_PASSED_OVER(WatchesMatchHistory.class, "group watch skipped another group's event"),
-  WATCH_OVER_SNAPSHOT(WatchesMatchHistory.class, "installed snapshot contained new events for watches"),
+  WATCH_OVER_SNAPSHOT(
+      WatchesMatchHistory.class, "installed snapshot contained new events for watches"),
 
   SNAPSHOT_INSTALLED(ReplicasAgree.class, "snapshot installed"),
   RESTARTED_FROM_SNAPSHOT(ReplicasAgree.class, "coordinator restarted from a snapshot"),
@@ -144,8 +154,7 @@ public enum CoverageCase {
   TAIL_OVERWRITTEN(ReplicasAgree.class, "uncommitted log tail overwritten by another leader"),
 
   UPGRADED(OldCoordinatorsStayCompatible.class, "process upgraded"),
-  WENT_BACK(
-      OldCoordinatorsStayCompatible.class, "process rolled back"),
+  WENT_BACK(OldCoordinatorsStayCompatible.class, "process rolled back"),
   LEVEL_RAISED(OldCoordinatorsStayCompatible.class, "feature level raised"),
   RAISED_TWO_LEVELS(OldCoordinatorsStayCompatible.class, "feature level raised from 1 to 3"),
   RAISED_DURING_HANDOVER(
@@ -155,23 +164,30 @@ public enum CoverageCase {
   READ_REFUSED(NothingAcknowledgedIsLost.class, "read rejected by a deposed leader"),
   OUTLIVED_ITS_LEADER(NothingAcknowledgedIsLost.class, "round committed by a later leader"),
 
-  CHANGE_FOUND(AcknowledgedIsInHistory.class, "command acknowledged and its change found in the history"),
+  CHANGE_FOUND(
+      AcknowledgedIsInHistory.class, "command acknowledged and its change found in the history"),
   NOTHING_TO_CHANGE(AcknowledgedIsInHistory.class, "command acknowledged without a change"),
-  ANSWERED_AFTER_DOUBT(AcknowledgedIsInHistory.class, "command acknowledged after an unknown outcome"),
+  ANSWERED_AFTER_DOUBT(
+      AcknowledgedIsInHistory.class, "command acknowledged after an unknown outcome"),
 
   RETRY_ANSWERED(CommandsTakeEffectOnce.class, "retry received the original response"),
-  ANSWERED_TWICE(CommandsTakeEffectOnce.class, "two attempts of a command both received a response"),
+  ANSWERED_TWICE(
+      CommandsTakeEffectOnce.class, "two attempts of a command both received a response"),
   OUTCOME_UNKNOWN(CommandsTakeEffectOnce.class, "command retried after an unknown outcome"),
 
   LEADER_CHANGED(NewLeaderGivesGrace.class, "leader changed"),
-  EXPIRED_AFTER_GRACE(NewLeaderGivesGrace.class, "expiry proposed within two TTLs of a leader change"),
-  STEPPED_DOWN_FOR_ITS_DISK(HealthyMembersKeepLeases.class, "leader stepped down because its disk stalled"),
-  STEPPED_DOWN_UNHEARD(HealthyMembersKeepLeases.class, "leader stepped down because no majority responded"),
+  EXPIRED_AFTER_GRACE(
+      NewLeaderGivesGrace.class, "expiry proposed within two TTLs of a leader change"),
+  STEPPED_DOWN_FOR_ITS_DISK(
+      HealthyMembersKeepLeases.class, "leader stepped down because its disk stalled"),
+  STEPPED_DOWN_UNHEARD(
+      HealthyMembersKeepLeases.class, "leader stepped down because no majority responded"),
   LEADER_LOST(HealthyMembersKeepLeases.class, "fault injected into the leader under the safe TTL"),
   ALL_STRUCK(HealthyMembersKeepLeases.class, "fault injected into all coordinators at once"),
   LEADER_UNHEARD(HealthyMembersKeepLeases.class, "leader cut off from all agents"),
   SUSPECTED_ITSELF(
-      HealthyMembersKeepLeases.class, "leader transferred leadership to avoid a mass expiry (ten sessions or more)"),
+      HealthyMembersKeepLeases.class,
+      "leader transferred leadership to avoid a mass expiry (ten sessions or more)"),
 
   WAIT_OVER(DelaysAreRespected.class, "delay ended after its full duration"),
   MOVED_AFTER_COOL_DOWN(DelaysAreRespected.class, "optional move after a cool-down"),
@@ -181,7 +197,8 @@ public enum CoverageCase {
   FORMER_HOLDER_BACK(PolicyIsRespected.class, "slot granted to its previous holder"),
   DECISION_WITHHELD(PolicyIsRespected.class, "failover recorded but not performed"),
   FLAPPED(PolicyIsRespected.class, "flap budget exhausted"),
-  LISTENER_REFUSED(PolicyIsRespected.class, "join rejected because the listener supports only one slot"),
+  LISTENER_REFUSED(
+      PolicyIsRespected.class, "join rejected because the listener supports only one slot"),
 
   LEFT_IN_TURN(
       HostsDrainSequentially.class, "lease moved off a drained host after another group's lease"),
@@ -200,9 +217,7 @@ public enum CoverageCase {
     this.text = text;
   }
 
-  /**
-   * Returns the name of the invariant that this case exercises.
-   */
+  /** Returns the name of the invariant that this case exercises. */
   String invariant() {
     return invariant.getSimpleName();
   }

@@ -9,25 +9,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/**
- * Determines the modes and policies of the groups in a scenario.
- */
+/** Determines the modes and policies of the groups in a scenario. */
 public enum GroupShapes {
-  /**
-   * Each group has one active member and the default policy.
-   */
+  /** Each group has one active member and the default policy. */
   PLAIN,
-  /**
-   * Each group has a random mode and a random policy, which can change during the run.
-   */
+  /** Each group has a random mode and a random policy, which can change during the run. */
   ANY;
 
   private static final int MAX_SLOTS = 9;
   private static final long SHORT_KEEPALIVE_MILLIS = 200;
 
-  /**
-   * Returns the spec of a new group.
-   */
+  /** Returns the spec of a new group. */
   public GroupSpec randomSpec(RandomGenerator random, List<String> members) {
     if (this == PLAIN) {
       return GroupSpec.DEFAULT;
@@ -43,9 +35,7 @@ public enum GroupShapes {
     return withRandomPolicy(GroupSpec.of(mode, slots), random, members);
   }
 
-  /**
-   * Returns a copy of the spec with a new random policy.
-   */
+  /** Returns a copy of the spec with a new random policy. */
   public GroupSpec withRandomPolicy(GroupSpec spec, RandomGenerator random, List<String> members) {
     int maxMinActive =
         switch (spec.mode()) {
@@ -87,7 +77,8 @@ public enum GroupShapes {
         randomLossPolicy(mode, random));
   }
 
-  private static FailoverPolicy.CoordinatorLoss randomLossPolicy(GroupMode mode, RandomGenerator random) {
+  private static FailoverPolicy.CoordinatorLoss randomLossPolicy(
+      GroupMode mode, RandomGenerator random) {
     if (mode == GroupMode.ACTIVE_PASSIVE && random.nextInt(3) != 0) {
       return FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
     }

@@ -4,7 +4,8 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 
 /**
- * The inputs that determine a run. {@link #toString} returns the command line that reproduces the run.
+ * The inputs that determine a run. {@link #toString} returns the command line that reproduces the
+ * run.
  */
 public record ReplayCommand(Scenario scenario, long seed, FaultSchedule schedule) {
   @Override

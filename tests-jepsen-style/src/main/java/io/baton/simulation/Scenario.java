@@ -8,10 +8,13 @@ import java.util.SplittableRandom;
 
 /**
  * The configuration of a simulated cluster and of the faults that are injected into it.
- * @param option the command-line option that selects the scenario, or empty for the default scenario
+ *
+ * @param option the command-line option that selects the scenario, or empty for the default
+ *     scenario
  * @param driftPermille the maximum difference between the rates of two clocks, in permille
  * @param meanFaultMillis the mean time between faults
- * @param oneAtATime whether each fault ends, and the cluster has time to recover, before the next fault starts
+ * @param oneAtATime whether each fault ends, and the cluster has time to recover, before the next
+ *     fault starts
  * @param shapes the modes and policies of the groups
  * @param rounds the maximum number of rounds in flight, or 0 to derive it from the seed
  * @param level the feature level of the newest release that takes part
@@ -30,13 +33,12 @@ public record Scenario(
     int rounds,
     int level) {
   /**
-   * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks differ by at most 1%.
+   * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks
+   * differ by at most 1%.
    */
   private static final int DRIFT_BOUND_PERMILLE = 10;
 
-  /**
-   * Three coordinators and three agents in one group, with a TTL of 3 s and a fault every 10 s.
-   */
+  /** Three coordinators and three agents in one group, with a TTL of 3 s and a fault every 10 s. */
   public static final Scenario STANDARD =
       new Scenario(
           "",
@@ -52,9 +54,7 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /**
-   * Five coordinators and twelve agents in two groups, with a fault every 2 s.
-   */
+  /** Five coordinators and twelve agents in two groups, with a fault every 2 s. */
   public static final Scenario STORMY =
       new Scenario(
           "--stormy",
@@ -71,7 +71,9 @@ public record Scenario(
           FeatureLevel.LATEST);
 
   /**
-   * Uses the safe TTL and injects faults only into coordinators, either one at a time or all at once. Tests that losing a coordinator changes no role (guarantee 5, and protocol rules 6, 9 and 10).
+   * Uses the safe TTL and injects faults only into coordinators, either one at a time or all at
+   * once. Tests that losing a coordinator changes no role (guarantee 5, and protocol rules 6, 9 and
+   * 10).
    */
   public static final Scenario AGENTS_WELL =
       new Scenario(
@@ -89,7 +91,9 @@ public record Scenario(
           FeatureLevel.LATEST);
 
   /**
-   * Occasionally cuts the leader off from all twelve agents, while the other coordinators remain reachable. Tests that the leader transfers leadership instead of expiring every session (protocol rule 10).
+   * Occasionally cuts the leader off from all twelve agents, while the other coordinators remain
+   * reachable. Tests that the leader transfers leadership instead of expiring every session
+   * (protocol rule 10).
    */
   public static final Scenario AGENTS_UNHEARD =
       new Scenario(
@@ -107,7 +111,8 @@ public record Scenario(
           FeatureLevel.LATEST);
 
   /**
-   * Lets clocks drift far beyond the supported bound. Several members may consider themselves active at once, and only fencing is guaranteed to hold.
+   * Lets clocks drift far beyond the supported bound. Several members may consider themselves
+   * active at once, and only fencing is guaranteed to hold.
    */
   public static final Scenario BEYOND_DRIFT =
       new Scenario(
@@ -142,9 +147,7 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /**
-   * Like {@link #EVERY_MODE}, but every member also acquires and releases a few named locks.
-   */
+  /** Like {@link #EVERY_MODE}, but every member also acquires and releases a few named locks. */
   public static final Scenario LOCKS =
       new Scenario(
           "--locks",
@@ -176,9 +179,7 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /**
-   * Returns the scenario that a command-line option selects.
-   */
+  /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
     for (Scenario each :
         List.of(STORMY, AGENTS_WELL, AGENTS_UNHEARD, BEYOND_DRIFT, EVERY_MODE, LOCKS, HANDOVERS)) {
@@ -190,15 +191,14 @@ public record Scenario(
   }
 
   /**
-   * Returns a copy with a fixed limit on the rounds in flight, instead of a limit derived from the seed.
+   * Returns a copy with a fixed limit on the rounds in flight, instead of a limit derived from the
+   * seed.
    */
   Scenario withRounds(int maxRounds) {
     return with(maxRounds, level);
   }
 
-  /**
-   * Returns a copy that excludes releases newer than the given feature level.
-   */
+  /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
     int minLevel =
         usesLocks()
@@ -229,7 +229,8 @@ public record Scenario(
   }
 
   /**
-   * Returns the limit on rounds in flight. A separate random generator is used, so that a seed produces the same faults under any limit.
+   * Returns the limit on rounds in flight. A separate random generator is used, so that a seed
+   * produces the same faults under any limit.
    */
   InFlightLimit roundsInFlight(long seed) {
     return rounds > 0
@@ -243,7 +244,8 @@ public record Scenario(
   }
 
   /**
-   * Returns whether clock drift stays within the bound that guarantee 1 (at most one holder) assumes.
+   * Returns whether clock drift stays within the bound that guarantee 1 (at most one holder)
+   * assumes.
    */
   boolean isWithinDriftBound() {
     return driftPermille <= DRIFT_BOUND_PERMILLE;

@@ -9,7 +9,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs consecutive seeds on several threads until a time limit is reached or a run fails. Each run uses a single thread.
+ * Runs consecutive seeds on several threads until a time limit is reached or a run fails. Each run
+ * uses a single thread.
  */
 final class SeedRunner {
   private final LongFunction<Simulation.RunResult> simulation;
@@ -20,9 +21,7 @@ final class SeedRunner {
   private final Totals totals = new Totals();
   private @Nullable RuntimeException failure;
 
-  /**
-   * The combined results of all runs.
-   */
+  /** The combined results of all runs. */
   static final class Totals {
     private final Coverage coverage = new Coverage();
     private long runs;
@@ -52,14 +51,17 @@ final class SeedRunner {
   }
 
   /**
-   * Creates a runner that stops after {@code nanos} of real time or {@code hours} of simulated time, whichever comes first.
+   * Creates a runner that stops after {@code nanos} of real time or {@code hours} of simulated
+   * time, whichever comes first.
+   *
    * @param firstSeed the first seed; later runs use consecutive seeds
    */
   SeedRunner(Scenario scenario, long firstSeed, long nanos, double hours) {
     this(seed -> Simulation.run(scenario, seed, SimulationTrace.OFF), firstSeed, nanos, hours);
   }
 
-  SeedRunner(LongFunction<Simulation.RunResult> simulation, long firstSeed, long nanos, double hours) {
+  SeedRunner(
+      LongFunction<Simulation.RunResult> simulation, long firstSeed, long nanos, double hours) {
     this.simulation = simulation;
     this.firstSeed = firstSeed;
     this.nextSeed = new AtomicLong(firstSeed);
@@ -69,7 +71,8 @@ final class SeedRunner {
   }
 
   /**
-   * Runs the seeds and returns the totals. If a run fails, rethrows the first {@link Violation} or {@link SimulationFailure}.
+   * Runs the seeds and returns the totals. If a run fails, rethrows the first {@link Violation} or
+   * {@link SimulationFailure}.
    */
   Totals run(int threads) throws InterruptedException {
     List<Thread> workers = new ArrayList<>();
@@ -122,13 +125,12 @@ final class SeedRunner {
     }
   }
 
-  /**
-   * Formats the summary statistics of all runs.
-   */
+  /** Formats the summary statistics of all runs. */
   String report(Totals result, long nanos) {
     double minutes = nanos / (double) TimeUnit.MINUTES.toNanos(1);
     return String.format(
-        "seeds %d to %d%n%d schedules, %d faults, %d steps, no invariant violated%n%.1f simulated cluster-hours in %.1f s: %.0f hours per minute%n",
+        "seeds %d to %d%n%d schedules, %d faults, %d steps, no invariant violated%n%.1f simulated"
+            + " cluster-hours in %.1f s: %.0f hours per minute%n",
         firstSeed,
         result.lastSeed,
         result.runs,

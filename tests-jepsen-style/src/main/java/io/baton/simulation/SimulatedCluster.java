@@ -43,14 +43,16 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Owns all components of one simulated cluster, runs a fault schedule against them, and checks the invariants.
+ * Owns all components of one simulated cluster, runs a fault schedule against them, and checks the
+ * invariants.
  */
 public final class SimulatedCluster {
   private static final long SETTLE_NANOS = 90 * SimScheduler.SECOND;
   public static final long CHECK_INTERVAL_NANOS = 100 * SimScheduler.MILLI;
 
   /**
-   * The final part of the fault-free period. It gives watchers and replicas time to receive all earlier events.
+   * The final part of the fault-free period. It gives watchers and replicas time to receive all
+   * earlier events.
    */
   private static final long CATCH_UP_NANOS = 10 * SimScheduler.SECOND;
 
@@ -111,7 +113,8 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Creates an agent for every member, followed by a twin for each. Twins are initially not running.
+   * Creates an agent for every member, followed by a twin for each. Twins are initially not
+   * running.
    */
   private void createAgents() {
     for (int i = 0; i < 2 * scenario.agents(); i++) {
@@ -129,7 +132,8 @@ public final class SimulatedCluster {
               location(number, id),
               scenario.shapes() == GroupShapes.ANY && random.nextBoolean(),
               scenario.shapes() == GroupShapes.ANY && random.nextInt(4) == 0);
-      SimAgent agent = new SimAgent(this, scenario.coordinators() + i, id, memberSetup, randomClock());
+      SimAgent agent =
+          new SimAgent(this, scenario.coordinators() + i, id, memberSetup, randomClock());
       if (twin) {
         agent.crash();
       }
@@ -147,9 +151,7 @@ public final class SimulatedCluster {
             peerAddress(id));
   }
 
-  /**
-   * Creates a clock with a random rate, which is often at the limit of the scenario's drift.
-   */
+  /** Creates a clock with a random rate, which is often at the limit of the scenario's drift. */
   private DriftingClock randomClock() {
     double bound = scenario.driftPermille() / 2000.0;
     double rateOffset = random.nextBoolean() ? 2 * random.nextDouble() - 1 : random.nextInt(3) - 1;
@@ -253,22 +255,19 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Returns whether guarantee 1 (at most one holder) applies to the group. It does not apply if clocks drift beyond the bound, or if the group has ever used {@code disconnect-grace}.
+   * Returns whether guarantee 1 (at most one holder) applies to the group. It does not apply if
+   * clocks drift beyond the bound, or if the group has ever used {@code disconnect-grace}.
    */
   public boolean guaranteesOneHolder(String group) {
     return isWithinDriftBound() && !operator.hasGivenUpOneHolder(group);
   }
 
-  /**
-   * Returns whether fault injection has ended.
-   */
+  /** Returns whether fault injection has ended. */
   public boolean isSettling() {
     return settling;
   }
 
-  /**
-   * Returns whether services should keep requesting locks.
-   */
+  /** Returns whether services should keep requesting locks. */
   public boolean wantsLocks() {
     return scenario.usesLocks() && !settling;
   }
@@ -290,9 +289,7 @@ public final class SimulatedCluster {
     throw new IllegalArgumentException("unknown coordinator " + address);
   }
 
-  /**
-   * Returns the agents of all members, followed by their twins.
-   */
+  /** Returns the agents of all members, followed by their twins. */
   public List<SimAgent> agents() {
     return agents;
   }
@@ -301,9 +298,7 @@ public final class SimulatedCluster {
     return id + ":7100";
   }
 
-  /**
-   * Returns the agent that serves peer requests at the given address.
-   */
+  /** Returns the agent that serves peer requests at the given address. */
   public SimAgent peer(String address) {
     return agent(address.substring(0, address.indexOf(':')));
   }
@@ -337,16 +332,12 @@ public final class SimulatedCluster {
     return invariants;
   }
 
-  /**
-   * Returns the coverage counters of this run.
-   */
+  /** Returns the coverage counters of this run. */
   public Coverage coverage() {
     return coverage;
   }
 
-  /**
-   * Writes a line to the trace, if tracing is enabled.
-   */
+  /** Writes a line to the trace, if tracing is enabled. */
   public void trace(String source, Supplier<String> detail) {
     if (trace != SimulationTrace.OFF) {
       trace.line(scheduler.now(), source, detail.get());
@@ -372,7 +363,9 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Handles a log entry that a coordinator has applied. The entry's events are passed to the invariants only once, when the first coordinator applies it.
+   * Handles a log entry that a coordinator has applied. The entry's events are passed to the
+   * invariants only once, when the first coordinator applies it.
+   *
    * @param previousRevision the coordinator's revision before it applied the entry
    */
   public void onEntryApplied(SimCoordinator coordinator, boolean first, long previousRevision) {
@@ -415,7 +408,8 @@ public final class SimulatedCluster {
   }
 
   /**
-   * Checks guarantee 7 (progress) after the faults have stopped: every group has its active members, and no operation is stuck.
+   * Checks guarantee 7 (progress) after the faults have stopped: every group has its active
+   * members, and no operation is stuck.
    */
   private void checkSettled() {
     SimCoordinator leader = raft.leader();
@@ -428,7 +422,8 @@ public final class SimulatedCluster {
       }
       Group group = leader.state().group(agent.group());
       Member member = group == null || isTwin(agent) ? null : group.member(agent.member());
-      boolean enabled = agent.handlesReleaseRequests() && leader.state().cluster().supportsGracefulReleases();
+      boolean enabled =
+          agent.handlesReleaseRequests() && leader.state().cluster().supportsGracefulReleases();
       if (member != null && member.handlesReleaseRequests() != enabled) {
         throw progressFailure(
             "the leader is wrong about whether " + agent.id() + " handles release requests");
@@ -453,17 +448,22 @@ public final class SimulatedCluster {
       }
       PeerAgreement agreement = leader.state().agreement(name);
       if (agreement != null && agreement.mayBeRunningWithoutLease(group)) {
-        throw progressFailure("the peer agreement of " + agreement.holder().member() + " is still open, so it could stay active indefinitely");
+        throw progressFailure(
+            "the peer agreement of "
+                + agreement.holder().member()
+                + " is still open, so it could stay active indefinitely");
       }
       if (!group.info().holds().isEmpty()) {
         throw progressFailure("the lowered TTL of " + name + " has not settled");
       }
     }
     if (!leader.state().locks().claims().isEmpty()) {
-      throw progressFailure("all locks were released, but claims remain: " + leader.state().locks().claims());
+      throw progressFailure(
+          "all locks were released, but claims remain: " + leader.state().locks().claims());
     }
     if (leader.state().sessions().size() != scenario.agents()) {
-      throw progressFailure("found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
+      throw progressFailure(
+          "found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
     }
   }
 
@@ -477,7 +477,8 @@ public final class SimulatedCluster {
       throw progressFailure(name + " is still being released");
     }
     if (lease != null && agents.stream().noneMatch(a -> a.isActiveUnder(lease.epoch()))) {
-      throw progressFailure(lease.member() + " holds " + name + " but does not consider itself active");
+      throw progressFailure(
+          lease.member() + " holds " + name + " but does not consider itself active");
     }
   }
 

@@ -3,14 +3,22 @@ package io.baton.simulation;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * Reports an unexpected exception in the simulated code or in the simulation itself. The message includes the seed and the command that reproduces the run.
+ * Reports an unexpected exception in the simulated code or in the simulation itself. The message
+ * includes the seed and the command that reproduces the run.
  */
 public final class SimulationFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   SimulationFailure(Throwable thrown, long atNanos, ReplayCommand replay) {
     super(
-        "crash at " + atNanos / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + thrown + "\n  to reproduce: " + replay,
+        "crash at "
+            + atNanos / SimScheduler.MILLI
+            + " ms of seed "
+            + replay.seed()
+            + ": "
+            + thrown
+            + "\n  to reproduce: "
+            + replay,
         thrown);
   }
 }

@@ -6,7 +6,8 @@ import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The entry point of {@code scripts/simulate}. Runs either a single seed, or consecutive seeds until a time limit is reached.
+ * The entry point of {@code scripts/simulate}. Runs either a single seed, or consecutive seeds
+ * until a time limit is reached.
  */
 public final class SimulationMain {
   static final int EXIT_VIOLATION = 1;
@@ -25,7 +26,8 @@ public final class SimulationMain {
   }
 
   /**
-   * Exits with code 1 if an invariant is violated, 2 on a usage error, and 3 on an unexpected exception.
+   * Exits with code 1 if an invariant is violated, 2 on a usage error, and 3 on an unexpected
+   * exception.
    */
   public static void main(String[] args) {
     System.exit(run(System.out, System.err, args));
@@ -81,7 +83,8 @@ public final class SimulationMain {
     long limit = nanos != null ? nanos : hours != null ? NO_LIMIT_NANOS : DEFAULT_LIMIT_NANOS;
     long start = System.nanoTime();
     SeedRunner runner =
-        new SeedRunner(options.scenario(), firstSeed, limit, hours != null ? hours : Double.MAX_VALUE);
+        new SeedRunner(
+            options.scenario(), firstSeed, limit, hours != null ? hours : Double.MAX_VALUE);
     SeedRunner.Totals totals = runner.run(options.threads());
     out.print(totals.coverage());
     out.print(runner.report(totals, System.nanoTime() - start));

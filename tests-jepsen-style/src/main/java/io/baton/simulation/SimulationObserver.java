@@ -51,11 +51,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives every observable event of a run, forwards it to the invariants, and records coverage cases.
+ * Receives every observable event of a run, forwards it to the invariants, and records coverage
+ * cases.
  */
 public final class SimulationObserver {
   /**
-   * The number of sessions from which the leader is expected to detect a mass expiry (protocol rule 10). It includes a margin for sessions that have just ended.
+   * The number of sessions from which the leader is expected to detect a mass expiry (protocol rule
+   * 10). It includes a margin for sessions that have just ended.
    */
   private static final int MASS_EXPIRY_MIN_SESSIONS = 12;
 
@@ -97,7 +99,9 @@ public final class SimulationObserver {
   }
 
   /**
-   * Returns the invariants in reporting order. If several fail in the same check, only the first is reported, so the preconditions of guarantee 1 (at most one holder) come before the guarantee itself.
+   * Returns the invariants in reporting order. If several fail in the same check, only the first is
+   * reported, so the preconditions of guarantee 1 (at most one holder) come before the guarantee
+   * itself.
    */
   List<Invariant> invariants() {
     return List.of(
@@ -125,9 +129,7 @@ public final class SimulationObserver {
     return releases;
   }
 
-  /**
-   * Runs the periodic checks, which detect that something has failed to happen in time.
-   */
+  /** Runs the periodic checks, which detect that something has failed to happen in time. */
   void checkPeriodically() {
     health.update();
     releases.checkPeriodically(health);
@@ -151,14 +153,16 @@ public final class SimulationObserver {
   }
 
   /**
-   * Handles a round that a coordinator has applied. Called for every coordinator, not only the first.
+   * Handles a round that a coordinator has applied. Called for every coordinator, not only the
+   * first.
    */
   public void onRoundApplied(SimCoordinator by, Round round) {
     renewalTimes.onRoundApplied(by, round);
   }
 
   /**
-   * Handles a coordinator that has loaded a snapshot, either from its own disk after a restart or from the leader.
+   * Handles a coordinator that has loaded a snapshot, either from its own disk after a restart or
+   * from the leader.
    */
   public void onSnapshotLoaded(SimCoordinator by, boolean restarted) {
     renewalTimes.onSnapshotLoaded(by, restarted);
@@ -176,6 +180,7 @@ public final class SimulationObserver {
 
   /**
    * Handles a round that is about to be applied for the first time.
+   *
    * @param state the state before the round
    */
   public void beforeFirstApply(Round round, long term, ClusterState state) {
@@ -257,9 +262,7 @@ public final class SimulationObserver {
     cluster.recordCase(CoverageCase.COPIED_PROOF_REFUSED, foreign && named);
   }
 
-  /**
-   * Handles a history event. Called once per event, when the first coordinator applies it.
-   */
+  /** Handles a history event. Called once per event, when the first coordinator applies it. */
   void onEvent(HistoryEvent event, SimCoordinator by) {
     cluster.trace("history", () -> describe(event));
     peers.onEvent(event, by.state().agreement(event.group()));
@@ -320,7 +323,8 @@ public final class SimulationObserver {
   private void onEnded(HistoryEvent event) {
     SimCoordinator leaderAtRevocation = handovers.remove(event.epoch());
     cluster.recordCase(
-        CoverageCase.HANDOVER_OUTLIVED_LEADER, leaderAtRevocation != null && leaderAtRevocation != cluster.raft().leader());
+        CoverageCase.HANDOVER_OUTLIVED_LEADER,
+        leaderAtRevocation != null && leaderAtRevocation != cluster.raft().leader());
     io.baton.coordinator.state.model.Cause cause = event.cause();
     if (cause != null) {
       switch (cause) {
@@ -343,18 +347,14 @@ public final class SimulationObserver {
     cluster.recordCase(CoverageCase.TTL_HELD_TWICE, holds > 1);
   }
 
-  /**
-   * Handles the response to an operator's command.
-   */
+  /** Handles the response to an operator's command. */
   public void onResponse(String actor, Outcome outcome) {
     cluster.recordCase(CoverageCase.ANSWERED_TWICE, commands.onResponse(actor, outcome));
   }
 
   // ------------------------------------------------------------------ agents
 
-  /**
-   * Checks an agent that has just processed an input.
-   */
+  /** Checks an agent that has just processed an input. */
   void onAgentStep(SimAgent agent) {
     oneHolder.check(agent, cluster);
     leaseValidity.check(agent, cluster);
@@ -372,7 +372,10 @@ public final class SimulationObserver {
     callbacks.onPassive(agent, SimSlot.of(lifecycle));
     cluster
         .newestStream()
-        .onPassive(agent, lifecycle.epoch(), cause == Cause.LOST && leaseValidity.isInForce(lifecycle.epoch()));
+        .onPassive(
+            agent,
+            lifecycle.epoch(),
+            cause == Cause.LOST && leaseValidity.isInForce(lifecycle.epoch()));
     healthyMembers.onPassive(agent, cause, cluster.scheduler().now());
     switch (cause) {
       case DEADLINE -> cluster.recordCase(CoverageCase.ENDED_AT_DEADLINE);
@@ -383,9 +386,7 @@ public final class SimulationObserver {
     }
   }
 
-  /**
-   * Handles a peer's response to a promise request.
-   */
+  /** Handles a peer's response to a promise request. */
   public void onResponse(SimProcess peer, PromiseRequest promiseRequest, PromiseResponse promise) {
     peers.onResponse(peer, promiseRequest, promise, cluster);
   }
@@ -401,7 +402,8 @@ public final class SimulationObserver {
   }
 
   /**
-   * Handles the start of a partition between the leader and all agents. With too few sessions the leader does not detect a mass expiry, and is allowed to expire them.
+   * Handles the start of a partition between the leader and all agents. With too few sessions the
+   * leader does not detect a mass expiry, and is allowed to expire them.
    */
   public void onLeaderCutOff(long untilNanos) {
     cluster.recordCase(CoverageCase.LEADER_UNHEARD);
@@ -413,10 +415,9 @@ public final class SimulationObserver {
     }
   }
 
-  /**
-   * Handles a write that arrives at the fenced resource of the writer's slot.
-   */
-  public void onWrite(SimAgent by, SimProcess writer, LeaseLifecycle lifecycle, boolean stillValid) {
+  /** Handles a write that arrives at the fenced resource of the writer's slot. */
+  public void onWrite(
+      SimAgent by, SimProcess writer, LeaseLifecycle lifecycle, boolean stillValid) {
     SimSlot name = SimSlot.of(lifecycle);
     SimRegister register = registers.computeIfAbsent(name, n -> new SimRegister());
     if (register.write(lifecycle.epoch())) {

@@ -9,7 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed command line of {@code scripts/simulate}. Options that would have no effect are rejected.
+ * The parsed command line of {@code scripts/simulate}. Options that would have no effect are
+ * rejected.
+ *
  * @param seed the only seed to run or the first of several, or null to choose a new seed
  * @param schedule the fault schedule, or null to generate it from the seed
  * @param nanos the limit on real time when running several seeds, or null if none was given
@@ -35,9 +37,7 @@ record SimulationOptions(
           "--rounds",
           "--level");
 
-  /**
-   * Returns whether a single seed is run, rather than consecutive seeds.
-   */
+  /** Returns whether a single seed is run, rather than consecutive seeds. */
   boolean one() {
     return seed != null && nanos == null && hours == null;
   }
@@ -58,7 +58,8 @@ record SimulationOptions(
         scenario = Scenario.of(option);
       } else {
         Scenario.of(option);
-        throw new IllegalArgumentException("only one scenario is allowed, but " + option + " was also given");
+        throw new IllegalArgumentException(
+            "only one scenario is allowed, but " + option + " was also given");
       }
     }
     Integer rounds = value(given, "--rounds", SimulationOptions::parseCount);
@@ -106,7 +107,9 @@ record SimulationOptions(
     for (String single : List.of("--schedule", "--trace")) {
       if (given.containsKey(single) && !options.one()) {
         throw new IllegalArgumentException(
-            single + " applies to a single seed: it requires --seed and cannot be combined with --minutes, --seconds or --hours");
+            single
+                + " applies to a single seed: it requires --seed and cannot be combined with"
+                + " --minutes, --seconds or --hours");
       }
     }
     if (given.containsKey("--threads") && options.one()) {
@@ -148,7 +151,8 @@ record SimulationOptions(
   private static Integer parseCount(String text) {
     int number = Integer.parseInt(text);
     if (number < 1 || number > MAX_COUNT) {
-      throw new IllegalArgumentException("must be between 1 and " + MAX_COUNT + ", but was " + text);
+      throw new IllegalArgumentException(
+          "must be between 1 and " + MAX_COUNT + ", but was " + text);
     }
     return number;
   }

@@ -1,17 +1,11 @@
 package io.baton.simulation;
 
-/**
- * Receives a line for each event in a run.
- */
+/** Receives a line for each event in a run. */
 @FunctionalInterface
 public interface SimulationTrace {
-  /**
-   * Discards all lines.
-   */
+  /** Discards all lines. */
   SimulationTrace OFF = (atNanos, source, message) -> {};
 
-  /**
-   * Records one event, with its true (simulated) time.
-   */
+  /** Records one event, with its true (simulated) time. */
   void line(long atNanos, String source, String message);
 }

@@ -44,7 +44,9 @@ final class LogsAndHooksIT {
         List.of(
             "--log.format=json",
             "--log.level=grpc=error",
-            "--on-failover.command=echo $BATON_FROM $BATON_TO $BATON_CAUSE >>'" + hookOutput + "'"));
+            "--on-failover.command=echo $BATON_FROM $BATON_TO $BATON_CAUSE >>'"
+                + hookOutput
+                + "'"));
     cluster.startAll();
     cluster.awaitServing();
 
@@ -63,7 +65,9 @@ final class LogsAndHooksIT {
             .until(() -> operator.run("baton members --timeout 1m").matches("(?s).*two.*READY.*"));
         one.setReadiness("web", Readiness.UNHEALTHY, "its disk is full");
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(hookOutput).hasContent("one two UNHEALTHY"));
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(() -> assertThat(hookOutput).hasContent("one two UNHEALTHY"));
         assertThat(two.role("web")).isEqualTo(Role.ACTIVE);
       }
     }

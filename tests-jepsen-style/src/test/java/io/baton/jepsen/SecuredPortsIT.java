@@ -94,7 +94,8 @@ final class SecuredPortsIT {
                   .doesNotContain("unlisted"));
       assertThat(read("stranger", ready)).contains("no known role");
       assertThat(read("web-2", ready)).contains("n1");
-      assertThat(requestAgreement("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
+      assertThat(requestAgreement("foreign", cluster.raftAddress(0), ""))
+          .isNotEqualTo(Status.Code.OK);
       eventually(
           () ->
               assertThat(cluster.log(0))
@@ -105,10 +106,12 @@ final class SecuredPortsIT {
       eventually(() -> assertThat(agent.isConnected()).isFalse());
       assertThat(read("web-2", role)).contains("web-1");
       assertThat(requestAgreement("web-2", ports.get(1), "web-2")).isEqualTo(Status.Code.OK);
-      assertThat(requestAgreement("web-2", ports.get(1), "web-3")).isEqualTo(Status.Code.PERMISSION_DENIED);
+      assertThat(requestAgreement("web-2", ports.get(1), "web-3"))
+          .isEqualTo(Status.Code.PERMISSION_DENIED);
       assertThat(requestAgreement("stranger", ports.get(1), "stranger"))
           .isEqualTo(Status.Code.PERMISSION_DENIED);
-      assertThat(requestAgreement("foreign", ports.get(1), "web-2")).isEqualTo(Status.Code.UNAUTHENTICATED);
+      assertThat(requestAgreement("foreign", ports.get(1), "web-2"))
+          .isEqualTo(Status.Code.UNAUTHENTICATED);
     }
   }
 

@@ -55,7 +55,8 @@ final class SecuredRecoveryIT {
       cluster.startAll();
       cluster.awaitServing();
       assertRaftPortRejects(cluster, Credentials.NONE, "the connection is plaintext");
-      assertRaftPortRejects(cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
+      assertRaftPortRejects(
+          cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
       console.run("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
       console.run("for group in sound rotten; do baton group create $group --timeout 1m; done");
       long before = status(cluster).getRevision();
@@ -72,7 +73,9 @@ final class SecuredRecoveryIT {
               .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
               .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")
               .with("BATON_TLS_KEY", "coordinator-n1/tls.key");
-      assertThat(secured.runFromManual("operations/disaster-recovery.md", "Recovering from the last disk"))
+      assertThat(
+              secured.runFromManual(
+                  "operations/disaster-recovery.md", "Recovering from the last disk"))
           .contains("Damaged:", "1 (sound)", "all changes after revision " + (before - 1));
       cluster.startAll();
       cluster.awaitServing();
@@ -88,7 +91,8 @@ final class SecuredRecoveryIT {
     return cluster.admin(0, Duration.ofMinutes(1)).getStatus(GetStatusRequest.getDefaultInstance());
   }
 
-  private static void assertRaftPortRejects(LocalCluster cluster, Credentials credentials, String reason) {
+  private static void assertRaftPortRejects(
+      LocalCluster cluster, Credentials credentials, String reason) {
     ManagedChannel channel =
         new Dialer(credentials).open(NettyChannelBuilder.forTarget(cluster.raftAddress(0)));
     var vote =

@@ -33,8 +33,8 @@ final class SpecChecksIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
-  void aFailedSpecCheckCausesAFailoverThatRecordsTheCheckAndItsOutput(
-      @TempDir Path directory) throws IOException, InterruptedException {
+  void aFailedSpecCheckCausesAFailoverThatRecordsTheCheckAndItsOutput(@TempDir Path directory)
+      throws IOException, InterruptedException {
     Path spec = directory.resolve("group.yaml");
     Files.writeString(spec, "group: orders\n");
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
@@ -45,9 +45,7 @@ final class SpecChecksIT {
         try (Agent withoutCommands = member(cluster, "m2").start()) {
           withoutCommands.ready();
           Await.until(
-              "the standby",
-              TIMEOUT,
-              () -> baton(cluster, "members").matches("(?s).*m2.*READY.*"));
+              "the standby", TIMEOUT, () -> baton(cluster, "members").matches("(?s).*m2.*READY.*"));
 
           Files.writeString(
               spec,

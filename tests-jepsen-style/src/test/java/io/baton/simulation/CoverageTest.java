@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that every coverage case occurs, because an invariant that is never exercised proves nothing.
+ * Verifies that every coverage case occurs, because an invariant that is never exercised proves
+ * nothing.
  */
 @Tag("long")
 final class CoverageTest {
@@ -43,7 +44,9 @@ final class CoverageTest {
   }
 
   /**
-   * Every rule in docs/concepts/failover.md must decide an outcome under faults. The rule that counts leases in other groups is exempt because no member is in two groups here. The disaster recovery rules are exempt because no majority loses its disks.
+   * Every rule in docs/concepts/failover.md must decide an outcome under faults. The rule that
+   * counts leases in other groups is exempt because no member is in two groups here. The disaster
+   * recovery rules are exempt because no majority loses its disks.
    */
   @Test
   void everyFailoverRuleDecidesAnOutcome() {
@@ -69,7 +72,9 @@ final class CoverageTest {
   }
 
   /**
-   * Returns seeds that produce rare cases at feature level 2: two members active at once while guarantee 1 does not apply, a group waiting for its turn to leave a drained host, a candidate whose host has fewer active members, and a member that has failed more often than others.
+   * Returns seeds that produce rare cases at feature level 2: two members active at once while
+   * guarantee 1 does not apply, a group waiting for its turn to leave a drained host, a candidate
+   * whose host has fewer active members, and a member that has failed more often than others.
    */
   private static long[] rareSeeds() {
     return new long[] {110, 145, 148, 155};

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that {@code EnoughStayActive} reports moves that leave too few active members, and accepts other moves.
+ * Verifies that {@code EnoughStayActive} reports moves that leave too few active members, and
+ * accepts other moves.
  */
 final class EnoughStayActiveTest {
   private static final int MIN_ACTIVE = 2;
@@ -35,7 +36,8 @@ final class EnoughStayActiveTest {
     applyEvent(TWO_SLOTS, HistoryEvent.Type.HOST_DRAINED, "", 0, null, Map.of("host", "host-of-d"));
     applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
 
-    assertThat(invariant.violation()).contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
+    assertThat(invariant.violation())
+        .contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
   }
 
   @Test
@@ -43,7 +45,8 @@ final class EnoughStayActiveTest {
     activate(TWO_SLOTS, "a", 0);
     activate(TWO_SLOTS, "b", 1);
     join(TWO_SLOTS, "c", "SYNCING");
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.READINESS_CHANGED, "c", 0, null, Map.of("readiness", "READY"));
+    applyEvent(
+        TWO_SLOTS, HistoryEvent.Type.READINESS_CHANGED, "c", 0, null, Map.of("readiness", "READY"));
     applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
 
     assertThat(invariant.violation()).isNull();
@@ -55,7 +58,8 @@ final class EnoughStayActiveTest {
     join(TWO_SLOTS, "c", "READY");
     applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
 
-    assertThat(invariant.violation()).contains("only 1 members remain active after 1 candidates take over and min_active is 2");
+    assertThat(invariant.violation())
+        .contains("only 1 members remain active after 1 candidates take over and min_active is 2");
   }
 
   @Test
@@ -103,7 +107,8 @@ final class EnoughStayActiveTest {
 
     applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.DRAINED);
 
-    assertThat(invariant.violation()).contains("only 1 other members share the slots and min_active is 2");
+    assertThat(invariant.violation())
+        .contains("only 1 other members share the slots and min_active is 2");
   }
 
   @Test

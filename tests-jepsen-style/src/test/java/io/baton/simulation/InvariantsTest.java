@@ -30,9 +30,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Feeds a violation to each invariant to verify that the invariant can fail.
- */
+/** Feeds a violation to each invariant to verify that the invariant can fail. */
 final class InvariantsTest {
   private final SimulatedCluster cluster =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
@@ -97,7 +95,8 @@ final class InvariantsTest {
 
     invariant.onWriteAccepted(new SimSlot("g", 0), 6, otherAgent, otherAgent.process());
 
-    assertThat(invariant.violation()).contains("m2 wrote under epoch 6 after a write under epoch 7");
+    assertThat(invariant.violation())
+        .contains("m2 wrote under epoch 6 after a write under epoch 7");
   }
 
   @Test
@@ -119,13 +118,15 @@ final class InvariantsTest {
 
     invariant.onEvent(event(7, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
 
-    assertThat(invariant.violation()).contains("operator-3 GROUP_CHANGED at revision 5 and again at 7");
+    assertThat(invariant.violation())
+        .contains("operator-3 GROUP_CHANGED at revision 5 and again at 7");
   }
 
   @Test
   void expiryProposedBeforeTheTtlIsAViolation() {
     cluster.run(FaultSchedule.parse("nothing"));
-    SimCoordinator leader = cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
+    SimCoordinator leader =
+        cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     Session session = leader.state().sessions().iterator().next();
     long spec = Objects.requireNonNull(leader.state().group("group-1")).info().specRevision();
     Command expiry =
@@ -138,7 +139,8 @@ final class InvariantsTest {
     renewalTimes.onSnapshotLoaded(leader, true);
     invariant.onProposal(leader, expiry, leader.state(), 0, cluster);
 
-    assertThat(invariant.violation()).contains("expired after 0 ms of lease time, but must wait 3000 ms");
+    assertThat(invariant.violation())
+        .contains("expired after 0 ms of lease time, but must wait 3000 ms");
   }
 
   @Test
@@ -146,7 +148,8 @@ final class InvariantsTest {
     NewestStreamWins invariant = new NewestStreamWins();
     SimCoordinator coordinator = cluster.coordinators().get(0);
     invariant.onStreamAccepted(coordinator, coordinator.process(), agent, agent.process(), 5, 2);
-    invariant.onStreamAccepted(coordinator, coordinator.process(), otherAgent, otherAgent.process(), 5, 1);
+    invariant.onStreamAccepted(
+        coordinator, coordinator.process(), otherAgent, otherAgent.process(), 5, 1);
     assertThat(invariant.violation()).isNull();
 
     invariant.onStreamAccepted(coordinator, coordinator.process(), agent, agent.process(), 6, 1);
@@ -213,7 +216,8 @@ final class InvariantsTest {
     invariant.onEvent(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
     invariant.onResponse("operator-3", rejection);
 
-    assertThat(invariant.violation()).contains("operator-3 was rejected although its command took effect");
+    assertThat(invariant.violation())
+        .contains("operator-3 was rejected although its command took effect");
   }
 
   @Test
@@ -226,7 +230,9 @@ final class InvariantsTest {
 
     invariant.onResponse("operator-3", done(7));
 
-    assertThat(invariant.violation()).contains("operator-3 received the response").contains("and then");
+    assertThat(invariant.violation())
+        .contains("operator-3 received the response")
+        .contains("and then");
   }
 
   private static Outcome done(long revision) {

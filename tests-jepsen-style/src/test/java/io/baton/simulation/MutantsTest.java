@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Verifies that the mutants of {@code scripts/mutants} still apply to the sources. A mutant that does not apply tests nothing.
+ * Verifies that the mutants of {@code scripts/mutants} still apply to the sources. A mutant that
+ * does not apply tests nothing.
  */
 final class MutantsTest {
   private static final Path ROOT = Path.of("..");
@@ -62,7 +63,8 @@ final class MutantsTest {
   }
 
   /**
-   * Each scenario also needs a control run, because a failure that occurs in the unmodified code proves nothing about a mutant.
+   * Each scenario also needs a control run, because a failure that occurs in the unmodified code
+   * proves nothing about a mutant.
    */
   @Test
   void everyScenarioThatDetectsMutantsHasAControlRun() throws IOException {
@@ -78,12 +80,12 @@ final class MutantsTest {
   }
 
   @Test
-  void editIgnoresWhitespaceAndMustMatchExactlyOnce(@TempDir Path root)
-      throws IOException {
+  void editIgnoresWhitespaceAndMustMatchExactlyOnce(@TempDir Path root) throws IOException {
     Files.writeString(root.resolve("A.java"), "  int sum(int a,\n      int b) { return a + b; }\n");
     assertThat(applyEdit(root, "-int sum(int a, int b) {", "+int sum(int b, int a) {"))
         .isEqualTo("  int sum(int b, int a) { return a + b; }\n");
-    assertThatThrownBy(() -> applyEdit(root, "-int", "+long")).hasMessageContaining("more than once");
+    assertThatThrownBy(() -> applyEdit(root, "-int", "+long"))
+        .hasMessageContaining("more than once");
     assertThatThrownBy(() -> applyEdit(root, "-long", "+int")).hasMessageContaining("not found");
   }
 
@@ -102,9 +104,7 @@ final class MutantsTest {
     return Mutant.read(file).sources(root).getOrDefault("A.java", "");
   }
 
-  /**
-   * Returns the names under which violations are reported.
-   */
+  /** Returns the names under which violations are reported. */
   private static List<String> invariants() {
     List<String> names = new ArrayList<>(List.of("Progress"));
     new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF)

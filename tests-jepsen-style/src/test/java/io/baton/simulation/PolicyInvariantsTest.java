@@ -23,9 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Feeds a violation to each policy invariant to verify that the invariant can fail.
- */
+/** Feeds a violation to each policy invariant to verify that the invariant can fail. */
 final class PolicyInvariantsTest {
   private static final GroupSpec MANUAL = spec(FailoverPolicy.Kind.MANUAL);
   private final SimulatedCluster cluster =
@@ -66,17 +64,23 @@ final class PolicyInvariantsTest {
   @Test
   void twoGroupsLeavingAHostAtOnceIsAViolation() {
     hostDrains.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h2", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h2", cluster);
     hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.FORCED), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
     hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
-    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.MEMBER_DRAINED, null), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.MEMBER_DRAINED, null), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
     hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.GROUP_REMOVED, null), "", cluster);
     assertThat(hostDrains.violation()).isNull();
 
-    hostDrains.onEvent(eventInGroup("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
 
     assertThat(hostDrains.violation()).contains("group-4", "was moved off h1 while", "group-1");
   }
@@ -88,11 +92,16 @@ final class PolicyInvariantsTest {
     hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
     hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED), "h3", cluster);
     hostDrains.onEvent(granted("m3", Cause.PROMOTION_FAILED, "m2"), "h3", cluster);
-    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
-    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_GRANTED, Cause.DRAINED), "h3", cluster);
-    hostDrains.onEvent(eventInGroup("group-2", HistoryEvent.Type.LEASE_STARTED, null), "h3", cluster);
-    hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_GRANTED, Cause.DRAINED), "h3", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_STARTED, null), "h3", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
 
     assertThat(hostDrains.violation()).isNull();
   }
@@ -108,7 +117,8 @@ final class PolicyInvariantsTest {
 
     applyEvent(granted("m4", Cause.SESSION_EXPIRED, "m3"));
 
-    assertThat(grantPolicy.violation()).contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
+    assertThat(grantPolicy.violation())
+        .contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
   }
 
   @Test
@@ -122,7 +132,9 @@ final class PolicyInvariantsTest {
         event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), MANUAL, "", cluster);
     grantPolicy.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), MANUAL, "", cluster);
 
-    assertThat(grantPolicy.violation()).contains("m3 automatically").contains("the failover policy is MANUAL");
+    assertThat(grantPolicy.violation())
+        .contains("m3 automatically")
+        .contains("the failover policy is MANUAL");
   }
 
   @Test
@@ -135,7 +147,8 @@ final class PolicyInvariantsTest {
     applyEvent(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
     applyEvent(granted("m3", Cause.LAPSED, "m2"));
 
-    assertThat(grantPolicy.violation()).contains("m3 automatically (LAPSED), although the group is flapping");
+    assertThat(grantPolicy.violation())
+        .contains("m3 automatically (LAPSED), although the group is flapping");
   }
 
   @Test
@@ -146,7 +159,10 @@ final class PolicyInvariantsTest {
     assertThat(grantPolicy.violation()).isNull();
 
     grantPolicy.onEvent(
-        forSlot(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(GroupMode.N_ACTIVE, 2), "", cluster);
+        forSlot(1, granted("m1", Cause.FREE_SLOT, "")),
+        GroupSpec.of(GroupMode.N_ACTIVE, 2),
+        "",
+        cluster);
 
     assertThat(grantPolicy.violation()).contains("slot 1 was granted to m1, which holds another");
   }
@@ -158,10 +174,12 @@ final class PolicyInvariantsTest {
     delays.onEvent(granted("m2", Cause.SWITCHOVER, "m1"), spec, cluster);
     assertThat(delays.violation()).isNull();
 
-    delays.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, cluster);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, cluster);
     delays.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), spec, cluster);
 
-    assertThat(delays.violation()).contains("slot 0 was granted 1980 ms before the end of its lock delay");
+    assertThat(delays.violation())
+        .contains("slot 0 was granted 1980 ms before the end of its lock delay");
   }
 
   @Test
@@ -179,7 +197,8 @@ final class PolicyInvariantsTest {
   }
 
   /**
-   * Regression test for seed 1795366799519715 of {@code --every-mode}: the cool-down starts with the first of the two grants.
+   * Regression test for seed 1795366799519715 of {@code --every-mode}: the cool-down starts with
+   * the first of the two grants.
    */
   @Test
   void failureDuringAHandoverIsAttributedToTheOriginalHolder() {
@@ -200,22 +219,31 @@ final class PolicyInvariantsTest {
   }
 
   /**
-   * Regression test for seed 1795367463710525 of {@code --every-mode}: the history does not show whether one failure has ended and another has begun.
+   * Regression test for seed 1795367463710525 of {@code --every-mode}: the history does not show
+   * whether one failure has ended and another has begun.
    */
   @Test
   void laterFailoverMayHaveAShorterCoolDown() {
     for (int slot = 0; slot < 2; slot++) {
       delays.onEvent(
-          forSlot(slot, lost("m1", 5 + slot, Cause.SESSION_EXPIRED)), specWithDelays(0, 9_000), cluster);
+          forSlot(slot, lost("m1", 5 + slot, Cause.SESSION_EXPIRED)),
+          specWithDelays(0, 9_000),
+          cluster);
     }
     delays.onEvent(
-        forSlot(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")), specWithDelays(0, 9_000), cluster);
+        forSlot(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")),
+        specWithDelays(0, 9_000),
+        cluster);
     delays.onEvent(
-        forSlot(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")), specWithDelays(0, 1_000), cluster);
+        forSlot(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")),
+        specWithDelays(0, 1_000),
+        cluster);
     cluster.scheduler().runUntil(SimScheduler.SECOND);
 
     delays.onEvent(
-        event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), specWithDelays(0, 1_000), cluster);
+        event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED),
+        specWithDelays(0, 1_000),
+        cluster);
 
     assertThat(delays.violation()).isNull();
   }
@@ -223,7 +251,8 @@ final class PolicyInvariantsTest {
   @Test
   void delayThatEndsEarlyIsAViolation() {
     cluster.run(FaultSchedule.parse("nothing"));
-    SimCoordinator leader = cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
+    SimCoordinator leader =
+        cluster.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     cluster.operator().sendWithRetries(new OperatorCommand.Pause("group-1", 60_000));
     cluster.scheduler().runUntil(cluster.scheduler().now() + SimScheduler.SECOND);
     PendingDelay wait = leader.state().pendingDelays().iterator().next();
@@ -291,7 +320,8 @@ final class PolicyInvariantsTest {
     return forSlot(event.group(), slot, event);
   }
 
-  private static HistoryEvent eventInGroup(String group, HistoryEvent.Type type, @Nullable Cause cause) {
+  private static HistoryEvent eventInGroup(
+      String group, HistoryEvent.Type type, @Nullable Cause cause) {
     return forSlot(group, 0, event(type, "m1", cause));
   }
 

@@ -12,7 +12,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Replays schedules for which an invariant once reported a false violation:
- * <ul> <li>{@code slow-round}: a holder was counted as connected while the network delayed its stream. <li>{@code successor-on-the-list}: promises were checked against the peer list from before a new process replaced a dead one. <li>{@code min-active-keeps-slots}: members with a negative priority kept their slots to satisfy {@code min_active}, but the shares of the other members were computed from all slots. </ul>
+ *
+ * <ul>
+ *   <li>{@code slow-round}: a holder was counted as connected while the network delayed its stream.
+ *   <li>{@code successor-on-the-list}: promises were checked against the peer list from before a
+ *       new process replaced a dead one.
+ *   <li>{@code min-active-keeps-slots}: members with a negative priority kept their slots to
+ *       satisfy {@code min_active}, but the shares of the other members were computed from all
+ *       slots.
+ * </ul>
  */
 final class ReplaysTest {
   @ParameterizedTest

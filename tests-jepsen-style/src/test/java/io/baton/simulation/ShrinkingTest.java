@@ -10,7 +10,8 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Shrinkable;
 
 /**
- * Verifies that jqwik shrinks a failing schedule to a short one that still fails. The test uses a deliberately false property: that no coordinator ever installs a snapshot from the leader.
+ * Verifies that jqwik shrinks a failing schedule to a short one that still fails. The test uses a
+ * deliberately false property: that no coordinator ever installs a snapshot from the leader.
  */
 final class ShrinkingTest {
   private static final long SEED = 5;
@@ -32,11 +33,14 @@ final class ShrinkingTest {
   }
 
   /**
-   * Shrinks as jqwik does, by repeatedly taking the first simpler schedule that still fails. Stops once few faults remain, because simplifying their times could take minutes.
+   * Shrinks as jqwik does, by repeatedly taking the first simpler schedule that still fails. Stops
+   * once few faults remain, because simplifying their times could take minutes.
    */
   private static Shrinkable<FaultSchedule> shrink(Shrinkable<FaultSchedule> from) {
     Shrinkable<FaultSchedule> best = from;
-    for (int step = 0; step < MAX_STEPS && best.value().faults().size() > MAX_SHRUNK_FAULTS; step++) {
+    for (int step = 0;
+        step < MAX_STEPS && best.value().faults().size() > MAX_SHRUNK_FAULTS;
+        step++) {
       Optional<Shrinkable<FaultSchedule>> simpler =
           best.shrink().filter(s -> installsSnapshot(s.value())).findFirst();
       if (simpler.isEmpty()) {

@@ -6,9 +6,7 @@ import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.platform.SimScheduler;
 import org.junit.jupiter.api.Test;
 
-/**
- * Verifies that any exception in a run is reported together with its seed.
- */
+/** Verifies that any exception in a run is reported together with its seed. */
 final class SimulationFailureTest {
   private static final FaultSchedule SCHEDULE = FaultSchedule.parse("12s crash n1 for 3s");
 
@@ -24,7 +22,9 @@ final class SimulationFailureTest {
     assertThatThrownBy(() -> Simulation.run(Scenario.STORMY, 7, SCHEDULE, crashing))
         .isInstanceOf(SimulationFailure.class)
         .hasMessage(
-            "crash at 12000 ms of seed 7: java.lang.IllegalStateException: boom\n  to reproduce: scripts/simulate --stormy --seed 7 --schedule '12s crash n1 for 3s'")
+            "crash at 12000 ms of seed 7: java.lang.IllegalStateException: boom\n"
+                + "  to reproduce: scripts/simulate --stormy --seed 7 --schedule '12s crash n1 for"
+                + " 3s'")
         .hasCauseInstanceOf(IllegalStateException.class);
   }
 

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Verifies the command line. In particular, invalid or ineffective options must be rejected and never result in exit code 0.
+ * Verifies the command line. In particular, invalid or ineffective options must be rejected and
+ * never result in exit code 0.
  */
 final class SimulationMainTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

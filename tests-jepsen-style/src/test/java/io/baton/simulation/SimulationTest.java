@@ -20,13 +20,15 @@ import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the same seeds and schedules in every build. A violation reports the command that reproduces it, with the schedule shrunk to as few faults as possible.
+ * Runs the same seeds and schedules in every build. A violation reports the command that reproduces
+ * it, with the schedule shrunk to as few faults as possible.
  */
 @Tag("long")
 @org.junit.jupiter.api.Tag("long") // Each test engine reads its own annotation.
 final class SimulationTest {
   /**
-   * Used for seeds that were found before feature level 3 existed, so that they still select the same releases.
+   * Used for seeds that were found before feature level 3 existed, so that they still select the
+   * same releases.
    */
   private static final Scenario STANDARD_AT_LEVEL_2 = Scenario.STANDARD.withLevel(2);
 
@@ -106,7 +108,8 @@ final class SimulationTest {
   }
 
   /**
-   * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that the invariant wrongly measured its bound from the responses.
+   * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that
+   * the invariant wrongly measured its bound from the responses.
    */
   @Test
   void stepDownBoundStartsAtTheLastCommitIfTheLeadersDiskWasSlow() {
@@ -122,7 +125,8 @@ final class SimulationTest {
   }
 
   /**
-   * Otherwise the machine's clock would jump backwards for a process that was started in the meantime.
+   * Otherwise the machine's clock would jump backwards for a process that was started in the
+   * meantime.
    */
   @Test
   void poweredOffMachineCannotBeSuspended() {
@@ -140,7 +144,8 @@ final class SimulationTest {
   }
 
   /**
-   * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the fault-free period.
+   * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the
+   * fault-free period.
    */
   @Test
   void repairedDiskHasNoSlowSyncs() {
@@ -153,7 +158,8 @@ final class SimulationTest {
   }
 
   /**
-   * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly expected such a report.
+   * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly
+   * expected such a report.
    */
   @Test
   void leaseOfAnExitedProcessWaitsForALoweredTtlToSettle() {
@@ -171,7 +177,8 @@ final class SimulationTest {
   }
 
   /**
-   * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without sessions.
+   * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without
+   * sessions.
    */
   @Test
   void isolatedLeaderWithoutSessionsMayStepDownLater() {
@@ -217,7 +224,8 @@ final class SimulationTest {
     FaultSchedule generated = FaultSchedule.generate(Scenario.STANDARD, 42, Simulation.RUN_MILLIS);
 
     Simulation.run(Scenario.STANDARD, 42, recorder(first));
-    Simulation.run(Scenario.STANDARD, 42, FaultSchedule.parse(generated.toString()), recorder(second));
+    Simulation.run(
+        Scenario.STANDARD, 42, FaultSchedule.parse(generated.toString()), recorder(second));
 
     assertThat(second).isEqualTo(first).isNotEmpty();
   }
@@ -238,7 +246,8 @@ final class SimulationTest {
   }
 
   /**
-   * With this seed, a TTL is raised between a leader's expiry decision and the round that carries it.
+   * With this seed, a TTL is raised between a leader's expiry decision and the round that carries
+   * it.
    */
   @Test
   void expiryIsNotCheckedAgainstALaterSpec() {
@@ -250,7 +259,8 @@ final class SimulationTest {
   }
 
   /**
-   * With these seeds, a member loses a slot that may belong either to a much earlier failure or to a new one.
+   * With these seeds, a member loses a slot that may belong either to a much earlier failure or to
+   * a new one.
    */
   @Test
   void repeatedFailuresOfAMemberCauseNoFalseViolation() {

@@ -40,7 +40,9 @@ final class WatchesMatchHistoryTest {
   void eventThatDiffersFromTheHistoryIsAViolation() {
     invariant.onDelivered("", 1, List.of(event(1, "nonsense")), 1);
 
-    assertThat(invariant.violation()).contains("group=nonsense").contains("but the history contains");
+    assertThat(invariant.violation())
+        .contains("group=nonsense")
+        .contains("but the history contains");
   }
 
   @Test
@@ -79,7 +81,9 @@ final class WatchesMatchHistoryTest {
 
     invariant.onCompacted(6, 6, applied);
 
-    assertThat(invariant.violation()).contains("COMPACTED up to revision 6, but the history should be compacted up to revision 5");
+    assertThat(invariant.violation())
+        .contains(
+            "COMPACTED up to revision 6, but the history should be compacted up to revision 5");
   }
 
   @Test
@@ -93,7 +97,8 @@ final class WatchesMatchHistoryTest {
   void stalledWatchIsAViolation() {
     invariant.checkAtEnd("the watch of all groups at n1", 3, 3);
 
-    assertThat(invariant.violation()).contains("the watch of all groups at n1 is still waiting for revision 3");
+    assertThat(invariant.violation())
+        .contains("the watch of all groups at n1 is still waiting for revision 3");
   }
 
   @Test

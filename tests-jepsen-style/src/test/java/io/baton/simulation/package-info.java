@@ -1,6 +1,4 @@
-/**
- * Tests of the simulation and of the code that it runs.
- */
+/** Tests of the simulation and of the code that it runs. */
 @NullMarked
 package io.baton.simulation;
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /**
  * An active member of a group, as reported by the cluster. Immutable.
+ *
  * @param slot the slot that the member holds; 0 in an active-passive group
  * @param epoch the epoch of the member's lease
  * @param member the member's id
@@ -27,8 +28,11 @@ public record ActiveMember(
   }
 
   /**
-   * Parses the advertised address as {@code host:port}, without a DNS lookup. Brackets around an IPv6 address are removed.
-   * @return the unresolved address, or empty if the member advertises no address or one in another format
+   * Parses the advertised address as {@code host:port}, without a DNS lookup. Brackets around an
+   * IPv6 address are removed.
+   *
+   * @return the unresolved address, or empty if the member advertises no address or one in another
+   *     format
    */
   public Optional<InetSocketAddress> socketAddress() {
     int colon = address.lastIndexOf(':');

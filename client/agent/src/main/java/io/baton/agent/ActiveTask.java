@@ -1,14 +1,18 @@
 package io.baton.agent;
 
 /**
- * Long-running work that only the active member performs. See {@link Agent#runWhileActive(String, ActiveTask)}.
+ * Long-running work that only the active member performs. See {@link Agent#runWhileActive(String,
+ * ActiveTask)}.
  */
 @FunctionalInterface
 public interface ActiveTask {
   /**
-   * Runs until the work is done or the thread is interrupted. The agent interrupts the thread when the lease ends or its release is requested.
+   * Runs until the work is done or the thread is interrupted. The agent interrupts the thread when
+   * the lease ends or its release is requested.
+   *
    * @param lease the lease that the task runs under
-   * @throws Exception if the task fails. The agent then releases the lease, and the member is not a candidate for 1 s to 30 s, or for 1 s after a {@link NotActiveException}
+   * @throws Exception if the task fails. The agent then releases the lease, and the member is not a
+   *     candidate for 1 s to 30 s, or for 1 s after a {@link NotActiveException}
    */
   void run(Lease lease) throws Exception;
 }

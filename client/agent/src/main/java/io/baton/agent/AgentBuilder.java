@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
  *         .start();
  * }</pre>
  *
- * <p>An agent can belong to several groups. The methods from {@link #member} to {@link #onResync} (member id, listener, address, metadata, weight, readiness and health checks) configure the group of the most recent {@link #group(String)} call, and throw {@link InvalidSettingException} if there was none. All other methods configure the whole agent. Most values are validated by {@link #start}.
+ * <p>An agent can belong to several groups. The methods from {@link #member} to {@link #onResync}
+ * (member id, listener, address, metadata, weight, readiness and health checks) configure the group
+ * of the most recent {@link #group(String)} call, and throw {@link InvalidSettingException} if
+ * there was none. All other methods configure the whole agent. Most values are validated by {@link
+ * #start}.
  *
  * <p>A builder is not thread-safe.
  */
@@ -61,8 +65,11 @@ public final class AgentBuilder {
   AgentBuilder() {}
 
   /**
-   * Adds API addresses of coordinators. Required, except in {@linkplain #local(boolean) local mode}. One reachable coordinator is enough, because the agent discovers the others from it.
-   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
+   * Adds API addresses of coordinators. Required, except in {@linkplain #local(boolean) local
+   * mode}. One reachable coordinator is enough, because the agent discovers the others from it.
+   *
+   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may
+   *     hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
    */
   public AgentBuilder endpoints(String... addresses) {
     Collections.addAll(endpoints, addresses);
@@ -70,7 +77,15 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to run without coordinators, for development and tests. Off by default. The member becomes active in each group as soon as it is READY, and holds the group's only slot. Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a cluster. <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active, and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent, so do not use them to fence a database that outlives it. {@link #endpoints(String...)}, {@link #stateDirectory(Path)}, {@link #peers} and {@link #margin(Duration)} are ignored.
+   * Sets whether to run without coordinators, for development and tests. Off by default. The member
+   * becomes active in each group as soon as it is READY, and holds the group's only slot.
+   * Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a
+   * cluster.
+   *
+   * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
+   * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,
+   * so do not use them to fence a database that outlives it. {@link #endpoints(String...)}, {@link
+   * #stateDirectory(Path)}, {@link #peers} and {@link #margin(Duration)} are ignored.
    */
   public AgentBuilder local(boolean withoutCoordinators) {
     local = withoutCoordinators;
@@ -78,7 +93,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Adds a group to join. The per-group settings that follow apply to this group. At least one group is required.
+   * Adds a group to join. The per-group settings that follow apply to this group. At least one
+   * group is required.
+   *
    * @param name the group's name
    */
   public AgentBuilder group(String name) {
@@ -87,7 +104,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the member's id within the group. Required; {@link Agent#generateMemberId} can provide one. Two running processes must not share an id.
+   * Sets the member's id within the group. Required; {@link Agent#generateMemberId} can provide
+   * one. Two running processes must not share an id.
+   *
    * @param id 1 to 63 characters of a-z, 0-9, '.', '_' and '-', starting with a letter or digit
    */
   public AgentBuilder member(String id) {
@@ -96,28 +115,32 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the listener that is called when the member's role changes. A group has one listener, so this replaces any earlier one.
+   * Sets the listener that is called when the member's role changes. A group has one listener, so
+   * this replaces any earlier one.
    */
   public AgentBuilder listener(RoleListener listener) {
     return listener(ListenerAdapter.of(listener), false);
   }
 
   /**
-   * Sets a non-blocking listener that is called when the member's role changes. A group has one listener, so this replaces any earlier one.
+   * Sets a non-blocking listener that is called when the member's role changes. A group has one
+   * listener, so this replaces any earlier one.
    */
   public AgentBuilder listener(AsyncRoleListener listener) {
     return listener(ListenerAdapter.of(listener), false);
   }
 
   /**
-   * Sets the listener that is called when slots of a sharded group are assigned or revoked. A group has one listener, so this replaces any earlier one.
+   * Sets the listener that is called when slots of a sharded group are assigned or revoked. A group
+   * has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(ShardListener listener) {
     return listener(ListenerAdapter.of(listener), true);
   }
 
   /**
-   * Sets a non-blocking listener that is called when slots of a sharded group are assigned or revoked. A group has one listener, so this replaces any earlier one.
+   * Sets a non-blocking listener that is called when slots of a sharded group are assigned or
+   * revoked. A group has one listener, so this replaces any earlier one.
    */
   public AgentBuilder shards(AsyncShardListener listener) {
     return listener(listener, true);
@@ -130,7 +153,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the address that clients of the service connect to. The cluster publishes it to all members and observers.
+   * Sets the address that clients of the service connect to. The cluster publishes it to all
+   * members and observers.
+   *
    * @param address the address in any format, up to 512 characters; empty by default
    */
   public AgentBuilder address(String address) {
@@ -139,7 +164,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Adds a metadata entry, which the cluster publishes to all members and observers. A member's keys and values may have 4,096 characters in total.
+   * Adds a metadata entry, which the cluster publishes to all members and observers. A member's
+   * keys and values may have 4,096 characters in total.
    */
   public AgentBuilder metadata(String key, String value) {
     group().metadata.put(key, value);
@@ -147,7 +173,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the member's share of a sharded group's slots, relative to the other members' weights. The group's spec can override it.
+   * Sets the member's share of a sharded group's slots, relative to the other members' weights. The
+   * group's spec can override it.
+   *
    * @param weight the weight, from 1 to 1000; the default is 1
    */
   public AgentBuilder weight(int weight) {
@@ -156,7 +184,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the initial readiness. The default is SYNCING, so the member is not a candidate until the service calls {@link Agent#ready}. A framework that manages the agent's lifecycle sets SYNCING explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
+   * Sets the initial readiness. The default is SYNCING, so the member is not a candidate until the
+   * service calls {@link Agent#ready}. A framework that manages the agent's lifecycle sets SYNCING
+   * explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
    */
   public AgentBuilder readiness(Readiness readiness) {
     group().readiness = readiness;
@@ -164,14 +194,18 @@ public final class AgentBuilder {
   }
 
   /**
-   * Adds a health check with the {@linkplain CheckSettings#DEFAULT default settings}. See {@link #check(String, Check, CheckSettings)}.
+   * Adds a health check with the {@linkplain CheckSettings#DEFAULT default settings}. See {@link
+   * #check(String, Check, CheckSettings)}.
    */
   public AgentBuilder check(String name, Check check) {
     return check(name, check, CheckSettings.DEFAULT);
   }
 
   /**
-   * Adds a health check that runs periodically for as long as the agent is open. The member is READY only if all of its checks have passed. If a check fails too many times in a row, the member becomes UNHEALTHY and reports that check's error.
+   * Adds a health check that runs periodically for as long as the agent is open. The member is
+   * READY only if all of its checks have passed. If a check fails too many times in a row, the
+   * member becomes UNHEALTHY and reports that check's error.
+   *
    * @param name the name that identifies the check in logs and status output
    * @param check the check to run; {@link io.baton.agent.health.Checks} has the common ones
    * @param settings the check's interval, timeout and thresholds
@@ -182,7 +216,13 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether the health checks run only while the member is active. Off by default. Use this if the checks probe something that only the active member runs. It applies to the member's own checks and to those in the group's spec. <p>The member then counts as active, and {@code /active} reports it as active, only once all checks have passed. The group's {@code promote-deadline} must leave time for that. A member that is passive or stopping is READY regardless of its checks.
+   * Sets whether the health checks run only while the member is active. Off by default. Use this if
+   * the checks probe something that only the active member runs. It applies to the member's own
+   * checks and to those in the group's spec.
+   *
+   * <p>The member then counts as active, and {@code /active} reports it as active, only once all
+   * checks have passed. The group's {@code promote-deadline} must leave time for that. A member
+   * that is passive or stopping is READY regardless of its checks.
    */
   public AgentBuilder checksWhileActive(boolean enabled) {
     group().checksWhileActive = enabled;
@@ -190,7 +230,11 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether this member runs the command checks that the group's spec defines. Off by default: such a check is then reported as not run, and does not affect the member's readiness. <p>If this is on, anyone who may change the spec can run commands on this machine with the privileges of this process.
+   * Sets whether this member runs the command checks that the group's spec defines. Off by default:
+   * such a check is then reported as not run, and does not affect the member's readiness.
+   *
+   * <p>If this is on, anyone who may change the spec can run commands on this machine with the
+   * privileges of this process.
    */
   public AgentBuilder allowSpecCommands(boolean allow) {
     group().allowSpecCommands = allow;
@@ -198,8 +242,11 @@ public final class AgentBuilder {
   }
 
   /**
-   * Replaces how the commands that {@link #allowSpecCommands} allows are run, for example to run them in another environment. The default is {@link io.baton.agent.health.Checks#command}.
-   * @param runner a function that takes the command and its arguments, and returns the check that runs it
+   * Replaces how the commands that {@link #allowSpecCommands} allows are run, for example to run
+   * them in another environment. The default is {@link io.baton.agent.health.Checks#command}.
+   *
+   * @param runner a function that takes the command and its arguments, and returns the check that
+   *     runs it
    */
   public AgentBuilder specCommandRunner(Function<List<String>, Check> runner) {
     group().commandRunner = runner;
@@ -207,7 +254,10 @@ public final class AgentBuilder {
   }
 
   /**
-   * Registers a loop of the service for stall detection. The loop must call {@link Agent#progress} in every iteration, or the member becomes UNHEALTHY. This detects a loop that hangs while the process is still responsive.
+   * Registers a loop of the service for stall detection. The loop must call {@link Agent#progress}
+   * in every iteration, or the member becomes UNHEALTHY. This detects a loop that hangs while the
+   * process is still responsive.
+   *
    * @param loop the loop's name
    * @param maxAge the longest allowed time between two heartbeats
    * @throws InvalidSettingException if {@code maxAge} is not positive
@@ -222,7 +272,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the task that brings the service's data up to date. It runs at startup, and again each time the member has lost its membership. The member is SYNCING until the task has succeeded.
+   * Sets the task that brings the service's data up to date. It runs at startup, and again each
+   * time the member has lost its membership. The member is SYNCING until the task has succeeded.
    */
   public AgentBuilder onResync(Resync resync) {
     group().resync = resync;
@@ -230,7 +281,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the host that the agent runs on. Members on the same host can be drained together. The default is the machine's host name as {@code hostname} prints it, without a DNS lookup.
+   * Sets the host that the agent runs on. Members on the same host can be drained together. The
+   * default is the machine's host name as {@code hostname} prints it, without a DNS lookup.
+   *
    * @param name the host's name, or an empty string to report no host
    */
   public AgentBuilder host(String name) {
@@ -239,22 +292,28 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the zone that the agent runs in. A group's spec can prefer certain zones. By default no zone is reported.
+   * Sets the zone that the agent runs in. A group's spec can prefer certain zones. By default no
+   * zone is reported.
    */
   public AgentBuilder zone(String name) {
     zone = name;
     return this;
   }
 
-  /**
-   * Calls {@link #peers(String, String)} with the same address to listen on and to advertise.
-   */
+  /** Calls {@link #peers(String, String)} with the same address to listen on and to advertise. */
   public AgentBuilder peers(String address) {
     return peers(address, address);
   }
 
   /**
-   * Opens a port for requests from other members, which groups with the policy {@code hold-if-peers-agree} need. <p>Under that policy, an active member whose lease no coordinator confirms in time requests a promise from the other members to stay passive. It keeps working for as long as all of them promise. A member without a peer port is not a candidate in such a group, so every member needs this setting and a {@link #stateDirectory(Path)}.
+   * Opens a port for requests from other members, which groups with the policy {@code
+   * hold-if-peers-agree} need.
+   *
+   * <p>Under that policy, an active member whose lease no coordinator confirms in time requests a
+   * promise from the other members to stay passive. It keeps working for as long as all of them
+   * promise. A member without a peer port is not a candidate in such a group, so every member needs
+   * this setting and a {@link #stateDirectory(Path)}.
+   *
    * @param bind the {@code host:port} to listen on
    * @param address the {@code host:port} that other members connect to
    */
@@ -265,7 +324,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether the {@linkplain #peers(String, String) peer port} may listen on a non-loopback address although this process has no certificate. Off by default. If this is on, anyone who can connect to the port can prevent the member from becoming active.
+   * Sets whether the {@linkplain #peers(String, String) peer port} may listen on a non-loopback
+   * address although this process has no certificate. Off by default. If this is on, anyone who can
+   * connect to the port can prevent the member from becoming active.
    */
   public AgentBuilder insecurePeers(boolean insecure) {
     insecurePeers = insecure;
@@ -273,7 +334,25 @@ public final class AgentBuilder {
   }
 
   /**
-   * Opens an HTTP port on which load balancers and orchestrators can probe the member. By default no port is opened. The endpoints accept GET, HEAD and OPTIONS, and return 200 for yes and 503 for no: <ul> <li>{@code /active}: the member is active, and can take the requests that only the active member serves. <li>{@code /passive}: the member is on standby. <li>{@code /ready}: the member is active or on standby. Use this for rollouts. <li>{@code /live}: the process does not need a restart. <li>{@code /role}: all of this as JSON, always with status 200. <li>{@code /metrics}: Prometheus metrics, if the service has Micrometer's Prometheus registry. </ul> <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. The responses contain no secrets, and anyone who can connect receives the status code. If the process uses TLS, only authorized clients receive the body.
+   * Opens an HTTP port on which load balancers and orchestrators can probe the member. By default
+   * no port is opened. The endpoints accept GET, HEAD and OPTIONS, and return 200 for yes and 503
+   * for no:
+   *
+   * <ul>
+   *   <li>{@code /active}: the member is active, and can take the requests that only the active
+   *       member serves.
+   *   <li>{@code /passive}: the member is on standby.
+   *   <li>{@code /ready}: the member is active or on standby. Use this for rollouts.
+   *   <li>{@code /live}: the process does not need a restart.
+   *   <li>{@code /role}: all of this as JSON, always with status 200.
+   *   <li>{@code /metrics}: Prometheus metrics, if the service has Micrometer's Prometheus
+   *       registry.
+   * </ul>
+   *
+   * <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. The responses
+   * contain no secrets, and anyone who can connect receives the status code. If the process uses
+   * TLS, only authorized clients receive the body.
+   *
    * @param bind the {@code host:port} to listen on
    */
   public AgentBuilder http(String bind) {
@@ -282,7 +361,14 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets a directory on a local disk that only this process uses. By default there is none. A restarted process that finds its predecessor's records there can prove that the predecessor is dead, and does not have to wait for the old lease to expire. <p>There is no such proof with a copy of the directory, after a reboot, or on another machine. However, a clone of a running virtual machine is indistinguishable from its original: restarting the service in the clone while the original is active results in two active members. Do not set a state directory if running machines are cloned.
+   * Sets a directory on a local disk that only this process uses. By default there is none. A
+   * restarted process that finds its predecessor's records there can prove that the predecessor is
+   * dead, and does not have to wait for the old lease to expire.
+   *
+   * <p>There is no such proof with a copy of the directory, after a reboot, or on another machine.
+   * However, a clone of a running virtual machine is indistinguishable from its original:
+   * restarting the service in the clone while the original is active results in two active members.
+   * Do not set a state directory if running machines are cloned.
    */
   public AgentBuilder stateDirectory(Path directory) {
     stateDirectory = directory;
@@ -290,7 +376,10 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove that earlier processes are dead. On by default. Pass false if work of an earlier process may have outlived it, such as a child process. The leases of earlier processes then last until their TTL expires, and later starts do not prove those processes dead either.
+   * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove
+   * that earlier processes are dead. On by default. Pass false if work of an earlier process may
+   * have outlived it, such as a child process. The leases of earlier processes then last until
+   * their TTL expires, and later starts do not prove those processes dead either.
    */
   public AgentBuilder proveDeath(boolean prove) {
     proveDeath = prove;
@@ -298,7 +387,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the safety margin: the agent treats a lease as expired this much earlier than the coordinators do. The margin must cover thread scheduling delays on a busy machine.
+   * Sets the safety margin: the agent treats a lease as expired this much earlier than the
+   * coordinators do. The margin must cover thread scheduling delays on a busy machine.
+   *
    * @param safetyMargin the margin, at least 50 ms; the default is max(250 ms, TTL / 10)
    */
   public AgentBuilder margin(Duration safetyMargin) {
@@ -307,7 +398,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets the hook that runs if a callback is still running after it was interrupted, and the lease is about to move to another member.
+   * Sets the hook that runs if a callback is still running after it was interrupted, and the lease
+   * is about to move to another member.
    */
   public AgentBuilder emergencyHook(EmergencyHook hook) {
     emergencyHook = hook;
@@ -315,7 +407,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to halt the process, with exit code 75, if even the {@linkplain #emergencyHook(EmergencyHook) emergency hook} does not end a callback in time. Off by default.
+   * Sets whether to halt the process, with exit code 75, if even the {@linkplain
+   * #emergencyHook(EmergencyHook) emergency hook} does not end a callback in time. Off by default.
    */
   public AgentBuilder haltWhenStuck(boolean halt) {
     haltWhenStuck = halt;
@@ -323,7 +416,12 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether to close the agent from a JVM shutdown hook. Off by default. <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or {@link AsyncShardListener} makes it on one of the service's own threads. In that case the process exits only after the {@linkplain #closeTimeout(Duration) close timeout}.
+   * Sets whether to close the agent from a JVM shutdown hook. Off by default.
+   *
+   * <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to
+   * return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or
+   * {@link AsyncShardListener} makes it on one of the service's own threads. In that case the
+   * process exits only after the {@linkplain #closeTimeout(Duration) close timeout}.
    */
   public AgentBuilder shutdownHook(boolean hook) {
     shutdownHook = hook;
@@ -331,7 +429,10 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets how long {@link Agent#close} waits for guarded work and held locks, which the agent keeps renewing meanwhile. The default is the longest {@code demote-deadline} of the agent's groups plus 5 s, and at least 15 s. Work that is still running is interrupted 2 s before the timeout, or after four fifths of the timeout if that is later.
+   * Sets how long {@link Agent#close} waits for guarded work and held locks, which the agent keeps
+   * renewing meanwhile. The default is the longest {@code demote-deadline} of the agent's groups
+   * plus 5 s, and at least 15 s. Work that is still running is interrupted 2 s before the timeout,
+   * or after four fifths of the timeout if that is later.
    */
   public AgentBuilder closeTimeout(Duration timeout) {
     closeTimeout = timeout;
@@ -339,7 +440,10 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling restart. The cluster then reserves the member's slots in a sharded group: no other member gets them until the group's {@code return-grace} has passed. Off by default. Requires feature level 2.
+   * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling
+   * restart. The cluster then reserves the member's slots in a sharded group: no other member gets
+   * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
+   * 2.
    */
   public AgentBuilder comesBack(boolean expectsRestart) {
     comesBack = expectsRestart;
@@ -347,7 +451,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Sets a runtime whose threads and connections the agent shares with other agents. The caller is responsible for closing it. By default an agent has its own runtime.
+   * Sets a runtime whose threads and connections the agent shares with other agents. The caller is
+   * responsible for closing it. By default an agent has its own runtime.
    */
   public AgentBuilder runtime(AgentRuntime sharedRuntime) {
     runtime = sharedRuntime;
@@ -356,10 +461,13 @@ public final class AgentBuilder {
 
   /**
    * Starts the agent, which connects in the background.
+   *
    * @return the running agent, which the caller must close
-   * @throws InvalidSettingException if a setting is missing, or has a value that no coordinator would accept
+   * @throws InvalidSettingException if a setting is missing, or has a value that no coordinator
+   *     would accept
    * @throws IllegalStateException if another process or agent uses the state directory
-   * @throws java.io.UncheckedIOException if the state directory cannot be used, or the peer port or HTTP port cannot be opened
+   * @throws java.io.UncheckedIOException if the state directory cannot be used, or the peer port or
+   *     HTTP port cannot be opened
    */
   public Agent start() {
     List<GroupSettings> settings = groupSettings();
@@ -388,7 +496,8 @@ public final class AgentBuilder {
 
   private List<GroupSettings> groupSettings() {
     if (groups.isEmpty()) {
-      throw new InvalidSettingException("group", "at least one group is required; name a group to join");
+      throw new InvalidSettingException(
+          "group", "at least one group is required; name a group to join");
     }
     String reportedHost = host == null ? HostName.ofThisMachine() : host;
     SettingRules.site("host", reportedHost);

@@ -1,44 +1,26 @@
 package io.baton.agent;
 
-/**
- * The reason why a lease ended and the member became passive.
- */
+/** The reason why a lease ended and the member became passive. */
 public enum Cause {
-  /**
-   * The lease's local deadline passed, because no coordinator acknowledged a renewal in time.
-   */
+  /** The lease's local deadline passed, because no coordinator acknowledged a renewal in time. */
   DEADLINE,
-  /**
-   * {@code onActive} threw an exception.
-   */
+  /** {@code onActive} threw an exception. */
   PROMOTION_FAILED,
-  /**
-   * {@code onActive} did not return within the group's {@code promote-deadline}.
-   */
+  /** {@code onActive} did not return within the group's {@code promote-deadline}. */
   PROMOTION_TIMEOUT,
-  /**
-   * The service released the lease.
-   */
+  /** The service released the lease. */
   RESIGNED,
   /** The agent is closing. */
   CLOSING,
-  /**
-   * The cluster no longer has a record of the lease.
-   */
+  /** The cluster no longer has a record of the lease. */
   LOST,
-  /**
-   * An operator is moving the lease to another member.
-   */
+  /** An operator is moving the lease to another member. */
   SWITCHOVER,
   /** The group was deleted. */
   GROUP_DELETED,
-  /**
-   * A new process has taken over the member's id.
-   */
+  /** A new process has taken over the member's id. */
   SUPERSEDED,
-  /**
-   * The cluster revoked the lease for any other reason.
-   */
+  /** The cluster revoked the lease for any other reason. */
   REVOKED,
   /** The service reported a failure with {@link Agent#fail}. */
   FAILED

@@ -14,9 +14,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The mutable settings of one group, as collected by {@link AgentBuilder}.
- */
+/** The mutable settings of one group, as collected by {@link AgentBuilder}. */
 final class GroupDefinition {
   final String name;
   final Map<String, String> metadata = new LinkedHashMap<>();

@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a setting of {@link AgentBuilder} is missing, or has a value that no coordinator would accept. The message is {@code setting() + ": " + reason()}.
+ * Thrown if a setting of {@link AgentBuilder} is missing, or has a value that no coordinator would
+ * accept. The message is {@code setting() + ": " + reason()}.
  */
 public final class InvalidSettingException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
@@ -48,7 +49,8 @@ public final class InvalidSettingException extends IllegalArgumentException {
   }
 
   /**
-   * Returns the group that the setting belongs to, or empty if the setting applies to the whole agent.
+   * Returns the group that the setting belongs to, or empty if the setting applies to the whole
+   * agent.
    */
   public Optional<String> group() {
     return Optional.ofNullable(group);

@@ -3,67 +3,91 @@ package io.baton.agent;
 import java.time.Duration;
 
 /**
- * One grant of the right to be active for a slot. A lease that has ended never becomes valid again. <p>Validity is not cached: every check compares the lease's deadline with a clock that keeps counting while the machine is suspended. No check can account for time that passes between the check and the action, as in a long GC pause. A resource that must be safe against that too has to compare the {@link #epoch}. <p>All methods are thread-safe and non-blocking.
+ * One grant of the right to be active for a slot. A lease that has ended never becomes valid again.
+ *
+ * <p>Validity is not cached: every check compares the lease's deadline with a clock that keeps
+ * counting while the machine is suspended. No check can account for time that passes between the
+ * check and the action, as in a long GC pause. A resource that must be safe against that too has to
+ * compare the {@link #epoch}.
+ *
+ * <p>All methods are thread-safe and non-blocking.
  */
 public interface Lease {
-  /**
-   * Returns the name of the lease's group.
-   */
+  /** Returns the name of the lease's group. */
   String group();
 
-  /**
-   * Returns the slot within the group, which is 0 in an active-passive group.
-   */
+  /** Returns the slot within the group, which is 0 in an active-passive group. */
   int slot();
 
-  /**
-   * Returns the fencing token. Epochs are unique and increasing across the whole cluster.
-   */
+  /** Returns the fencing token. Epochs are unique and increasing across the whole cluster. */
   long epoch();
 
   /**
    * Verifies that the lease is currently valid. A call takes about 2 µs.
-   * @throws NotActiveException if the lease is not valid. The exception is {@linkplain NotActiveException#isUnconfirmed unconfirmed} if {@link #isHeld} is still true
+   *
+   * @throws NotActiveException if the lease is not valid. The exception is {@linkplain
+   *     NotActiveException#isUnconfirmed unconfirmed} if {@link #isHeld} is still true
    */
   void assertActive();
 
   /**
    * Verifies that the service may continue to work under this lease.
+   *
    * @throws NotActiveException if {@link #isHeld} is false
    */
   void assertHeld();
 
-  /**
-   * Returns whether the lease is currently valid.
-   */
+  /** Returns whether the lease is currently valid. */
   boolean isActive();
 
   /**
-   * Returns whether the service may continue to work under this lease. This is true while the lease is valid. <p>If the group's spec has {@code on-coordinator-loss: hold-if-fenced}, it also stays true after no coordinator has confirmed the lease in time, until a coordinator revokes the lease. Another member may already be active by then. Rely on this method only for work on a resource that rejects an outdated {@link #epoch}.
+   * Returns whether the service may continue to work under this lease. This is true while the lease
+   * is valid.
+   *
+   * <p>If the group's spec has {@code on-coordinator-loss: hold-if-fenced}, it also stays true
+   * after no coordinator has confirmed the lease in time, until a coordinator revokes the lease.
+   * Another member may already be active by then. Rely on this method only for work on a resource
+   * that rejects an outdated {@link #epoch}.
    */
   boolean isHeld();
 
-  /**
-   * Returns how long the lease stays valid without another renewal, or zero if it is not valid.
-   */
+  /** Returns how long the lease stays valid without another renewal, or zero if it is not valid. */
   Duration remaining();
 
   /**
-   * Returns whether the holder should finish its work under this lease, because a planned handover is waiting for it, the service has resigned, or the agent is closing. Long tasks can poll this to finish early. <p>The result becomes false again if the handover is aborted before {@code onPassive} has begun. It is also true once the lease has ended, for whatever reason.
+   * Returns whether the holder should finish its work under this lease, because a planned handover
+   * is waiting for it, the service has resigned, or the agent is closing. Long tasks can poll this
+   * to finish early.
+   *
+   * <p>The result becomes false again if the handover is aborted before {@code onPassive} has
+   * begun. It is also true once the lease has ended, for whatever reason.
    */
   default boolean isReleaseRequested() {
     return false;
   }
 
   /**
-   * Returns how long work under this lease may still run if the agent receives nothing more from the coordinators. Use it to arm a timer that stops the work by force. <ul> <li>While the lease is active, this equals {@link #remaining}. <li>While the lease is released gracefully, each renewal extends it, also during {@code onPassive}. <li>After a revocation it counts down, and nothing extends it. <li>It is zero once the lease has expired or is lost, and once {@code onPassive} has returned. <li>Under {@code hold-if-fenced} it is at least one TTL for as long as the lease is held and not revoked. Under {@code hold-if-peers-agree} it follows the peers' promises. </ul>
+   * Returns how long work under this lease may still run if the agent receives nothing more from
+   * the coordinators. Use it to arm a timer that stops the work by force.
+   *
+   * <ul>
+   *   <li>While the lease is active, this equals {@link #remaining}.
+   *   <li>While the lease is released gracefully, each renewal extends it, also during {@code
+   *       onPassive}.
+   *   <li>After a revocation it counts down, and nothing extends it.
+   *   <li>It is zero once the lease has expired or is lost, and once {@code onPassive} has
+   *       returned.
+   *   <li>Under {@code hold-if-fenced} it is at least one TTL for as long as the lease is held and
+   *       not revoked. Under {@code hold-if-peers-agree} it follows the peers' promises.
+   * </ul>
    */
   default Duration remainingToStop() {
     return remaining();
   }
 
   /**
-   * Returns the group's current {@code demote-deadline}, which is how long a graceful stop may take.
+   * Returns the group's current {@code demote-deadline}, which is how long a graceful stop may
+   * take.
    */
   default Duration demoteDeadline() {
     return Duration.ofSeconds(10);

@@ -1,7 +1,8 @@
 package io.baton.agent;
 
 /**
- * Starts and stops a service's work when its role changes. Register a listener with {@link AgentBuilder#listener(RoleListener)}.
+ * Starts and stops a service's work when its role changes. Register a listener with {@link
+ * AgentBuilder#listener(RoleListener)}.
  *
  * <pre>{@code
  * class Scheduler implements RoleListener {
@@ -15,26 +16,40 @@ package io.baton.agent;
  * }
  * }</pre>
  *
- * <p>The calls for one group are made one at a time, and in pairs: each {@code onActive} is followed by exactly one {@code onPassive}, even if it threw. A call may block, and the agent renews the lease meanwhile. The agent interrupts a call if it takes longer than the group's {@code promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
+ * <p>The calls for one group are made one at a time, and in pairs: each {@code onActive} is
+ * followed by exactly one {@code onPassive}, even if it threw. A call may block, and the agent
+ * renews the lease meanwhile. The agent interrupts a call if it takes longer than the group's
+ * {@code promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
  */
 public interface RoleListener {
   /**
    * Starts the service's work, and returns once the service is active.
+   *
    * @param lease the lease, which is already valid. Use its epoch to fence every write
-   * @throws Exception if the service cannot start. The agent then releases the lease, and the member is not a candidate for 1 s to 30 s
+   * @throws Exception if the service cannot start. The agent then releases the lease, and the
+   *     member is not a candidate for 1 s to 30 s
    */
   void onActive(Lease lease) throws Exception;
 
   /**
-   * Stops the service's work. No work may still be running when this method returns. <p>The lease is already invalid, but no other member gets it until this method returns or {@link Lease#remainingToStop} has elapsed. In a planned handover the agent keeps renewing, so the call may take far longer than the TTL. After a revocation the call has only the remainder of the TTL.
+   * Stops the service's work. No work may still be running when this method returns.
+   *
+   * <p>The lease is already invalid, but no other member gets it until this method returns or
+   * {@link Lease#remainingToStop} has elapsed. In a planned handover the agent keeps renewing, so
+   * the call may take far longer than the TTL. After a revocation the call has only the remainder
+   * of the TTL.
+   *
    * @param cause why the lease has ended
    * @throws ForcedStopException to report that the work has stopped, but by force
-   * @throws Exception if stopping fails. The agent logs the exception, and counts the work as stopped by force
+   * @throws Exception if stopping fails. The agent logs the exception, and counts the work as
+   *     stopped by force
    */
   void onPassive(Cause cause) throws Exception;
 
   /**
-   * Stops the service's work. The default implementation calls {@link #onPassive(Cause)}, whose contract applies. Override this method if the service needs the lease that has ended.
+   * Stops the service's work. The default implementation calls {@link #onPassive(Cause)}, whose
+   * contract applies. Override this method if the service needs the lease that has ended.
+   *
    * @param lease the lease that has ended
    * @param cause why the lease has ended
    */

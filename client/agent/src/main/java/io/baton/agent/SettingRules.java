@@ -118,9 +118,7 @@ final class SettingRules {
     }
   }
 
-  /**
-   * Validates the margin. Zero selects the default.
-   */
+  /** Validates the margin. Zero selects the default. */
   static void margin(Duration margin) {
     if (!margin.isZero()
         && (margin.compareTo(MIN_MARGIN) < 0 || margin.compareTo(MAX_MARGIN) > 0)) {

@@ -3,22 +3,45 @@ package io.baton.agent;
 import java.util.List;
 
 /**
- * Starts and stops a service's work when slots of a sharded group are assigned or revoked. Register a listener with {@link AgentBuilder#shards(ShardListener)}. <p>Slots that change at the same time are passed in one call, and calls are made one at a time. Each assigned slot is revoked exactly once, even if {@code onAssigned} threw. A call may block, and the agent renews the leases meanwhile. The agent interrupts a call that takes longer than the group allows, or that outlasts a lease.
+ * Starts and stops a service's work when slots of a sharded group are assigned or revoked. Register
+ * a listener with {@link AgentBuilder#shards(ShardListener)}.
+ *
+ * <p>Slots that change at the same time are passed in one call, and calls are made one at a time.
+ * Each assigned slot is revoked exactly once, even if {@code onAssigned} threw. A call may block,
+ * and the agent renews the leases meanwhile. The agent interrupts a call that takes longer than the
+ * group allows, or that outlasts a lease.
  */
 public interface ShardListener {
   /**
-   * Starts serving the given slots, and returns once they are being served. <p>The call must take less than the group's TTL. A slot that is revoked meanwhile cannot be stopped until this call has returned, so the agent interrupts the call when that slot's lease expires. If the call then throws, the agent releases the given slots, and the member is not a candidate for 1 s.
+   * Starts serving the given slots, and returns once they are being served.
+   *
+   * <p>The call must take less than the group's TTL. A slot that is revoked meanwhile cannot be
+   * stopped until this call has returned, so the agent interrupts the call when that slot's lease
+   * expires. If the call then throws, the agent releases the given slots, and the member is not a
+   * candidate for 1 s.
+   *
    * @param leases one lease per slot, already valid. Use its epoch to fence every write
-   * @throws Exception if the slots cannot be served. The agent then releases all of them, and the member is not a candidate for 1 s to 30 s
+   * @throws Exception if the slots cannot be served. The agent then releases all of them, and the
+   *     member is not a candidate for 1 s to 30 s
    */
   void onAssigned(List<Lease> leases) throws Exception;
 
   /**
-   * Stops serving the given slots. No work for them may still be running when this method returns. <p>The leases are already invalid, but no other member gets a slot until this method returns or the slot's lease has expired. In a planned handover the agent renews the leases meanwhile, for up to the group's {@code demote-deadline}. <p>Other calls wait for this one. A slot that is granted meanwhile starts afterwards, or is released after {@code promote-deadline}. If another slot is revoked meanwhile, the agent interrupts this call when half of that slot's remaining time has passed.
+   * Stops serving the given slots. No work for them may still be running when this method returns.
+   *
+   * <p>The leases are already invalid, but no other member gets a slot until this method returns or
+   * the slot's lease has expired. In a planned handover the agent renews the leases meanwhile, for
+   * up to the group's {@code demote-deadline}.
+   *
+   * <p>Other calls wait for this one. A slot that is granted meanwhile starts afterwards, or is
+   * released after {@code promote-deadline}. If another slot is revoked meanwhile, the agent
+   * interrupts this call when half of that slot's remaining time has passed.
+   *
    * @param leases the leases that have ended
    * @param cause why the leases have ended
    * @throws ForcedStopException to report that the slots have stopped, but by force
-   * @throws Exception if stopping fails. The agent logs the exception, and counts the slots as stopped by force
+   * @throws Exception if stopping fails. The agent logs the exception, and counts the slots as
+   *     stopped by force
    */
   void onRevoked(List<Lease> leases, Cause cause) throws Exception;
 }

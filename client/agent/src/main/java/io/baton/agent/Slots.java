@@ -10,7 +10,9 @@ public final class Slots {
   private Slots() {}
 
   /**
-   * Returns the slot of a key: the CRC-32C (Castagnoli) of the key's UTF-8 bytes, modulo the number of slots. A group's number of slots never changes, so a key's slot never changes either.
+   * Returns the slot of a key: the CRC-32C (Castagnoli) of the key's UTF-8 bytes, modulo the number
+   * of slots. A group's number of slots never changes, so a key's slot never changes either.
+   *
    * @param key the key to map
    * @param slots the group's number of slots
    * @return the slot, from 0 to {@code slots - 1}

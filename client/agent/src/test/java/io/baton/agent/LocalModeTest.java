@@ -132,7 +132,8 @@ final class LocalModeTest {
       Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").waitTimeout(WAIT));
 
       try (HeldLock second = next.orElseThrow()) {
-        assertThat(System.nanoTime() - beginNanos).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));
+        assertThat(System.nanoTime() - beginNanos)
+            .isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));
         assertThat(second.epoch()).isGreaterThan(first.epoch());
       }
     }

@@ -21,31 +21,26 @@ import picocli.CommandLine;
  */
 public final class Main {
   /**
-   * A strong reference to the logger, which would otherwise be garbage collected and lose its level.
+   * A strong reference to the logger, which would otherwise be garbage collected and lose its
+   * level.
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private final ProcessStreams streams;
 
-  /**
-   * Creates a CLI that uses the given streams and environment.
-   */
+  /** Creates a CLI that uses the given streams and environment. */
   public Main(ProcessStreams streams) {
     this.streams = streams;
   }
 
-  /**
-   * Runs one command line and exits the process with its exit code.
-   */
+  /** Runs one command line and exits the process with its exit code. */
   public static void main(String[] args) throws IOException {
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments = Inheritance.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
     System.exit(new Main(ProcessStreams.ofThisProcess()).run(arguments));
   }
 
-  /**
-   * Runs one command line, blocks until it completes, and returns the exit code. Never throws.
-   */
+  /** Runs one command line, blocks until it completes, and returns the exit code. Never throws. */
   public int run(String... args) {
     silenceGrpcLogging();
     Optional<String> dashError = ArgumentAliases.findTypographicDash(args);
@@ -67,7 +62,8 @@ public final class Main {
   }
 
   /**
-   * Turns off gRPC's logging. The CLI reports a failed call in one line, and gRPC would add stack traces. To see them, set {@code BATON_JAVA_OPTS=-Djava.util.logging.config.file=FILE}.
+   * Turns off gRPC's logging. The CLI reports a failed call in one line, and gRPC would add stack
+   * traces. To see them, set {@code BATON_JAVA_OPTS=-Djava.util.logging.config.file=FILE}.
    */
   private static void silenceGrpcLogging() {
     if (System.getProperty("java.util.logging.config.file") == null) {

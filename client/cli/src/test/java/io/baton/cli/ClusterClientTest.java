@@ -54,7 +54,11 @@ class ClusterClientTest {
 
   @Test
   void waitsForALeaderToBeElected() {
-    first.redirectsToLeader(3, "").redirectsToLeader(3, "").redirectsToLeader(3, "").replies(GROUPS);
+    first
+        .redirectsToLeader(3, "")
+        .redirectsToLeader(3, "")
+        .redirectsToLeader(3, "")
+        .replies(GROUPS);
 
     assertThat(CommandRun.of("groups", "-e", first.address()).code()).isZero();
     assertThat(first.requests(ListGroupsRequest.class)).hasSize(4);
@@ -64,7 +68,8 @@ class ClusterClientTest {
   void skipsADeadEndpoint() {
     second.replies(GROUPS);
 
-    assertThat(CommandRun.of("groups", "-e", deadAddress() + "," + second.address()).code()).isZero();
+    assertThat(CommandRun.of("groups", "-e", deadAddress() + "," + second.address()).code())
+        .isZero();
   }
 
   private static String deadAddress() {
@@ -272,7 +277,8 @@ class ClusterClientTest {
         .replies(ListLeasesResponse.newBuilder().addLeases(Samples.lease()).build())
         .replies(DELETED);
 
-    CommandRun run = CommandRun.withStdin("x", "group", "delete", "scheduler", "-e", first.address());
+    CommandRun run =
+        CommandRun.withStdin("x", "group", "delete", "scheduler", "-e", first.address());
 
     assertThat(run.code()).isZero();
     assertThat(run.err())

@@ -142,7 +142,10 @@ final class DrainTest {
   @Test
   void aHostIsDrainedOnceNoneOfItsMembersHoldsALease() {
     ListMembersResponse members =
-        members(memberOn("rack1", "cart", "a"), memberOn("rack1", "search", "a"), memberOn("rack2", "cart", "b"));
+        members(
+            memberOn("rack1", "cart", "a"),
+            memberOn("rack1", "search", "a"),
+            memberOn("rack2", "cart", "b"));
     Lease waiting = lease("search", "a").toBuilder().setDrainWaitsFor("cart").build();
     coordinator
         .replies(members)
@@ -166,8 +169,10 @@ final class DrainTest {
 
   @Test
   void aHostThatNoPresentMemberReportsIsRefused() {
-    Member gone = memberOn("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
-    coordinator.replies(members(memberOn("rack1", "cart", "a"), memberOn("rack2", "cart", "b"), gone));
+    Member gone =
+        memberOn("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
+    coordinator.replies(
+        members(memberOn("rack1", "cart", "a"), memberOn("rack2", "cart", "b"), gone));
 
     CommandRun run = run("drain --host rak1");
 
@@ -193,7 +198,8 @@ final class DrainTest {
   @Test
   void aLeaseHolderWithoutAHostMightBeOnTheHost() {
     Member holder = memberOn("", "search", "old").toBuilder().setEpoch(7).build();
-    coordinator.replies(members(memberOn("rack1", "cart", "a"), holder, memberOn("", "search", "standby")));
+    coordinator.replies(
+        members(memberOn("rack1", "cart", "a"), holder, memberOn("", "search", "standby")));
 
     CommandRun run = run("drain --host rack1");
 
@@ -228,7 +234,9 @@ final class DrainTest {
     "vm1.a, vm1.a"
   })
   void aHostIsDrainedUnderTheNameThatItsMembersReport(String typed, String reported) {
-    coordinator.replies(members(memberOn(reported, "cart", "a"), memberOn("vm10", "cart", "b"))).replies(ACCEPTED);
+    coordinator
+        .replies(members(memberOn(reported, "cart", "a"), memberOn("vm10", "cart", "b")))
+        .replies(ACCEPTED);
 
     assertThat(run("drain --no-wait --host " + typed).code()).isZero();
     assertThat(coordinator.requests(DrainRequest.class).get(0).getHost()).isEqualTo(reported);
@@ -242,7 +250,8 @@ final class DrainTest {
   })
   void aHostNameWithoutExactlyOneMatchIsRefused(
       String typed, String firstHost, String secondHost, String error) {
-    coordinator.replies(members(memberOn(firstHost, "cart", "a"), memberOn(secondHost, "cart", "b")));
+    coordinator.replies(
+        members(memberOn(firstHost, "cart", "a"), memberOn(secondHost, "cart", "b")));
 
     CommandRun run = run("drain --host " + typed);
 

@@ -94,7 +94,9 @@ final class EveryField implements AutoCloseable {
         responses.add(fillCommonFields(response));
       }
     }
-    return responses.isEmpty() ? List.of(fillCommonFields(prototype.newBuilderForType())) : responses;
+    return responses.isEmpty()
+        ? List.of(fillCommonFields(prototype.newBuilderForType()))
+        : responses;
   }
 
   private static Message fillCommonFields(Message.Builder response) {

@@ -97,8 +97,8 @@ final class FakeCoordinator implements AutoCloseable {
   private final Map<Class<?>, Answer> lastAnswerByType = new HashMap<>();
   private final Deque<BiConsumer<WatchRequest, StreamObserver<WatchResponse>>> watches =
       new ArrayDeque<>();
-  private final Deque<BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>> groupWatches =
-      new ArrayDeque<>();
+  private final Deque<BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>>>
+      groupWatches = new ArrayDeque<>();
   private final Server server;
   private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
@@ -266,9 +266,7 @@ final class FakeCoordinator implements AutoCloseable {
       observer.onNext(
           HelloResponse.newBuilder()
               .setRevision(
-                  requests.stream().allMatch(HelloRequest.class::isInstance)
-                      ? initialRevision
-                      : 17)
+                  requests.stream().allMatch(HelloRequest.class::isInstance) ? initialRevision : 17)
               .addAllFeatures(features)
               .build());
       observer.onCompleted();

@@ -3,9 +3,9 @@ package io.baton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.GroupText;
-import io.baton.cli.text.StatusText;
 import io.baton.cli.text.TopText;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Agreement;
@@ -47,14 +47,15 @@ class GoldenOutputTest {
   @Test
   void status() throws IOException {
     GetStatusResponse status = Samples.status("n1:7000", "n3:7000");
-    assertGolden("status.txt", StatusText.render(status, Set.of("n1:7000"), 0, Display.PLAIN));
+    assertGolden(
+        "status.txt", ClusterStatusText.render(status, Set.of("n1:7000"), 0, Display.PLAIN));
   }
 
   @Test
   void statusOfATroubledCluster() throws IOException {
     assertGolden(
         "status-troubled.txt",
-        StatusText.render(Samples.troubled(), Set.of("n1:7000"), 0, Display.PLAIN));
+        ClusterStatusText.render(Samples.troubled(), Set.of("n1:7000"), 0, Display.PLAIN));
   }
 
   @Test

@@ -140,7 +140,8 @@ class HistoryTest {
             event(80, Cause.CAUSE_FORCED, 2),
             Samples.event(79, "LEASE_ENDED", "sched-a", 4, Cause.CAUSE_FORCED, -HOUR)));
 
-    assertThat(shownRevisions("history --since 2026-11-21T08:06:57.980Z")).containsExactly(80L, 82L);
+    assertThat(shownRevisions("history --since 2026-11-21T08:06:57.980Z"))
+        .containsExactly(80L, 82L);
     assertThat(sentRequests()).hasSize(1);
   }
 
@@ -198,7 +199,8 @@ class HistoryTest {
         .replies(page(13, event(11, Cause.CAUSE_FORCED, 1), event(12, Cause.CAUSE_STOPPED, 2)))
         .replies(page(0, event(13, Cause.CAUSE_FORCED, 3)));
 
-    assertThat(shownRevisions("history --from-revision 11 --cause FORCED")).containsExactly(11L, 13L);
+    assertThat(shownRevisions("history --from-revision 11 --cause FORCED"))
+        .containsExactly(11L, 13L);
     assertThat(sentRequests()).extracting(ListEventsRequest::getNewestFirst).containsOnly(false);
   }
 

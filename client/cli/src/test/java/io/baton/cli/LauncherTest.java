@@ -205,7 +205,8 @@ final class LauncherTest {
   void theUsersGarbageCollectorReplacesTheDefault() throws Exception {
     for (String variable : List.of("BATON_JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
       for (String options : List.of("-Da=b -XX:+UseG1GC", "-Da=b\n-XX:+UseG1GC", "@jvm.args")) {
-        assertThat(start(Map.of(variable, options), "server")).doesNotContain(SERIAL, SMALL_YOUNG_GENERATION);
+        assertThat(start(Map.of(variable, options), "server"))
+            .doesNotContain(SERIAL, SMALL_YOUNG_GENERATION);
       }
     }
   }

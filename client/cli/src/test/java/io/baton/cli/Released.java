@@ -21,7 +21,9 @@ final class Released {
 
   /** Returns the guarantees recorded in a file, without their versions. */
   static List<String> guarantees(String file) throws IOException {
-    return Files.readAllLines(RECORDED.resolve(file)).stream().map(Released::withoutVersion).toList();
+    return Files.readAllLines(RECORDED.resolve(file)).stream()
+        .map(Released::withoutVersion)
+        .toList();
   }
 
   /**

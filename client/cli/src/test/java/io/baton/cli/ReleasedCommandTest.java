@@ -35,7 +35,8 @@ class ReleasedCommandTest {
    * Extracts a default from the help text, for defaults that are only computed when the subcommand
    * runs.
    */
-  private static final Pattern DOCUMENTED_DEFAULT = Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
+  private static final Pattern DOCUMENTED_DEFAULT =
+      Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
 
   private final CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
   private final Set<String> offered = new TreeSet<>();

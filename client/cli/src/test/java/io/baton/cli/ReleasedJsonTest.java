@@ -73,7 +73,9 @@ class ReleasedJsonTest {
 
   private void recordFields(String path, JsonElement json) {
     if (json.isJsonObject()) {
-      json.getAsJsonObject().asMap().forEach((name, value) -> recordFields(path + "." + name, value));
+      json.getAsJsonObject()
+          .asMap()
+          .forEach((name, value) -> recordFields(path + "." + name, value));
     } else if (json.isJsonArray()) {
       json.getAsJsonArray().forEach(element -> recordFields(path + "[]", element));
     } else if (json.isJsonNull()) {

@@ -112,7 +112,9 @@ final class Samples {
             .addLeases(lease("web", 0, "web-1"))
             .addLeases(lease("web", 1, "web-2"));
     Group.Builder pair =
-        groupBuilder("pair", Mode.MODE_N_ACTIVE, 2).addLeases(lease("pair", 0, "p")).setMembersReady(1);
+        groupBuilder("pair", Mode.MODE_N_ACTIVE, 2)
+            .addLeases(lease("pair", 0, "p"))
+            .setMembersReady(1);
     return List.of(manual.build(), orders.build(), web.build(), pair.build(), observed(3));
   }
 

@@ -187,7 +187,8 @@ class SwitchoverTest {
   @Test
   void waitsForTheTargetToBecomeACandidate() {
     queueExplanation();
-    watchDelivers(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+    watchDelivers(
+        PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
@@ -277,7 +278,8 @@ class SwitchoverTest {
   void aFailedExplainRequestDoesNotFailTheSwitchover() {
     coordinator.refuses(
         Status.Code.INTERNAL, ErrorCode.ERROR_CODE_UNSPECIFIED, "", "internal error");
-    watchDelivers(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
+    watchDelivers(
+        PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 

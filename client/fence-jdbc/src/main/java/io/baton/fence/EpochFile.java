@@ -52,9 +52,7 @@ record EpochFile(Path file) {
     }
   }
 
-  /**
-   * Makes the rename durable. This is skipped on Windows, which cannot open a directory.
-   */
+  /** Makes the rename durable. This is skipped on Windows, which cannot open a directory. */
   private void syncDirectory() throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory != null && !file.getFileSystem().getSeparator().equals("\\")) {

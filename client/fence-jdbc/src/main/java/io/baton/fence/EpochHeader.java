@@ -3,29 +3,27 @@ package io.baton.fence;
 import java.util.OptionalLong;
 
 /**
- * Formats and parses the HTTP header in which the active member sends its epoch, for example {@code Baton-Epoch: scheduler=17}. One header can list several resources, separated by commas.
+ * Formats and parses the HTTP header in which the active member sends its epoch, for example {@code
+ * Baton-Epoch: scheduler=17}. One header can list several resources, separated by commas.
  *
  * <pre>{@code
  * request.header(EpochHeader.NAME, EpochHeader.of("scheduler", lease.epoch()));
  * }</pre>
  */
 public final class EpochHeader {
-  /**
-   * The name of the header.
-   */
+  /** The name of the header. */
   public static final String NAME = "Baton-Epoch";
 
   private EpochHeader() {}
 
-  /**
-   * Returns the header value for one resource, for example {@code scheduler=17}.
-   */
+  /** Returns the header value for one resource, for example {@code scheduler=17}. */
   public static String of(String resource, long epoch) {
     return resource + "=" + epoch;
   }
 
   /**
    * Parses the epoch of one resource from a header value.
+   *
    * @param resource the name of the fenced resource
    * @param header the value of the header
    * @return the epoch, or empty if the header does not list the resource

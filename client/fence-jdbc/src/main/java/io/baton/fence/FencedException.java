@@ -27,22 +27,20 @@ public final class FencedException extends RuntimeException {
     this.newest = newest;
   }
 
-  /**
-   * Returns the name of the fenced resource.
-   */
+  /** Returns the name of the fenced resource. */
   public String resource() {
     return resource;
   }
 
-  /**
-   * Returns the epoch that was refused.
-   */
+  /** Returns the epoch that was refused. */
   public long epoch() {
     return epoch;
   }
 
   /**
-   * Returns the newest epoch that the fence has seen. It equals {@link #epoch} if another holder has that epoch, and is smaller if an {@link EpochGate} rejected the epoch as too high or unverified.
+   * Returns the newest epoch that the fence has seen. It equals {@link #epoch} if another holder
+   * has that epoch, and is smaller if an {@link EpochGate} rejected the epoch as too high or
+   * unverified.
    */
   public long newest() {
     return newest;

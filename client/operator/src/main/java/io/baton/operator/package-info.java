@@ -1,5 +1,6 @@
 /**
- * The Java admin client, which offers the CLI's operations to programs. Start with {@link io.baton.operator.Operator}.
+ * The Java admin client, which offers the CLI's operations to programs. Start with {@link
+ * io.baton.operator.Operator}.
  */
 @NullMarked
 package io.baton.operator;

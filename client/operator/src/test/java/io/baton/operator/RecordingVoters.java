@@ -40,7 +40,8 @@ final class RecordingVoters implements VoterChanges {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
+      List<CoordinatorInfo> coordinators) {
     SortedMap<String, Integer> levels = new TreeMap<>();
     coordinators.forEach(each -> levels.put(each.id(), FeatureLevel.LATEST));
     return CompletableFuture.completedFuture(levels);

@@ -9,16 +9,12 @@ final class AdjustableClock {
   private long originNanos = System.nanoTime();
   private long frozenAtNanos = NOT_FROZEN;
 
-  /**
-   * Returns the time since the clock was created.
-   */
+  /** Returns the time since the clock was created. */
   synchronized long nanos() {
     return frozenAtNanos == NOT_FROZEN ? System.nanoTime() - originNanos : frozenAtNanos;
   }
 
-  /**
-   * Advances the clock. A frozen clock shows the change only after it resumes.
-   */
+  /** Advances the clock. A frozen clock shows the change only after it resumes. */
   synchronized void advance(long nanos) {
     originNanos -= nanos;
   }
@@ -27,9 +23,7 @@ final class AdjustableClock {
     frozenAtNanos = nanos();
   }
 
-  /**
-   * Resumes the clock, which immediately jumps forward by the time that it missed.
-   */
+  /** Resumes the clock, which immediately jumps forward by the time that it missed. */
   synchronized void resume() {
     frozenAtNanos = NOT_FROZEN;
   }

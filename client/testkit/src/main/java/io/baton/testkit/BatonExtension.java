@@ -5,7 +5,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * A JUnit 5 extension that injects a {@link TestCluster} as a method parameter, and closes it afterwards.
+ * A JUnit 5 extension that injects a {@link TestCluster} as a method parameter, and closes it
+ * afterwards.
  *
  * <pre>
  * &#64;ExtendWith(BatonExtension.class)
@@ -19,14 +20,17 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * }
  * </pre>
  *
- * <p>Each test gets its own cluster, which it shares with its {@code @BeforeEach} and {@code @AfterEach} methods. If a {@code @BeforeAll} method takes a cluster, all tests of the class share that one.
+ * <p>Each test gets its own cluster, which it shares with its {@code @BeforeEach} and
+ * {@code @AfterEach} methods. If a {@code @BeforeAll} method takes a cluster, all tests of the
+ * class share that one.
  */
 public final class BatonExtension implements ParameterResolver {
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(BatonExtension.class);
 
   /**
-   * Implements both interfaces, because JUnit before 5.13 closes only a {@code CloseableResource}, and later versions prefer {@code AutoCloseable}.
+   * Implements both interfaces, because JUnit before 5.13 closes only a {@code CloseableResource},
+   * and later versions prefer {@code AutoCloseable}.
    */
   @SuppressWarnings("deprecation")
   private record ClusterResource(TestCluster cluster)
@@ -37,9 +41,7 @@ public final class BatonExtension implements ParameterResolver {
     }
   }
 
-  /**
-   * Creates the extension. JUnit calls this constructor.
-   */
+  /** Creates the extension. JUnit calls this constructor. */
   public BatonExtension() {}
 
   @Override
@@ -51,7 +53,10 @@ public final class BatonExtension implements ParameterResolver {
   public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return context
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(ClusterResource.class, key -> new ClusterResource(TestCluster.start()), ClusterResource.class)
+        .getOrComputeIfAbsent(
+            ClusterResource.class,
+            key -> new ClusterResource(TestCluster.start()),
+            ClusterResource.class)
         .cluster();
   }
 }

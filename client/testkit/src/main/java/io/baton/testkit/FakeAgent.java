@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake {@link Agent} for unit tests. It is the only member of one active-passive group, and the test sets its role.
+ * A fake {@link Agent} for unit tests. It is the only member of one active-passive group, and the
+ * test sets its role.
  *
  * <pre>{@code
  * FakeAgent agent = new FakeAgent("reports", "a").listener(service);
@@ -31,9 +32,12 @@ import org.jspecify.annotations.Nullable;
  * agent.passivate(Cause.RESIGNED); // calls onPassive
  * }</pre>
  *
- * <p>Listeners and observers are called on the thread that changes the role, and their exceptions reach the test. The agent's {@linkplain #locks locks} work in any role, among the threads that use this agent. Their first use starts daemon threads, which {@link #close} stops.
+ * <p>Listeners and observers are called on the thread that changes the role, and their exceptions
+ * reach the test. The agent's {@linkplain #locks locks} work in any role, among the threads that
+ * use this agent. Their first use starts daemon threads, which {@link #close} stops.
  *
- * <p>To test several members, slots, or handovers that wait for the holder, use {@link TestCluster}. This class is thread-safe.
+ * <p>To test several members, slots, or handovers that wait for the holder, use {@link
+ * TestCluster}. This class is thread-safe.
  */
 public final class FakeAgent implements Agent {
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -55,6 +59,7 @@ public final class FakeAgent implements Agent {
 
   /**
    * Creates a passive agent.
+   *
    * @param group the name of its only group
    * @param member its member id
    */
@@ -67,6 +72,7 @@ public final class FakeAgent implements Agent {
 
   /**
    * Adds a listener that is called when the role changes.
+   *
    * @return this agent
    */
   public synchronized FakeAgent listener(RoleListener listener) {
@@ -75,13 +81,17 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Grants a lease under a new epoch, regardless of the member's readiness, and calls {@code onActive} of each listener.
+   * Grants a lease under a new epoch, regardless of the member's readiness, and calls {@code
+   * onActive} of each listener.
+   *
    * @return the new lease
-   * @throws IllegalStateException if the agent is already active or is closed, or if a listener throws
+   * @throws IllegalStateException if the agent is already active or is closed, or if a listener
+   *     throws
    */
   public synchronized FakeLease activate() {
     if (lease != null || closed) {
-      throw new IllegalStateException(closed ? "the agent is closed" : "the agent is already active");
+      throw new IllegalStateException(
+          closed ? "the agent is closed" : "the agent is already active");
     }
     FakeLease granted = new FakeLease(group, 0, ++epoch);
     listeners.forEach(listener -> call(() -> listener.onActive(granted)));
@@ -90,7 +100,9 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Ends the lease, and calls {@code onPassive} of each listener. A task of {@link #runWhileActive} is interrupted. Does nothing if the agent holds no lease.
+   * Ends the lease, and calls {@code onPassive} of each listener. A task of {@link #runWhileActive}
+   * is interrupted. Does nothing if the agent holds no lease.
+   *
    * @param cause the cause to pass to the listeners
    * @throws IllegalStateException if a listener throws anything but a {@link ForcedStopException}
    */
@@ -114,7 +126,10 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Begins a planned handover: the role is PASSIVE and no new work is admitted, but the lease stays valid. A task of {@link #runWhileActive} is interrupted. Call {@link #passivate} to complete the handover, or {@link #withdrawRelease} to abort it.
+   * Begins a planned handover: the role is PASSIVE and no new work is admitted, but the lease stays
+   * valid. A task of {@link #runWhileActive} is interrupted. Call {@link #passivate} to complete
+   * the handover, or {@link #withdrawRelease} to abort it.
+   *
    * @throws IllegalStateException if the agent holds no lease
    */
   public synchronized void requestRelease() {
@@ -126,6 +141,7 @@ public final class FakeAgent implements Agent {
 
   /**
    * Aborts the handover that {@link #requestRelease} began. Work resumes under the same epoch.
+   *
    * @throws IllegalStateException if the agent holds no lease
    */
   public synchronized void withdrawRelease() {
@@ -135,7 +151,8 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Returns the message of the {@link ForcedStopException} that the last {@code onPassive} threw, or empty if it threw none.
+   * Returns the message of the {@link ForcedStopException} that the last {@code onPassive} threw,
+   * or empty if it threw none.
    */
   public synchronized Optional<String> forcedStop() {
     return Optional.ofNullable(forcedStop);
@@ -155,16 +172,12 @@ public final class FakeAgent implements Agent {
     }
   }
 
-  /**
-   * Returns the readiness that the service last reported. It is initially SYNCING.
-   */
+  /** Returns the readiness that the service last reported. It is initially SYNCING. */
   public synchronized Readiness readiness() {
     return readiness;
   }
 
-  /**
-   * Returns the position that the service last reported. It is initially 0.
-   */
+  /** Returns the position that the service last reported. It is initially 0. */
   public synchronized long position() {
     return position;
   }
@@ -262,7 +275,8 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Finishes a task, and clears the interrupt if this agent sent it. Any other interrupt stays set, and ends the next wait.
+   * Finishes a task, and clears the interrupt if this agent sent it. Any other interrupt stays set,
+   * and ends the next wait.
    */
   private synchronized void endWork(Lease taskLease, Cause cause) {
     worker = null;

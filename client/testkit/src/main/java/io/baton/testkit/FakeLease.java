@@ -7,7 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake {@link Lease} that stays valid until the test ends it. Create one directly, or get one from {@link FakeAgent#activate}. This class is thread-safe.
+ * A fake {@link Lease} that stays valid until the test ends it. Create one directly, or get one
+ * from {@link FakeAgent#activate}. This class is thread-safe.
  */
 public final class FakeLease implements Lease {
   private static final Duration REMAINING = Duration.ofSeconds(5);
@@ -21,31 +22,29 @@ public final class FakeLease implements Lease {
   private volatile Duration demoteDeadline = Duration.ofSeconds(10);
   private volatile @Nullable Duration remainingToStop;
 
-  /**
-   * Creates a valid, confirmed lease.
-   */
+  /** Creates a valid, confirmed lease. */
   public FakeLease(String group, int slot, long epoch) {
     this.group = group;
     this.slot = slot;
     this.epoch = epoch;
   }
 
-  /**
-   * Ends the lease permanently.
-   */
+  /** Ends the lease permanently. */
   public void end() {
     ended = true;
   }
 
   /**
-   * Sets whether a coordinator has confirmed the lease in time. An unconfirmed lease is held but not active, as under {@code hold-if-fenced}.
+   * Sets whether a coordinator has confirmed the lease in time. An unconfirmed lease is held but
+   * not active, as under {@code hold-if-fenced}.
    */
   public void confirmed(boolean inTime) {
     confirmed = inTime;
   }
 
   /**
-   * Requests the release of the lease, or withdraws the request. The lease stays valid in both cases.
+   * Requests the release of the lease, or withdraws the request. The lease stays valid in both
+   * cases.
    */
   public void releaseRequested(boolean requested) {
     releaseRequested = requested;
@@ -64,9 +63,7 @@ public final class FakeLease implements Lease {
     return Objects.requireNonNullElse(remainingToStop, isHeld() ? REMAINING : Duration.ZERO);
   }
 
-  /**
-   * Sets the value that {@link #demoteDeadline()} returns. The default is 10 s.
-   */
+  /** Sets the value that {@link #demoteDeadline()} returns. The default is 10 s. */
   public void demoteDeadline(Duration time) {
     demoteDeadline = time;
   }

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of a {@link FakeAgent}. They delegate to a real agent in local mode, which is started on first use, so that a test without locks starts no threads. This class is thread-safe.
+ * The locks of a {@link FakeAgent}. They delegate to a real agent in local mode, which is started
+ * on first use, so that a test without locks starts no threads. This class is thread-safe.
  */
 final class FakeLocks implements Locks {
   private static final String NAME = "fake-agent-locks";

@@ -22,7 +22,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sits between the agents and the coordinator, and drops all messages to and from the agents of partitioned members. It learns which members an agent has from the agent's join messages. Only the coordinator's thread uses it.
+ * Sits between the agents and the coordinator, and drops all messages to and from the agents of
+ * partitioned members. It learns which members an agent has from the agent's join messages. Only
+ * the coordinator's thread uses it.
  */
 final class FaultInjectingNetwork {
   private final Set<String> partitioned = new HashSet<>();
@@ -38,7 +40,8 @@ final class FaultInjectingNetwork {
   }
 
   /**
-   * Ends a member's partition. Its streams may have lost messages, so they are reset, and the agent opens new ones.
+   * Ends a member's partition. Its streams may have lost messages, so they are reset, and the agent
+   * opens new ones.
    */
   void heal(String member) {
     if (partitioned.remove(member)) {
@@ -48,16 +51,12 @@ final class FaultInjectingNetwork {
     }
   }
 
-  /**
-   * Returns a wrapper of the coordinator's API whose agent streams pass through this network.
-   */
+  /** Returns a wrapper of the coordinator's API whose agent streams pass through this network. */
   CoordinatorApi wrap(CoordinatorApi delegate) {
     return new FilteredApi(delegate);
   }
 
-  /**
-   * One agent stream, in both directions.
-   */
+  /** One agent stream, in both directions. */
   private final class Link implements AgentStream, CoordinatorApi.AgentConnection {
     private final Set<String> members;
     private final AgentStream agent;

@@ -28,7 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Runs a coordinator inside the test's JVM. It has the production state machine and gRPC API, but no disk. The agents that connect to it are real ones.
+ * Runs a coordinator inside the test's JVM. It has the production state machine and gRPC API, but
+ * no disk. The agents that connect to it are real ones.
  *
  * <pre>{@code
  * try (TestCluster cluster = TestCluster.start()) {
@@ -42,9 +43,11 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>A member id also identifies a simulated machine, so an injected fault affects that member in all of its groups.
+ * <p>A member id also identifies a simulated machine, so an injected fault affects that member in
+ * all of its groups.
  *
- * <p>Methods block until their effect is complete. A method that waits for a condition throws {@link AssertionError} after 30 s. This class is not thread-safe.
+ * <p>Methods block until their effect is complete. A method that waits for a condition throws
+ * {@link AssertionError} after 30 s. This class is not thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
   private static final long CLOSE_SECONDS = 15;
@@ -60,21 +63,21 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Starts a cluster without groups, on a free port of the loopback interface.
+   *
    * @return the cluster, which the caller must close
    */
   public static TestCluster start() {
     return new TestCluster();
   }
 
-  /**
-   * Returns the {@code host:port} address for agents, watches and the CLI.
-   */
+  /** Returns the {@code host:port} address for agents, watches and the CLI. */
   public String endpoint() {
     return coordinator.endpoint();
   }
 
   /**
    * Creates an {@linkplain TestGroup#activePassive active-passive} group.
+   *
    * @throws IllegalStateException if the cluster rejects the group; the message has the reason
    */
   public void createGroup(String name) {
@@ -83,6 +86,7 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Creates a group.
+   *
    * @param name the group's name
    * @param kind the group's mode and settings
    * @throws IllegalStateException if the cluster rejects the group; the message has the reason
@@ -92,7 +96,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for an agent that joins the group as a READY member. The agent reports its member id as its host, and is closed together with the cluster.
+   * Returns a builder for an agent that joins the group as a READY member. The agent reports its
+   * member id as its host, and is closed together with the cluster.
    */
   public AgentBuilder agent(String group, String member) {
     return Agent.builder()
@@ -105,7 +110,9 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the runtime of a member's simulated machine. Pass it to an agent that the service builds itself. Otherwise that agent uses the real clock, which this cluster cannot advance or freeze.
+   * Returns the runtime of a member's simulated machine. Pass it to an agent that the service
+   * builds itself. Otherwise that agent uses the real clock, which this cluster cannot advance or
+   * freeze.
    */
   public AgentRuntime runtimeOf(String member) {
     return machines.computeIfAbsent(member, id -> newMachine()).runtime();
@@ -118,15 +125,14 @@ public final class TestCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ queries
 
-  /**
-   * Returns whether the group exists.
-   */
+  /** Returns whether the group exists. */
   public boolean hasGroup(String name) {
     return coordinator.read(state -> state.group(name) != null);
   }
 
   /**
-   * Returns the ids of the group's active members in slot order, according to the coordinator. A member is active if it holds a lease, has started, and is not stopping.
+   * Returns the ids of the group's active members in slot order, according to the coordinator. A
+   * member is active if it holds a lease, has started, and is not stopping.
    */
   public List<String> active(String group) {
     return coordinator.read(state -> activeLeases(state, group).map(Lease::member).toList());
@@ -134,6 +140,7 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Waits until the member is {@linkplain #active active} in the group.
+   *
    * @throws AssertionError if that does not happen within 30 s
    */
   public void awaitActive(String group, String member) {
@@ -144,6 +151,7 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Waits until the member has joined the group and reported READY.
+   *
    * @throws AssertionError if that does not happen within 30 s
    */
   public void awaitReady(String group, String member) {
@@ -172,7 +180,10 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ admin operations
 
   /**
-   * Starts a switchover of the group's first slot. This method returns as soon as the release has been requested, so that a test can inspect a pending handover. Use {@link #advanceTime} to let the {@code demote-deadline} expire.
+   * Starts a switchover of the group's first slot. This method returns as soon as the release has
+   * been requested, so that a test can inspect a pending handover. Use {@link #advanceTime} to let
+   * the {@code demote-deadline} expire.
+   *
    * @param group the group's name
    * @param to the id of the member to make active
    * @throws IllegalStateException if the cluster rejects the switchover; the message has the reason
@@ -182,7 +193,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Forces a member's pending handovers. The leases that it is releasing are revoked, which interrupts their work. Does nothing if no handover is pending.
+   * Forces a member's pending handovers. The leases that it is releasing are revoked, which
+   * interrupts their work. Does nothing if no handover is pending.
    */
   public void forceHandover(String group, String holder) {
     coordinator.submit(
@@ -190,7 +202,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Aborts a member's pending handovers. The member keeps its leases, or gets new epochs if {@code onPassive} has begun. Does nothing if no handover is pending.
+   * Aborts a member's pending handovers. The member keeps its leases, or gets new epochs if {@code
+   * onPassive} has begun. Does nothing if no handover is pending.
    */
   public void abortHandover(String group, String holder) {
     coordinator.submit(
@@ -200,27 +213,37 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ faults
 
   /**
-   * Drops all messages between the member and the cluster until {@link #heal} is called. Neither side is notified.
+   * Drops all messages between the member and the cluster until {@link #heal} is called. Neither
+   * side is notified.
    */
   public void partition(String member) {
     coordinator.updateNetwork(network -> network.partition(member));
   }
 
   /**
-   * Partitions the member and stops its clock, so that its leases and locks still appear valid to it while other members acquire them. This simulates a process that is paused between checking its lease and acting on it, which only a fence can protect against. The service's threads keep running. Call {@link #heal} to end the freeze.
-   * @throws IllegalArgumentException if the member does not use {@linkplain #runtimeOf this cluster's runtime}
+   * Partitions the member and stops its clock, so that its leases and locks still appear valid to
+   * it while other members acquire them. This simulates a process that is paused between checking
+   * its lease and acting on it, which only a fence can protect against. The service's threads keep
+   * running. Call {@link #heal} to end the freeze.
+   *
+   * @throws IllegalArgumentException if the member does not use {@linkplain #runtimeOf this
+   *     cluster's runtime}
    */
   public void freeze(String member) {
     Machine machine = machines.get(member);
     if (machine == null) {
-      throw new IllegalArgumentException("cannot freeze " + member + ": its agent was not built with agent() or runtimeOf() of this cluster");
+      throw new IllegalArgumentException(
+          "cannot freeze "
+              + member
+              + ": its agent was not built with agent() or runtimeOf() of this cluster");
     }
     machine.clock().freeze();
     partition(member);
   }
 
   /**
-   * Ends a partition or a freeze. A frozen clock immediately jumps forward by the time that it missed.
+   * Ends a partition or a freeze. A frozen clock immediately jumps forward by the time that it
+   * missed.
    */
   public void heal(String member) {
     Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().resume());
@@ -228,11 +251,15 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Expires a member's session. This method partitions the member, advances the clocks until the cluster has removed it, and then heals the partition. The member loses its leases and locks, and rejoins automatically.
+   * Expires a member's session. This method partitions the member, advances the clocks until the
+   * cluster has removed it, and then heals the partition. The member loses its leases and locks,
+   * and rejoins automatically.
+   *
    * @throws IllegalArgumentException if the member is not present in any group
    */
   public void expire(String member) {
-    Predicate<ClusterState> isPresent = state -> members(state).anyMatch(m -> m.id().equals(member));
+    Predicate<ClusterState> isPresent =
+        state -> members(state).anyMatch(m -> m.id().equals(member));
     if (!coordinator.read(isPresent::test)) {
       throw new IllegalArgumentException(member + " is not a member of any group");
     }
@@ -246,7 +273,10 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ time
 
   /**
-   * Advances all clocks by the given time, in addition to the real time that passes. Members that are not partitioned renew along the way, and keep their leases and locks. The time also counts against the deadline of any running callback.
+   * Advances all clocks by the given time, in addition to the real time that passes. Members that
+   * are not partitioned renew along the way, and keep their leases and locks. The time also counts
+   * against the deadline of any running callback.
+   *
    * @throws IllegalArgumentException if the time is negative
    */
   public void advanceTime(Duration time) {
@@ -272,7 +302,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the largest clock step that costs no connected member its session: a third of the shortest TTL.
+   * Returns the largest clock step that costs no connected member its session: a third of the
+   * shortest TTL.
    */
   private long maxStepNanos() {
     long ttlMillis =
@@ -286,7 +317,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Advances all clocks by one step. The clocks of partitioned members advance first, so that their leases expire locally before the coordinator grants new ones.
+   * Advances all clocks by one step. The clocks of partitioned members advance first, so that their
+   * leases expire locally before the coordinator grants new ones.
    */
   private void step(long nanos) {
     Map<Boolean, List<Machine>> byPartitioned =
@@ -310,9 +342,7 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the latest renewal number of each session that is not partitioned, by session id.
-   */
+  /** Returns the latest renewal number of each session that is not partitioned, by session id. */
   private Map<Long, Long> renewals(ClusterState state) {
     Map<Long, Long> last = new HashMap<>();
     for (Member member : members(state).toList()) {
@@ -321,12 +351,16 @@ public final class TestCluster implements AutoCloseable {
         last.put(session.id(), session.renewalNumber());
       }
     }
-    members(state).filter(m -> coordinator.isPartitioned(m.id())).forEach(m -> last.remove(m.session()));
+    members(state)
+        .filter(m -> coordinator.isPartitioned(m.id()))
+        .forEach(m -> last.remove(m.session()));
     return last;
   }
 
   /**
-   * Heals all partitions, closes all agents, and stops the coordinator. If work is still running after 15 s, the clocks are advanced past the close timeouts, so that a failed test does not wait for a long {@code demote-deadline}.
+   * Heals all partitions, closes all agents, and stops the coordinator. If work is still running
+   * after 15 s, the clocks are advanced past the close timeouts, so that a failed test does not
+   * wait for a long {@code demote-deadline}.
    */
   @Override
   public void close() {
@@ -343,7 +377,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Closes a machine's runtime on a separate thread, so that the close timeouts of all machines run concurrently.
+   * Closes a machine's runtime on a separate thread, so that the close timeouts of all machines run
+   * concurrently.
    */
   private static CompletableFuture<Void> close(Machine machine) {
     return CompletableFuture.runAsync(

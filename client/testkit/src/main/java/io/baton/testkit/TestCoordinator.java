@@ -22,14 +22,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The coordinator of a {@link TestCluster}, together with its core thread and its clock. All methods that use the core thread block until it has finished.
+ * The coordinator of a {@link TestCluster}, together with its core thread and its clock. All
+ * methods that use the core thread block until it has finished.
  */
 final class TestCoordinator implements AutoCloseable {
   private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
   private static final long TICK_MILLIS = 5;
 
   /**
-   * The largest clock step between two ticks. A coordinator treats a longer gap as a pause of its own process, and does not count it towards expiry.
+   * The largest clock step between two ticks. A coordinator treats a longer gap as a pause of its
+   * own process, and does not count it towards expiry.
    */
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -41,8 +43,7 @@ final class TestCoordinator implements AutoCloseable {
 
   TestCoordinator() {
     try {
-      coordinator =
-          new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::wrap);
+      coordinator = new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::wrap);
     } catch (IOException e) {
       core.shutdownNow();
       throw new UncheckedIOException(e);
@@ -62,9 +63,7 @@ final class TestCoordinator implements AutoCloseable {
     return coordinator.endpoint();
   }
 
-  /**
-   * Advances the clock in small steps, and runs a tick after each.
-   */
+  /** Advances the clock in small steps, and runs a tick after each. */
   void advanceTime(long nanos) {
     for (long remainingNanos = nanos; remainingNanos > 0; remainingNanos -= STEP_NANOS) {
       tickAfter(Math.min(remainingNanos, STEP_NANOS)).join();
@@ -89,7 +88,8 @@ final class TestCoordinator implements AutoCloseable {
   }
 
   /**
-   * Returns whether a member is partitioned. Call this only on the core thread, from a function passed to {@link #read} or {@link #await}.
+   * Returns whether a member is partitioned. Call this only on the core thread, from a function
+   * passed to {@link #read} or {@link #await}.
    */
   boolean isPartitioned(String member) {
     return network.isPartitioned(member);
@@ -97,6 +97,7 @@ final class TestCoordinator implements AutoCloseable {
 
   /**
    * Submits a command and waits for its outcome.
+   *
    * @throws IllegalStateException with the cluster's message if the command is rejected
    */
   void submit(Command command) {
@@ -115,13 +116,15 @@ final class TestCoordinator implements AutoCloseable {
 
   /**
    * Waits until the condition holds.
+   *
    * @throws AssertionError if the timeout expires first
    */
   void await(String description, Predicate<ClusterState> condition) {
     long startNanos = System.nanoTime();
     while (!read(condition::test)) {
       if (System.nanoTime() - startNanos > AWAIT_TIMEOUT.toNanos()) {
-        throw new AssertionError("timed out after " + AWAIT_TIMEOUT.toSeconds() + " s waiting for " + description);
+        throw new AssertionError(
+            "timed out after " + AWAIT_TIMEOUT.toSeconds() + " s waiting for " + description);
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The mode and settings of a group in a {@link TestCluster}. The defaults differ from those of a real group, so that tests run without delays and tolerate a slow machine: the TTL is one minute, there is no cool-down, and the group does not wait for its first members to gather.
+ * The mode and settings of a group in a {@link TestCluster}. The defaults differ from those of a
+ * real group, so that tests run without delays and tolerate a slow machine: the TTL is one minute,
+ * there is no cool-down, and the group does not wait for its first members to gather.
  *
  * <pre>{@code
  * cluster.createGroup("orders", TestGroup.sharded(8).ttl(Duration.ofSeconds(30)));
@@ -29,30 +31,22 @@ public final class TestGroup {
     this.spec = spec;
   }
 
-  /**
-   * Returns a group in which one member is active.
-   */
+  /** Returns a group in which one member is active. */
   public static TestGroup activePassive() {
     return of(GroupMode.ACTIVE_PASSIVE, 1);
   }
 
-  /**
-   * Returns a group in which the given number of members are active.
-   */
+  /** Returns a group in which the given number of members are active. */
   public static TestGroup nActive(int count) {
     return of(GroupMode.N_ACTIVE, count);
   }
 
-  /**
-   * Returns a group in which every READY member is active.
-   */
+  /** Returns a group in which every READY member is active. */
   public static TestGroup allActive() {
     return of(GroupMode.ALL_ACTIVE, 0);
   }
 
-  /**
-   * Returns a group that distributes the given number of slots among its members.
-   */
+  /** Returns a group that distributes the given number of slots among its members. */
   public static TestGroup sharded(int slots) {
     return of(GroupMode.SHARDED, slots);
   }
@@ -77,24 +71,25 @@ public final class TestGroup {
                 GroupSetting.GATHER.appliesTo(mode) ? Map.of(GroupSetting.GATHER, 0L) : Map.of()));
   }
 
-  /**
-   * Returns a copy with the given TTL, which must be at most one minute.
-   */
+  /** Returns a copy with the given TTL, which must be at most one minute. */
   public TestGroup ttl(Duration ttl) {
     return new TestGroup(spec.withTtlMillis(ttl.toMillis()));
   }
 
   /**
    * Returns a copy with the given deadlines.
+   *
    * @param promote the {@code promote-deadline}, which limits {@code onActive}
-   * @param demote the {@code demote-deadline}, which limits a graceful stop and its {@code onPassive}
+   * @param demote the {@code demote-deadline}, which limits a graceful stop and its {@code
+   *     onPassive}
    */
   public TestGroup deadlines(Duration promote, Duration demote) {
     return new TestGroup(spec.withTimes(spec.ttlMillis(), promote.toMillis(), demote.toMillis()));
   }
 
   /**
-   * Returns a copy with {@code on-demote-deadline: abort}, so that a handover that exceeds the deadline is aborted instead of forced.
+   * Returns a copy with {@code on-demote-deadline: abort}, so that a handover that exceeds the
+   * deadline is aborted instead of forced.
    */
   public TestGroup abortAtDemoteDeadline() {
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());

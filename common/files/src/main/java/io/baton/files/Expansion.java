@@ -5,24 +5,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Expands {@code ${VAR}} and {@code ${VAR:-default}} in the values of a settings file.
- */
+/** Expands {@code ${VAR}} and {@code ${VAR:-default}} in the values of a settings file. */
 public final class Expansion {
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
 
   private final Map<String, String> environment;
 
-  /**
-   * Creates an expansion that uses the given environment variables.
-   */
+  /** Creates an expansion that uses the given environment variables. */
   public Expansion(Map<String, String> environment) {
     this.environment = environment;
   }
 
   /**
    * Returns the text with all variables expanded.
+   *
    * @throws IllegalArgumentException if a variable is not set and has no default
    */
   String expand(String text) {
@@ -35,9 +32,7 @@ public final class Expansion {
     return variable.appendTail(expanded).toString();
   }
 
-  /**
-   * Returns whether the text expands to a blank string. Returns false if a variable is missing.
-   */
+  /** Returns whether the text expands to a blank string. Returns false if a variable is missing. */
   boolean isBlank(String text) {
     try {
       return expand(text).isBlank();

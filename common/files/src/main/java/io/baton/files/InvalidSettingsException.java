@@ -3,7 +3,8 @@ package io.baton.files;
 import java.util.List;
 
 /**
- * Reports all errors found in a set of settings, one per line, in the form {@code file:line:column: …}.
+ * Reports all errors found in a set of settings, one per line, in the form {@code file:line:column:
+ * …}.
  */
 public final class InvalidSettingsException extends Exception {
   private final transient List<String> mistakes;
@@ -13,9 +14,7 @@ public final class InvalidSettingsException extends Exception {
     this.mistakes = List.copyOf(mistakes);
   }
 
-  /**
-   * Returns the error messages, one line each.
-   */
+  /** Returns the error messages, one line each. */
   public List<String> mistakes() {
     return mistakes;
   }

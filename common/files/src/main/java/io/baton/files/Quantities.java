@@ -10,7 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations, sizes, numbers and keywords in human-friendly formats. Invalid or ambiguous input causes an {@link IllegalArgumentException} with a one-line message that starts with the quoted input.
+ * Parses durations, sizes, numbers and keywords in human-friendly formats. Invalid or ambiguous
+ * input causes an {@link IllegalArgumentException} with a one-line message that starts with the
+ * quoted input.
  */
 public final class Quantities {
   private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,9})?";
@@ -23,7 +25,8 @@ public final class Quantities {
   private Quantities() {}
 
   /**
-   * Parses a duration such as {@code 500ms}, {@code 5s}, {@code 1.5 h}, {@code 1m30s}, {@code 10 min} or {@code 0}.
+   * Parses a duration such as {@code 500ms}, {@code 5s}, {@code 1.5 h}, {@code 1m30s}, {@code 10
+   * min} or {@code 0}.
    */
   public static Duration duration(String text) {
     String words = text.strip().toLowerCase(Locale.ROOT);
@@ -66,7 +69,8 @@ public final class Quantities {
   }
 
   /**
-   * Formats a duration so that {@link #duration} can parse it: {@code 500ms}, {@code 3.5s}, {@code 1h}.
+   * Formats a duration so that {@link #duration} can parse it: {@code 500ms}, {@code 3.5s}, {@code
+   * 1h}.
    */
   public static String text(Duration duration) {
     long millis = duration.toMillis();
@@ -114,7 +118,8 @@ public final class Quantities {
   }
 
   /**
-   * Parses a size such as {@code 64KB}, {@code 512 mb}, {@code 1.5GiB} or {@code 1TB}. 1KB is 1024 bytes.
+   * Parses a size such as {@code 64KB}, {@code 512 mb}, {@code 1.5GiB} or {@code 1TB}. 1KB is 1024
+   * bytes.
    */
   public static long bytes(String text) {
     String words = text.strip().toLowerCase(Locale.ROOT);
@@ -141,7 +146,8 @@ public final class Quantities {
   }
 
   /**
-   * Parses an integer such as {@code 10000} or {@code 10_000}. Also accepts the forms that template engines produce, such as {@code 1e+04} and {@code 5.0}.
+   * Parses an integer such as {@code 10000} or {@code 10_000}. Also accepts the forms that template
+   * engines produce, such as {@code 1e+04} and {@code 5.0}.
    */
   public static long wholeNumber(String text) {
     String digits = text.strip().replaceAll("(?<=[0-9])_(?=[0-9])", "");
@@ -161,7 +167,8 @@ public final class Quantities {
   }
 
   /**
-   * Parses {@code true}, {@code yes} or {@code on} as true, and {@code false}, {@code no} or {@code off} as false.
+   * Parses {@code true}, {@code yes} or {@code on} as true, and {@code false}, {@code no} or {@code
+   * off} as false.
    */
   public static boolean bool(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
@@ -172,7 +179,8 @@ public final class Quantities {
   }
 
   /**
-   * Returns the value of the keyword that matches the text, ignoring case and separators: {@code Active_Passive} matches {@code active-passive}.
+   * Returns the value of the keyword that matches the text, ignoring case and separators: {@code
+   * Active_Passive} matches {@code active-passive}.
    */
   public static <E> E choice(String text, Map<String, E> words) {
     return Spelling.find(text.strip(), words.keySet())
@@ -183,14 +191,19 @@ public final class Quantities {
                     "'" + text + "' is not one of " + String.join(", ", words.keySet())));
   }
 
-  /**
-   * Rejects a number with a comma, which is ambiguous: 1,500 could mean 1.5 or 1500.
-   */
+  /** Rejects a number with a comma, which is ambiguous: 1,500 could mean 1.5 or 1500. */
   private static void rejectComma(String text, String words) {
     Matcher comma = COMMA.matcher(words);
     if (comma.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' contains a comma: write " + comma.group(1) + "." + comma.group(2) + comma.group(3).strip() + " if that is what you mean");
+          "'"
+              + text
+              + "' contains a comma: write "
+              + comma.group(1)
+              + "."
+              + comma.group(2)
+              + comma.group(3).strip()
+              + " if that is what you mean");
     }
   }
 }

@@ -10,27 +10,25 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes text as editors, shells and web pages produce it: UTF-8 or UTF-16, with or without a byte order mark, and possibly with invisible characters or Unicode spaces. <p>Each byte that is not valid UTF-8 is mapped to a private-use character. It is harmless in a comment, and in a value it can be reported with its position (see {@link #hasInvalidBytes}).
+ * Decodes text as editors, shells and web pages produce it: UTF-8 or UTF-16, with or without a byte
+ * order mark, and possibly with invisible characters or Unicode spaces.
+ *
+ * <p>Each byte that is not valid UTF-8 is mapped to a private-use character. It is harmless in a
+ * comment, and in a value it can be reported with its position (see {@link #hasInvalidBytes}).
  */
 public final class SavedText {
-  /**
-   * The start of the range in Unicode's private use area to which invalid bytes are mapped.
-   */
+  /** The start of the range in Unicode's private use area to which invalid bytes are mapped. */
   private static final char INVALID_BYTE_BASE = '\uf700';
 
   private SavedText() {}
 
-  /**
-   * Decodes the contents of a file, preserving line and column positions.
-   */
+  /** Decodes the contents of a file, preserving line and column positions. */
   public static String decode(byte[] bytes) {
     Charset utf16Charset = utf16Charset(bytes);
     return clean(utf16Charset == null ? decodeUtf8(bytes) : new String(bytes, utf16Charset));
   }
 
-  /**
-   * Replaces Unicode spaces with plain spaces and removes invisible characters.
-   */
+  /** Replaces Unicode spaces with plain spaces and removes invisible characters. */
   static String clean(String text) {
     return text.replaceAll("[\ufeff\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u00a0\u2000-\u200a\u202f\u205f\u3000]", " ")
@@ -38,14 +36,16 @@ public final class SavedText {
   }
 
   /**
-   * Returns whether the text contains bytes that were not valid UTF-8, and so came from an unknown encoding.
+   * Returns whether the text contains bytes that were not valid UTF-8, and so came from an unknown
+   * encoding.
    */
   static boolean hasInvalidBytes(String text) {
     return text.chars().anyMatch(c -> c > INVALID_BYTE_BASE && c <= INVALID_BYTE_BASE + 0xff);
   }
 
   /**
-   * Detects UTF-16, which PowerShell writes, and returns null for anything else. Without a byte order mark, every second byte of ASCII text in UTF-16 is 0.
+   * Detects UTF-16, which PowerShell writes, and returns null for anything else. Without a byte
+   * order mark, every second byte of ASCII text in UTF-16 is 0.
    */
   private static @Nullable Charset utf16Charset(byte[] bytes) {
     int first = bytes.length > 0 ? bytes[0] & 0xff : 'a';

@@ -5,16 +5,15 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Matches misspelled or differently styled words against a list of known words.
- */
+/** Matches misspelled or differently styled words against a list of known words. */
 public final class Spelling {
   private static final int MAX_DISTANCE = 3;
 
   private Spelling() {}
 
   /**
-   * Returns the known word that matches when case and separators are ignored: {@code data_dir}, {@code dataDir} and {@code DATA-DIR} all match {@code data-dir}.
+   * Returns the known word that matches when case and separators are ignored: {@code data_dir},
+   * {@code dataDir} and {@code DATA-DIR} all match {@code data-dir}.
    */
   public static Optional<String> find(String word, Collection<String> known) {
     if (known.contains(word)) {
@@ -30,15 +29,14 @@ public final class Spelling {
     return word.toLowerCase(Locale.ROOT).replaceAll("[-_.\\s]", "");
   }
 
-  /**
-   * Returns {@code " (did you mean 'x'?)"}, or an empty string if no known word is similar.
-   */
+  /** Returns {@code " (did you mean 'x'?)"}, or an empty string if no known word is similar. */
   public static String suggestion(String word, Collection<String> known) {
     return nearest(word, known).map(k -> " (did you mean '" + k + "'?)").orElse("");
   }
 
   /**
-   * Returns the known word with the smallest edit distance, if that distance is small for a word of its length.
+   * Returns the known word with the smallest edit distance, if that distance is small for a word of
+   * its length.
    */
   public static Optional<String> nearest(String word, Collection<String> known) {
     return known.stream()
@@ -46,9 +44,7 @@ public final class Spelling {
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k));
   }
 
-  /**
-   * Computes the Levenshtein distance, one row at a time.
-   */
+  /** Computes the Levenshtein distance, one row at a time. */
   private static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

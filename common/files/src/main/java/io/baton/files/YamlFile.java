@@ -30,30 +30,24 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * Reads a YAML document as a tree of nodes, keeping the line and column of every value. No objects are constructed from the document. A value that is present but empty, as templates often leave it, is treated as absent, except in a {@linkplain #values list of values}.
+ * Reads a YAML document as a tree of nodes, keeping the line and column of every value. No objects
+ * are constructed from the document. A value that is present but empty, as templates often leave
+ * it, is treated as absent, except in a {@linkplain #values list of values}.
  */
 public final class YamlFile {
   private static final int MAX_DEPTH = 100;
 
-  /**
-   * The size limit, which is slightly above the largest file that {@code SpecFiles} reads.
-   */
+  /** The size limit, which is slightly above the largest file that {@code SpecFiles} reads. */
   private static final int MAX_CHARACTERS = 17 << 20;
 
-  /**
-   * The alias limit. It can be high because aliased nodes are not copied.
-   */
+  /** The alias limit. It can be high because aliased nodes are not copied. */
   private static final int MAX_ALIASES = 10_000;
 
-  /**
-   * Matches characters that are neither printable nor whitespace.
-   */
+  /** Matches characters that are neither printable nor whitespace. */
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cntrl}\u0080-\u009f&&[^\t\n\r\u0085]]");
 
-  /**
-   * Matches text in the typographic quotes that word processors and web pages use.
-   */
+  /** Matches text in the typographic quotes that word processors and web pages use. */
   private static final Pattern QUOTED =
       Pattern.compile("[\u201c\u201d\u201e\u00ab\u2018](.*)[\u201c\u201d\u00bb\u2019]");
 
@@ -63,6 +57,7 @@ public final class YamlFile {
 
   /**
    * Creates a reader for one file.
+   *
    * @param name the file name to use in error messages
    * @param mistakes collects the errors
    */
@@ -84,7 +79,8 @@ public final class YamlFile {
   }
 
   /**
-   * Parses all documents and returns the roots of the non-empty ones. Returns an empty list if the file is not valid YAML.
+   * Parses all documents and returns the roots of the non-empty ones. Returns an empty list if the
+   * file is not valid YAML.
    */
   public List<Node> parseAll(String text) {
     LoadSettings settings =
@@ -107,7 +103,8 @@ public final class YamlFile {
     } catch (MarkedYamlEngineException e) {
       mistakes.add(errorPosition(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
     } catch (NumberFormatException e) {
-      mistakes.add(name, "contains an invalid escape sequence: in double quotes, write \\\\ for \\");
+      mistakes.add(
+          name, "contains an invalid escape sequence: in double quotes, write \\\\ for \\");
     } catch (YamlEngineException e) {
       mistakes.add(name, String.valueOf(e.getMessage()));
     }
@@ -115,7 +112,8 @@ public final class YamlFile {
   }
 
   /**
-   * Returns the position to report. For an unterminated token this is its start, because the scanner searches for its end in later lines.
+   * Returns the position to report. For an unterminated token this is its start, because the
+   * scanner searches for its end in later lines.
    */
   private static Optional<Mark> errorPosition(MarkedYamlEngineException error) {
     boolean unfinished = String.valueOf(error.getContext()).startsWith("while scanning");
@@ -139,7 +137,9 @@ public final class YamlFile {
   }
 
   /**
-   * Checks the nesting depth on the event stream, which needs no recursion, before the nodes are composed recursively. Also rejects a collection that contains an alias to itself, because it is infinitely deep and merging it would never terminate.
+   * Checks the nesting depth on the event stream, which needs no recursion, before the nodes are
+   * composed recursively. Also rejects a collection that contains an alias to itself, because it is
+   * infinitely deep and merging it would never terminate.
    */
   private boolean isNestedTooDeeply(String text, LoadSettings settings) {
     int depth = 0;
@@ -174,7 +174,8 @@ public final class YamlFile {
   }
 
   /**
-   * Returns whether the node is empty or a YAML null. A quoted {@code "null"} is an ordinary string.
+   * Returns whether the node is empty or a YAML null. A quoted {@code "null"} is an ordinary
+   * string.
    */
   public static boolean isNothing(Node node) {
     return node instanceof ScalarNode scalar
@@ -182,13 +183,12 @@ public final class YamlFile {
         && scalar.getValue().matches("|~|null|Null|NULL");
   }
 
-  /**
-   * A value in a mapping, together with the position of its key.
-   */
+  /** A value in a mapping, together with the position of its key. */
   public record Entry(String keyOrigin, Node node) {}
 
   /**
-   * Returns the entries of a mapping with arbitrary keys. Records an error for each key that is not a scalar or is a duplicate.
+   * Returns the entries of a mapping with arbitrary keys. Records an error for each key that is not
+   * a scalar or is a duplicate.
    */
   public Map<String, Entry> entries(String path, Node node) {
     Map<String, Entry> values = new LinkedHashMap<>();
@@ -203,7 +203,9 @@ public final class YamlFile {
   }
 
   /**
-   * Returns the entries of a mapping with a fixed set of keys, which are matched ignoring case and separators. Records an error for each unknown key. Entries with empty values are omitted.
+   * Returns the entries of a mapping with a fixed set of keys, which are matched ignoring case and
+   * separators. Records an error for each unknown key. Entries with empty values are omitted.
+   *
    * @param prefix the prefix for keys in error messages, such as {@code members.m1.}
    */
   public Map<String, Entry> settings(
@@ -215,13 +217,16 @@ public final class YamlFile {
                 Spelling.find(givenKey, known)
                     .ifPresentOrElse(
                         key -> put(values, path, key, entry),
-                        () -> mistakes.add(entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
+                        () ->
+                            mistakes.add(
+                                entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
     values.values().removeIf(entry -> isNothing(entry.node()) || expandsToNothing(entry.node()));
     return values;
   }
 
   /**
-   * Returns whether the value expands to a blank string, as {@code ${VAR:-}} does if the variable is not set.
+   * Returns whether the value expands to a blank string, as {@code ${VAR:-}} does if the variable
+   * is not set.
    */
   private boolean expandsToNothing(Node node) {
     return node instanceof ScalarNode scalar
@@ -229,10 +234,15 @@ public final class YamlFile {
         && expansion.isBlank(unquoted(scalar));
   }
 
-  private static String unknownKeyMessage(String prefix, String givenKey, Collection<String> known) {
+  private static String unknownKeyMessage(
+      String prefix, String givenKey, Collection<String> known) {
     List<String> paths = known.stream().map(key -> prefix + key).toList();
     String suggestion = Spelling.suggestion(prefix + givenKey, paths);
-    return "unknown key '" + prefix + givenKey + "'" + (suggestion.isEmpty() ? "; valid keys: " + String.join(", ", paths) : suggestion);
+    return "unknown key '"
+        + prefix
+        + givenKey
+        + "'"
+        + (suggestion.isEmpty() ? "; valid keys: " + String.join(", ", paths) : suggestion);
   }
 
   private void put(Map<String, Entry> values, String path, String key, Entry entry) {
@@ -252,14 +262,17 @@ public final class YamlFile {
   }
 
   /**
-   * Returns the items of a list of mappings, and records an error if the node is not a list. Empty items are skipped, like empty documents. Read a list of single values with {@link #values}.
+   * Returns the items of a list of mappings, and records an error if the node is not a list. Empty
+   * items are skipped, like empty documents. Read a list of single values with {@link #values}.
    */
   public List<Node> list(String path, Node node) {
     return sequence(path, node).stream().filter(item -> !isNothing(item)).toList();
   }
 
   /**
-   * Returns the items of a list of single values, with variables expanded, and records an error for anything else. No item is dropped, because that would shift the positions of the others: an empty item is the empty string, and {@code null} and {@code ~} are taken literally.
+   * Returns the items of a list of single values, with variables expanded, and records an error for
+   * anything else. No item is dropped, because that would shift the positions of the others: an
+   * empty item is the empty string, and {@code null} and {@code ~} are taken literally.
    */
   public List<Located> values(String path, Node node) {
     return sequence(path, node).stream().flatMap(item -> text(path, item).stream()).toList();
@@ -276,22 +289,23 @@ public final class YamlFile {
   }
 
   /**
-   * Returns a single value with its variables expanded, or empty if the value is null or expands to a blank string.
+   * Returns a single value with its variables expanded, or empty if the value is null or expands to
+   * a blank string.
    */
   public Optional<Located> scalar(String path, Node node) {
     return isNothing(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
   }
 
-  /**
-   * Returns the expanded text of a scalar. The result is empty only if an error was recorded.
-   */
+  /** Returns the expanded text of a scalar. The result is empty only if an error was recorded. */
   private Optional<Located> text(String path, Node node) {
     if (!(node instanceof ScalarNode scalar)) {
       mistakes.add(at(node), path + ": expected a single value");
       return Optional.empty();
     }
     if (SavedText.hasInvalidBytes(scalar.getValue())) {
-      mistakes.add(at(node), path + ": contains a character that is not valid UTF-8: save the file as UTF-8");
+      mistakes.add(
+          at(node),
+          path + ": contains a character that is not valid UTF-8: save the file as UTF-8");
       return Optional.empty();
     }
     Located raw = new Located(unquoted(scalar), at(node));
@@ -307,32 +321,24 @@ public final class YamlFile {
         : scalar.getValue();
   }
 
-  /**
-   * Returns the non-empty items of a list. Any other node is returned as a list of one item.
-   */
+  /** Returns the non-empty items of a list. Any other node is returned as a list of one item. */
   public static List<Node> items(Node node) {
     return node instanceof SequenceNode list
         ? list.getValue().stream().filter(item -> !isNothing(item)).toList()
         : List.of(node);
   }
 
-  /**
-   * Returns whether the node is a mapping.
-   */
+  /** Returns whether the node is a mapping. */
   public static boolean isMapping(Node node) {
     return node instanceof MappingNode;
   }
 
-  /**
-   * Returns whether the node is a single value rather than a list or a mapping.
-   */
+  /** Returns whether the node is a single value rather than a list or a mapping. */
   public static boolean isScalar(Node node) {
     return node instanceof ScalarNode;
   }
 
-  /**
-   * Returns the position of the node as {@code file:line:column}.
-   */
+  /** Returns the position of the node as {@code file:line:column}. */
   public String at(Node node) {
     return node.getStartMark().map(this::at).orElse(name);
   }

@@ -1,6 +1,4 @@
-/**
- * Parses settings from files, environment variables and flags. Performs no I/O.
- */
+/** Parses settings from files, environment variables and flags. Performs no I/O. */
 @NullMarked
 package io.baton.files;
 

@@ -44,7 +44,8 @@ class YamlFileTest {
   void rejectsAMappingThatMergesItself() {
     assertThat(file.parse("named: &a [&a again, *a]")).isPresent();
     assertThat(file.parse("members: &a\n  <<: *a\n")).isEmpty();
-    assertThat(reportedErrors()).containsExactly("f.yaml:2:7: alias *a refers to a node that contains it");
+    assertThat(reportedErrors())
+        .containsExactly("f.yaml:2:7: alias *a refers to a node that contains it");
   }
 
   @Test
@@ -75,6 +76,7 @@ class YamlFileTest {
   @Test
   void reportsThePositionOfAControlCharacter() {
     assertThat(file.parse("name: a # \u00c3\u0084\n")).isEmpty();
-    assertThat(reportedErrors()).containsExactly("f.yaml:1:12: contains a control character (U+0084)");
+    assertThat(reportedErrors())
+        .containsExactly("f.yaml:1:12: contains a control character (U+0084)");
   }
 }

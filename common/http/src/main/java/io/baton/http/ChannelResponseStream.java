@@ -11,7 +11,9 @@ import java.util.concurrent.Future;
 
 /**
  * A {@link ResponseStream} that writes to a Netty channel.
- * @param accepted false if the stream limit was reached; the client has then received an error response, and all writes fail
+ *
+ * @param accepted false if the stream limit was reached; the client has then received an error
+ *     response, and all writes fail
  */
 record ChannelResponseStream(Channel connection, HttpConnections connections, boolean accepted)
     implements ResponseStream {

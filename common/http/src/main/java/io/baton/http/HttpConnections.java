@@ -10,14 +10,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the number and the lifetime of a port's connections. Streams have a separate limit, so that they cannot crowd out health probes. Owned by the port's thread.
+ * Limits the number and the lifetime of a port's connections. Streams have a separate limit, so
+ * that they cannot crowd out health probes. Owned by the port's thread.
  */
 final class HttpConnections {
   private final Duration timeout;
 
-  /**
-   * The non-streaming connections and their timeout tasks, oldest first.
-   */
+  /** The non-streaming connections and their timeout tasks, oldest first. */
   private final Map<Channel, Future<?>> requests = new LinkedHashMap<>();
 
   private final Set<Channel> streams = new HashSet<>();
@@ -44,7 +43,8 @@ final class HttpConnections {
   }
 
   /**
-   * Turns a connection into a stream, which has no time limit. Returns false if the stream limit is reached or the connection is already closed.
+   * Turns a connection into a stream, which has no time limit. Returns false if the stream limit is
+   * reached or the connection is already closed.
    */
   boolean promoteToStream(Channel connection) {
     if (streams.size() >= HttpServerPort.MAX_STREAMS || !requests.containsKey(connection)) {
@@ -55,7 +55,8 @@ final class HttpConnections {
   }
 
   /**
-   * Schedules the connection to be closed after the timeout, unless the returned future is cancelled. May be called from any thread.
+   * Schedules the connection to be closed after the timeout, unless the returned future is
+   * cancelled. May be called from any thread.
    */
   Future<?> scheduleTimeout(Channel connection) {
     return connection

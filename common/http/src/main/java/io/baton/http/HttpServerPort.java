@@ -21,17 +21,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A small HTTP server that handles one short request per connection. A single thread serves all connections, and no client can tie it up: a connection is closed after its response, after a timeout, or as the oldest one when the connection limit is exceeded. A new client is therefore served no matter how many others are slow. {@linkplain RouteResponse#stream Streams} stay open and have a separate limit.
+ * A small HTTP server that handles one short request per connection. A single thread serves all
+ * connections, and no client can tie it up: a connection is closed after its response, after a
+ * timeout, or as the oldest one when the connection limit is exceeded. A new client is therefore
+ * served no matter how many others are slow. {@linkplain RouteResponse#stream Streams} stay open
+ * and have a separate limit.
  */
 public final class HttpServerPort implements AutoCloseable {
-  /**
-   * The maximum number of concurrent connections, not counting streams.
-   */
+  /** The maximum number of concurrent connections, not counting streams. */
   static final int MAX_CONNECTIONS = 256;
 
-  /**
-   * The maximum number of concurrent streaming responses.
-   */
+  /** The maximum number of concurrent streaming responses. */
   static final int MAX_STREAMS = 64;
 
   private static final int BACKLOG = 128;
@@ -42,20 +42,17 @@ public final class HttpServerPort implements AutoCloseable {
    * Handles the requests that match no route. Called on the port's thread, so it must not block.
    */
   public interface Pages {
-    /**
-     * Returns the response to a request.
-     */
+    /** Returns the response to a request. */
     JsonResponse handle(String method, URI uri);
   }
 
-  /**
-   * An HTTP status and a JSON body.
-   */
+  /** An HTTP status and a JSON body. */
   public record JsonResponse(int status, String body) {
     static final JsonResponse BAD_REQUEST = new JsonResponse(400, "{\"status\":\"bad request\"}\n");
     static final JsonResponse NO_TLS =
         new JsonResponse(
-            400, "{\"status\":\"bad request\",\"reason\":\"this port serves plain HTTP, not HTTPS\"}\n");
+            400,
+            "{\"status\":\"bad request\",\"reason\":\"this port serves plain HTTP, not HTTPS\"}\n");
 
     RouteResponse toRouteResponse() {
       return RouteResponse.json(status, body);
@@ -75,10 +72,12 @@ public final class HttpServerPort implements AutoCloseable {
 
   /**
    * Opens the port.
+   *
    * @param timeout the maximum time from accepting a connection to sending its response
    * @throws IOException if the address cannot be bound
    */
-  public HttpServerPort(InetSocketAddress bind, Duration timeout, PageAuthorizer authorizer, Pages pages)
+  public HttpServerPort(
+      InetSocketAddress bind, Duration timeout, PageAuthorizer authorizer, Pages pages)
       throws IOException {
     this.authorizer = authorizer;
     this.tls = authorizer.credentials().following(keys -> TlsOrPlain.server(keys).build());
@@ -115,22 +114,19 @@ public final class HttpServerPort implements AutoCloseable {
 
   /**
    * Registers a route that handles a path and everything below it, in place of the default handler.
+   *
    * @param path a single path segment, such as {@code /metrics}
    */
   public void route(String path, Route route) {
     routes.add(path, route);
   }
 
-  /**
-   * Returns the port number that the server listens on.
-   */
+  /** Returns the port number that the server listens on. */
   public int portNumber() {
     return ((InetSocketAddress) port.localAddress()).getPort();
   }
 
-  /**
-   * Closes the port and all connections immediately.
-   */
+  /** Closes the port and all connections immediately. */
   @Override
   public void close() {
     var unused = port.close().awaitUninterruptibly();

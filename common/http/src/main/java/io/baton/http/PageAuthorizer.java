@@ -11,12 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Decides what each client may see. If the process uses TLS, every client receives the HTTP status, because probes and load balancers have no certificates, but only authenticated and authorized clients receive the body.
+ * Decides what each client may see. If the process uses TLS, every client receives the HTTP status,
+ * because probes and load balancers have no certificates, but only authenticated and authorized
+ * clients receive the body.
  */
 public record PageAuthorizer(Credentials credentials, Readers readers, Audit audit) {
-  /**
-   * The authorizer for a port without TLS, which allows everything.
-   */
+  /** The authorizer for a port without TLS, which allows everything. */
   public static final PageAuthorizer NONE =
       new PageAuthorizer(Credentials.NONE, (name, page) -> true, new Audit(line -> {}));
 
@@ -26,42 +26,44 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
    * Decides which clients may read which pages. Called on the port's thread, so it must not block.
    */
   public interface Readers {
-    /**
-     * Returns whether the client that authenticated with this name may read the page.
-     */
+    /** Returns whether the client that authenticated with this name may read the page. */
     boolean mayRead(String name, URI page);
   }
 
   /**
-   * Restricts a route to authorized clients. If this process uses TLS, all other clients receive a 403 and the route is not called.
+   * Restricts a route to authorized clients. If this process uses TLS, all other clients receive a
+   * 403 and the route is not called.
    */
   public Route restrict(Route route) {
     return request ->
         denialReason(request)
             .<CompletionStage<RouteResponse>>map(
-                reason -> CompletableFuture.completedFuture(redacted(FORBIDDEN, reason).toRouteResponse()))
+                reason ->
+                    CompletableFuture.completedFuture(
+                        redacted(FORBIDDEN, reason).toRouteResponse()))
             .orElseGet(() -> route.handle(request));
   }
 
   /**
-   * Returns the full response if the client is authorized, and otherwise its status with the body replaced by the reason.
+   * Returns the full response if the client is authorized, and otherwise its status with the body
+   * replaced by the reason.
    */
-  HttpServerPort.JsonResponse filter(RouteRequest request, HttpServerPort.JsonResponse fullResponse) {
-    return denialReason(request).map(reason -> redacted(fullResponse.status(), reason)).orElse(fullResponse);
+  HttpServerPort.JsonResponse filter(
+      RouteRequest request, HttpServerPort.JsonResponse fullResponse) {
+    return denialReason(request)
+        .map(reason -> redacted(fullResponse.status(), reason))
+        .orElse(fullResponse);
   }
 
-  /**
-   * Returns the authenticated name of the connection's client, if it presented a certificate.
-   */
+  /** Returns the authenticated name of the connection's client, if it presented a certificate. */
   Optional<String> authenticatedName(Channel connection) throws CertificateException {
     SslHandler tls = connection.pipeline().get(SslHandler.class);
     return tls == null ? Optional.empty() : credentials.keys().proven(tls.engine().getSession());
   }
 
-  /**
-   * Audits an invalid client certificate and returns the response for it.
-   */
-  HttpServerPort.JsonResponse rejectCertificate(String from, URI page, CertificateException reason) {
+  /** Audits an invalid client certificate and returns the response for it. */
+  HttpServerPort.JsonResponse rejectCertificate(
+      String from, URI page, CertificateException reason) {
     audit.refused("", from, "read " + page.getRawPath(), String.valueOf(reason.getMessage()));
     return redacted(FORBIDDEN, "the certificate has expired or is not trusted");
   }

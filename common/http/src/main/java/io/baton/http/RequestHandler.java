@@ -34,7 +34,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the single request of a connection, and responds once the request has been received completely.
+ * Handles the single request of a connection, and responds once the request has been received
+ * completely.
  */
 final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   /**
@@ -96,7 +97,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private CompletionStage<RouteResponse> handle(Channel connection, HttpRequest incoming, URI page) {
+  private CompletionStage<RouteResponse> handle(
+      Channel connection, HttpRequest incoming, URI page) {
     String from = Audit.host(connection.remoteAddress());
     Optional<SslHandler> tls = Optional.ofNullable(connection.pipeline().get(SslHandler.class));
     try {
@@ -118,7 +120,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
   private CompletionStage<RouteResponse> handle(RouteRequest incoming) {
     Optional<Route> route = routes.find(incoming.uri());
     if (route.isEmpty()) {
-      return completedFuture(authorizer.filter(incoming, pages.handle(incoming.method(), incoming.uri())).toRouteResponse());
+      return completedFuture(
+          authorizer
+              .filter(incoming, pages.handle(incoming.method(), incoming.uri()))
+              .toRouteResponse());
     }
     return body.size() > MAX_BODY_BYTES
         ? completedFuture(TOO_LARGE)
@@ -178,9 +183,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     return response;
   }
 
-  /**
-   * Closes the connection if the client has disconnected or sent invalid HTTP.
-   */
+  /** Closes the connection if the client has disconnected or sent invalid HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     var unused = context.close();

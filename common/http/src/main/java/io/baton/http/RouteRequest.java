@@ -8,7 +8,9 @@ import javax.net.ssl.SSLSession;
 
 /**
  * A request to a {@link Route}, together with the identity of the client.
- * @param headers the headers by lower-case name; multiple values of one header are joined with commas
+ *
+ * @param headers the headers by lower-case name; multiple values of one header are joined with
+ *     commas
  * @param address the client's address
  * @param tls whether the request arrived over TLS
  * @param authenticatedName the name in the client's certificate, if it presented a trusted one
@@ -23,9 +25,7 @@ public record RouteRequest(
     boolean tls,
     Optional<String> authenticatedName,
     Optional<SSLSession> session) {
-  /**
-   * Creates a request without a TLS session, for requests that do not come from a connection.
-   */
+  /** Creates a request without a TLS session, for requests that do not come from a connection. */
   public RouteRequest(
       String method,
       URI uri,
@@ -37,16 +37,12 @@ public record RouteRequest(
     this(method, uri, headers, body, address, tls, authenticatedName, Optional.empty());
   }
 
-  /**
-   * Returns the value of a header, or an empty string if it is absent.
-   */
+  /** Returns the value of a header, or an empty string if it is absent. */
   public String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
-  /**
-   * Returns the method and the path. Omits the headers and the body, which may contain secrets.
-   */
+  /** Returns the method and the path. Omits the headers and the body, which may contain secrets. */
   @Override
   public String toString() {
     return method + " " + uri.getRawPath();

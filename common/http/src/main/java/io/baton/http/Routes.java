@@ -5,15 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The routes of a port, indexed by the first segment of the path. Thread-safe.
- */
+/** The routes of a port, indexed by the first segment of the path. Thread-safe. */
 final class Routes {
   private final Map<String, Route> byPath = new ConcurrentHashMap<>();
 
   void add(String path, Route route) {
     if (!path.matches("/[^/]+") || byPath.putIfAbsent(path, route) != null) {
-      throw new IllegalArgumentException(path + " is not a single path segment, or already has a route");
+      throw new IllegalArgumentException(
+          path + " is not a single path segment, or already has a route");
     }
   }
 

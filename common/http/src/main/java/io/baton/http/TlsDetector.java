@@ -10,7 +10,9 @@ import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.function.Supplier;
 
 /**
- * Enables TLS on a connection that starts with a TLS handshake. If the server has no certificate, it responds immediately in plain HTTP, so that probes report the real problem ("server gave HTTP response to HTTPS client") instead of timing out.
+ * Enables TLS on a connection that starts with a TLS handshake. If the server has no certificate,
+ * it responds immediately in plain HTTP, so that probes report the real problem ("server gave HTTP
+ * response to HTTPS client") instead of timing out.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
   private final Credentials credentials;

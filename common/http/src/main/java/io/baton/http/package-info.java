@@ -1,6 +1,4 @@
-/**
- * A small HTTP server for probes and operators that handles one request per connection.
- */
+/** A small HTTP server for probes and operators that handles one request per connection. */
 @NullMarked
 package io.baton.http;
 

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * Records durations for histograms. A histogram is created only on the first scrape, so the most recent samples are buffered and replayed into it. Thread-safe.
+ * Records durations for histograms. A histogram is created only on the first scrape, so the most
+ * recent samples are buffered and replayed into it. Thread-safe.
  */
 public final class DurationRecorder {
   private static final LongConsumer[] NONE = {};
@@ -14,14 +15,16 @@ public final class DurationRecorder {
   private LongConsumer[] histograms = NONE;
 
   /**
-   * Creates a recorder that buffers the given number of samples for histograms that are attached later.
+   * Creates a recorder that buffers the given number of samples for histograms that are attached
+   * later.
    */
   public DurationRecorder(int buffered) {
     this.recentSamples = new long[buffered];
   }
 
   /**
-   * Records a duration. A negative value, which clock skew can cause, counts as zero. Never throws, because metrics must not disrupt the caller and a histogram may be third-party code.
+   * Records a duration. A negative value, which clock skew can cause, counts as zero. Never throws,
+   * because metrics must not disrupt the caller and a histogram may be third-party code.
    */
   public void record(long nanos) {
     long sample = Math.max(0, nanos);
@@ -39,9 +42,7 @@ public final class DurationRecorder {
     return histograms;
   }
 
-  /**
-   * Attaches a histogram, which receives the buffered samples and all future ones.
-   */
+  /** Attaches a histogram, which receives the buffered samples and all future ones. */
   public void attach(LongConsumer histogram) {
     long[] buffered;
     synchronized (this) {

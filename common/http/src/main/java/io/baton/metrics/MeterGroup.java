@@ -15,7 +15,11 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of meters that are registered and removed together. Meters are named as Prometheus shows them, so that searching for a metric name finds its code. The names are converted to Micrometer's form for the registry: {@code baton_lease_remaining_seconds} becomes {@code baton.lease.remaining} with the base unit seconds. Labels are passed as alternating names and values. Thread-safe.
+ * A group of meters that are registered and removed together. Meters are named as Prometheus shows
+ * them, so that searching for a metric name finds its code. The names are converted to Micrometer's
+ * form for the registry: {@code baton_lease_remaining_seconds} becomes {@code
+ * baton.lease.remaining} with the base unit seconds. Labels are passed as alternating names and
+ * values. Thread-safe.
  */
 public final class MeterGroup {
   private static final List<String> UNITS = List.of("seconds", "bytes");
@@ -25,9 +29,7 @@ public final class MeterGroup {
   private final List<Meter> registered = new ArrayList<>();
   private final List<MeterGroup> children = new ArrayList<>();
 
-  /**
-   * Strong references to the value suppliers, which Micrometer references only weakly.
-   */
+  /** Strong references to the value suppliers, which Micrometer references only weakly. */
   private final List<DoubleSupplier> sources = new ArrayList<>();
 
   /**
@@ -43,7 +45,8 @@ public final class MeterGroup {
   }
 
   /**
-   * Returns a child group whose meters all have the given labels. It is removed together with this group.
+   * Returns a child group whose meters all have the given labels. It is removed together with this
+   * group.
    */
   public synchronized MeterGroup child(String... labels) {
     MeterGroup child = detachedChild(labels);
@@ -52,15 +55,14 @@ public final class MeterGroup {
   }
 
   /**
-   * Returns an independent group whose meters all have the given labels. The caller must keep a reference to it and remove it.
+   * Returns an independent group whose meters all have the given labels. The caller must keep a
+   * reference to it and remove it.
    */
   public MeterGroup detachedChild(String... labels) {
     return new MeterGroup(registry, commonTags.and(labels));
   }
 
-  /**
-   * Registers a gauge.
-   */
+  /** Registers a gauge. */
   public synchronized void gauge(String name, String help, DoubleSupplier value, String... labels) {
     sources.add(value);
     registered.add(
@@ -71,28 +73,26 @@ public final class MeterGroup {
             .register(registry));
   }
 
-  /**
-   * Registers a gauge whose value is 1 or 0.
-   */
+  /** Registers a gauge whose value is 1 or 0. */
   public void flag(String name, String help, BooleanSupplier value, String... labels) {
     gauge(name, help, () -> value.getAsBoolean() ? 1 : 0, labels);
   }
 
-  /**
-   * Registers a monotonic counter. The name must end in {@code _total}.
-   */
+  /** Registers a monotonic counter. The name must end in {@code _total}. */
   public synchronized void counter(
       String name, String help, DoubleSupplier count, String... labels) {
     sources.add(count);
     registered.add(
-        FunctionCounter.builder(micrometerName(stripSuffix(name, "total")), count, DoubleSupplier::getAsDouble)
+        FunctionCounter.builder(
+                micrometerName(stripSuffix(name, "total")), count, DoubleSupplier::getAsDouble)
             .description(help)
             .tags(commonTags.and(labels))
             .register(registry));
   }
 
   /**
-   * Registers a histogram. The name must end in {@code _seconds}. Histograms are never removed, because several recorders may feed one with the same name and labels.
+   * Registers a histogram. The name must end in {@code _seconds}. Histograms are never removed,
+   * because several recorders may feed one with the same name and labels.
    */
   public void histogram(
       String name,
@@ -109,9 +109,7 @@ public final class MeterGroup {
     recorder.attach(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
   }
 
-  /**
-   * Removes the gauges and counters from the registry.
-   */
+  /** Removes the gauges and counters from the registry. */
   public synchronized void remove() {
     children.forEach(MeterGroup::remove);
     children.clear();
@@ -120,9 +118,7 @@ public final class MeterGroup {
     sources.clear();
   }
 
-  /**
-   * Returns an enum constant as a label value, such as {@code session_expired}.
-   */
+  /** Returns an enum constant as a label value, such as {@code session_expired}. */
   public static String labelValue(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }

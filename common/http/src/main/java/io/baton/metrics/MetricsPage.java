@@ -17,12 +17,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code /metrics}. The format is OpenMetrics, or the older Prometheus text format if the client accepts plain text or, like a browser, HTML. <p>The first request loads Micrometer and starts the metrics thread. The port's thread never waits for it, so probes are served in the meantime. Every response contains values collected after its request arrived. Waiting requests share one collection. After each collection the thread pauses for three times as long as it took, up to one second, so that a flood of requests cannot monopolize the CPU.
+ * Serves {@code /metrics}. The format is OpenMetrics, or the older Prometheus text format if the
+ * client accepts plain text or, like a browser, HTML.
+ *
+ * <p>The first request loads Micrometer and starts the metrics thread. The port's thread never
+ * waits for it, so probes are served in the meantime. Every response contains values collected
+ * after its request arrived. Waiting requests share one collection. After each collection the
+ * thread pauses for three times as long as it took, up to one second, so that a flood of requests
+ * cannot monopolize the CPU.
  */
 public final class MetricsPage implements Route, AutoCloseable {
-  /**
-   * The path of the page, which is the same on every port.
-   */
+  /** The path of the page, which is the same on every port. */
   public static final String PATH = "/metrics";
 
   private static final String OPEN_METRICS =
@@ -35,20 +40,18 @@ public final class MetricsPage implements Route, AutoCloseable {
   private static final RouteResponse NO_MICROMETER =
       errorResponse(
           501,
-          "metrics require io.micrometer:micrometer-registry-prometheus 1.13 or later on the agent's class path");
+          "metrics require io.micrometer:micrometer-registry-prometheus 1.13 or later on the"
+              + " agent's class path");
 
   /**
-   * Provides the metrics that the page shows in addition to the process metrics. Called on the metrics thread.
+   * Provides the metrics that the page shows in addition to the process metrics. Called on the
+   * metrics thread.
    */
   public interface Source {
-    /**
-     * Registers the meters. Called once.
-     */
+    /** Registers the meters. Called once. */
     void register(MeterGroup meters);
 
-    /**
-     * Updates the values just before the meters are read. May block for a few seconds.
-     */
+    /** Updates the values just before the meters are read. May block for a few seconds. */
     default void refresh() {}
   }
 
@@ -61,13 +64,12 @@ public final class MetricsPage implements Route, AutoCloseable {
   private boolean started;
   private boolean closed;
 
-  /**
-   * Owned by the metrics thread.
-   */
+  /** Owned by the metrics thread. */
   private @Nullable PrometheusExposition exposition;
 
   /**
    * Creates the page. Nothing is loaded or started before the first request.
+   *
    * @param failures receives the cause of each 500 response
    */
   public MetricsPage(Source source, Consumer<Throwable> failures) {
@@ -103,11 +105,13 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   private synchronized void scheduleCollection() {
-    var unused = thread.schedule(this::collect, pauseEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    var unused =
+        thread.schedule(this::collect, pauseEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   /**
-   * Removes and returns the waiting requests. If the pause after the previous collection is not over yet, reschedules the collection and returns none.
+   * Removes and returns the waiting requests. If the pause after the previous collection is not
+   * over yet, reschedules the collection and returns none.
    */
   private synchronized Map<String, CompletableFuture<RouteResponse>> takeWaiting() {
     if (!closed && pauseEndNanos - System.nanoTime() > 0) {
@@ -157,7 +161,8 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   /**
-   * Returns the error response for a failed collection. Micrometer also counts as missing after an {@code IllegalAccessError}, which occurs if its module is present but was not resolved.
+   * Returns the error response for a failed collection. Micrometer also counts as missing after an
+   * {@code IllegalAccessError}, which occurs if its module is present but was not resolved.
    */
   private RouteResponse failureResponse(Throwable failure) {
     boolean missing =
@@ -179,9 +184,7 @@ public final class MetricsPage implements Route, AutoCloseable {
     return thread;
   }
 
-  /**
-   * Closes the page without waiting for a collection in progress.
-   */
+  /** Closes the page without waiting for a collection in progress. */
   @Override
   public synchronized void close() {
     if (closed) {

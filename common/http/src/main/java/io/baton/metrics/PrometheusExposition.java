@@ -16,7 +16,8 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * The Prometheus registry behind a {@link MetricsPage}, including the JVM and process metrics that every process exposes. Owned by the metrics thread.
+ * The Prometheus registry behind a {@link MetricsPage}, including the JVM and process metrics that
+ * every process exposes. Owned by the metrics thread.
  */
 final class PrometheusExposition implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
@@ -35,16 +36,17 @@ final class PrometheusExposition implements AutoCloseable {
     new FileDescriptorMetrics().bindTo(registry);
     meters
         .child("version", version(), "java", Runtime.version().toString())
-        .gauge("baton_build_info", "Baton and Java versions, as labels. The value is always 1.", () -> 1);
+        .gauge(
+            "baton_build_info",
+            "Baton and Java versions, as labels. The value is always 1.",
+            () -> 1);
   }
 
   MeterGroup meters() {
     return meters;
   }
 
-  /**
-   * Reads all meters and returns them in the given format.
-   */
+  /** Reads all meters and returns them in the given format. */
   byte[] scrape(String contentType) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {

@@ -125,7 +125,8 @@ class HttpServerPortTest {
       int size = RequestHandler.MAX_BODY_BYTES + 1;
       String large = "POST /broken HTTP/1.1\r\nContent-Length: " + size + "\r\n\r\n";
 
-      assertThat(readResponse(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
+      assertThat(readResponse(send(port, "GET /broken HTTP/1.1\r\n\r\n")))
+          .startsWith("HTTP/1.1 500 ");
       assertThat(readResponse(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
     }
   }
@@ -152,12 +153,14 @@ class HttpServerPortTest {
         send(port, "GET /stream HTTP/1.1\r\n\r\n");
         streams.add(opened.take());
       }
-      assertThat(readResponse(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
+      assertThat(readResponse(send(port, "GET /stream HTTP/1.1\r\n\r\n")))
+          .startsWith("HTTP/1.1 503 ");
       assertThat(write(opened.take(), "over the limit")).isFalse();
       for (int i = 0; i <= HttpServerPort.MAX_CONNECTIONS; i++) {
         send(port, "");
       }
-      assertThat(readResponse(send(port, "GET /health HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 200 ");
+      assertThat(readResponse(send(port, "GET /health HTTP/1.1\r\n\r\n")))
+          .startsWith("HTTP/1.1 200 ");
 
       assertThat(write(streams.get(0), "still there")).isTrue();
       streams.get(0).end();

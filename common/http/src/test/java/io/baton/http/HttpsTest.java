@@ -46,8 +46,12 @@ final class HttpsTest {
             Duration.ofMinutes(1),
             new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add)),
             (method, uri) -> new HttpServerPort.JsonResponse(503, "members"))) {
-      assertThat(getRole(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
-      assertThat(getRole(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
+      assertThat(getRole(port, SocketFactory.getDefault()))
+          .contains(" 503 ")
+          .doesNotContain("members");
+      assertThat(getRole(port, tls(own.keys(), List.of())))
+          .contains(" 503 ")
+          .doesNotContain("members");
       assertThat(getRole(port, tls(own.keys(), List.of(foreign))))
           .contains(" 403 ")
           .doesNotContain("members");
@@ -70,7 +74,8 @@ final class HttpsTest {
           authorizer.restrict(
               request ->
                   CompletableFuture.completedFuture(
-                      RouteResponse.json(200, "for " + request.authenticatedName().orElseThrow()))));
+                      RouteResponse.json(
+                          200, "for " + request.authenticatedName().orElseThrow()))));
       assertThat(getRole(port, SocketFactory.getDefault())).contains(" 403 ");
       assertThat(getRole(port, tls(own.keys(), List.of(own.keys()))))
           .contains(" 403 ", "no known role");

@@ -11,7 +11,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * A client {@link SslContext} that uses the current keys for each new connection, so that no TLS session from older keys is resumed.
+ * A client {@link SslContext} that uses the current keys for each new connection, so that no TLS
+ * session from older keys is resumed.
  */
 final class ClientContext extends SslContext {
   private final Supplier<SslContext> current;

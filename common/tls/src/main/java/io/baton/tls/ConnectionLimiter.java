@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Limits the number of open connections, per address and in total. At the total limit, the oldest connection of the address with the most connections is evicted. New clients are therefore still served, and a busy address displaces only its own connections. Thread-safe.
+ * Limits the number of open connections, per address and in total. At the total limit, the oldest
+ * connection of the address with the most connections is evicted. New clients are therefore still
+ * served, and a busy address displaces only its own connections. Thread-safe.
  */
 public final class ConnectionLimiter<C> {
   private final int maxPerAddress;
@@ -17,16 +19,15 @@ public final class ConnectionLimiter<C> {
   private final Map<String, Set<C>> byAddress = new LinkedHashMap<>();
   private int size;
 
-  /**
-   * Creates a limiter with a limit for each address and one for all of them.
-   */
+  /** Creates a limiter with a limit for each address and one for all of them. */
   public ConnectionLimiter(int maxPerAddress, int maxTotal) {
     this.maxPerAddress = maxPerAddress;
     this.maxTotal = maxTotal;
   }
 
   /**
-   * Registers a connection and returns the connection that the caller must close, if any. That is the new connection itself if its address is at the limit.
+   * Registers a connection and returns the connection that the caller must close, if any. That is
+   * the new connection itself if its address is at the limit.
    */
   public synchronized Optional<C> enter(String address, C connection) {
     if (byAddress.getOrDefault(address, Set.of()).size() >= maxPerAddress) {
@@ -46,9 +47,7 @@ public final class ConnectionLimiter<C> {
     return Optional.of(oldest);
   }
 
-  /**
-   * Unregisters a connection and returns whether it was registered.
-   */
+  /** Unregisters a connection and returns whether it was registered. */
   public synchronized boolean leave(String address, C connection) {
     Set<C> connections = byAddress.get(address);
     if (connections == null || !connections.remove(connection)) {

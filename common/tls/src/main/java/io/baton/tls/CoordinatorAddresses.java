@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the API addresses of coordinators for agents, watches and the CLI. A string may hold one address or several, separated by commas or whitespace. An address has the form {@code host}, {@code host:port} or {@code http://host:port/}, with IPv6 addresses in brackets.
+ * Parses the API addresses of coordinators for agents, watches and the CLI. A string may hold one
+ * address or several, separated by commas or whitespace. An address has the form {@code host},
+ * {@code host:port} or {@code http://host:port/}, with IPv6 addresses in brackets.
  */
 public final class CoordinatorAddresses {
-  /**
-   * The default port of a coordinator's API.
-   */
+  /** The default port of a coordinator's API. */
   private static final int DEFAULT_PORT = 7000;
 
   /**
@@ -36,7 +36,9 @@ public final class CoordinatorAddresses {
 
   /**
    * Returns all addresses as host:port, without duplicates.
-   * @throws IllegalArgumentException if there is no address or one is invalid; the message identifies it
+   *
+   * @throws IllegalArgumentException if there is no address or one is invalid; the message
+   *     identifies it
    */
   public static List<String> parse(Collection<? extends @Nullable String> texts) {
     Set<String> addresses = new LinkedHashSet<>();
@@ -50,7 +52,8 @@ public final class CoordinatorAddresses {
   }
 
   /**
-   * Parses the endpoints of a builder like {@link #parse(Collection)}, and prefixes error messages with {@code endpoints:}.
+   * Parses the endpoints of a builder like {@link #parse(Collection)}, and prefixes error messages
+   * with {@code endpoints:}.
    */
   public static List<String> ofBuilder(Collection<? extends @Nullable String> texts) {
     try {
@@ -95,7 +98,8 @@ public final class CoordinatorAddresses {
   }
 
   /**
-   * Returns whether gRPC accepts the address. gRPC requires a URI with a valid host, which excludes underscores, {@code a..b} and {@code [:::]}, for example.
+   * Returns whether gRPC accepts the address. gRPC requires a URI with a valid host, which excludes
+   * underscores, {@code a..b} and {@code [:::]}, for example.
    */
   private static boolean isAcceptedByGrpc(String address) {
     try {

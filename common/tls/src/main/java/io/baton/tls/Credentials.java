@@ -23,22 +23,21 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificate, key, token and trusted CAs of a process, loaded from files. New connections use the most recently loaded values. If a reload finds invalid files, the previous values stay in effect. Thread-safe.
+ * The certificate, key, token and trusted CAs of a process, loaded from files. New connections use
+ * the most recently loaded values. If a reload finds invalid files, the previous values stay in
+ * effect. Thread-safe.
  */
 public final class Credentials implements AutoCloseable {
-  /**
-   * The environment variable that names a client's credentials directory.
-   */
+  /** The environment variable that names a client's credentials directory. */
   public static final String VARIABLE = "BATON_CREDENTIALS";
 
   /**
-   * The system property that names a client's credentials directory. It overrides {@link #VARIABLE}.
+   * The system property that names a client's credentials directory. It overrides {@link
+   * #VARIABLE}.
    */
   public static final String PROPERTY = "baton.credentials";
 
-  /**
-   * The credentials of a process that does not use TLS.
-   */
+  /** The credentials of a process that does not use TLS. */
   public static final Credentials NONE = new Credentials(() -> FileContents.NONE, any -> {});
 
   private static final long RELOAD_INTERVAL_SECONDS = 1;
@@ -57,9 +56,7 @@ public final class Credentials implements AutoCloseable {
     T parse(String text) throws GeneralSecurityException;
   }
 
-  /**
-   * A file and its content, which is empty if the file does not exist.
-   */
+  /** A file and its content, which is empty if the file does not exist. */
   private record FileContent(Path file, String content) {
     static final FileContent NONE = new FileContent(Path.of(""), "");
 
@@ -94,17 +91,15 @@ public final class Credentials implements AutoCloseable {
     }
   }
 
-  private record FileContents(FileContent ca, FileContent certificate, FileContent key, FileContent token) {
-    static final FileContents NONE = new FileContents(FileContent.NONE, FileContent.NONE, FileContent.NONE, FileContent.NONE);
+  private record FileContents(
+      FileContent ca, FileContent certificate, FileContent key, FileContent token) {
+    static final FileContents NONE =
+        new FileContents(FileContent.NONE, FileContent.NONE, FileContent.NONE, FileContent.NONE);
   }
 
-  /**
-   * A requirement that the keys must meet, checked at startup and on every reload.
-   */
+  /** A requirement that the keys must meet, checked at startup and on every reload. */
   public interface Demand {
-    /**
-     * Throws an exception if the keys do not meet the requirement.
-     */
+    /** Throws an exception if the keys do not meet the requirement. */
     void check(Keys keys) throws CertificateException;
   }
 
@@ -115,17 +110,26 @@ public final class Credentials implements AutoCloseable {
 
   /**
    * Loads a coordinator's credentials.
+   *
    * @throws IOException if a file is missing or invalid; the message names the file
    */
   public static Credentials of(Path ca, Path certificate, Path key, Demand requirement)
       throws IOException {
     return read(
-        () -> new FileContents(FileContent.of(ca), FileContent.of(certificate).required(), FileContent.of(key), FileContent.NONE),
+        () ->
+            new FileContents(
+                FileContent.of(ca),
+                FileContent.of(certificate).required(),
+                FileContent.of(key),
+                FileContent.NONE),
         requirement);
   }
 
   /**
-   * Loads a client's credentials from a directory: {@code ca.crt}, and either {@code tls.crt} with {@code tls.key}, or {@code token}. If a file named {@code insecure} exists, the client uses plaintext until {@code ca.crt} appears. It never falls back to plaintext afterwards.
+   * Loads a client's credentials from a directory: {@code ca.crt}, and either {@code tls.crt} with
+   * {@code tls.key}, or {@code token}. If a file named {@code insecure} exists, the client uses
+   * plaintext until {@code ca.crt} appears. It never falls back to plaintext afterwards.
+   *
    * @throws IllegalArgumentException if a file is missing or invalid; the message names the file
    */
   public static Credentials in(Path directory) {
@@ -137,14 +141,16 @@ public final class Credentials implements AutoCloseable {
   }
 
   /**
-   * Loads the credentials {@linkplain #in from the directory} that {@link #PROPERTY} or {@link #VARIABLE} names. Returns {@link #NONE} if neither is set.
+   * Loads the credentials {@linkplain #in from the directory} that {@link #PROPERTY} or {@link
+   * #VARIABLE} names. Returns {@link #NONE} if neither is set.
    */
   public static Credentials ofThisProcess() {
     return named(System.getProperty(PROPERTY, System.getenv(VARIABLE)));
   }
 
   /**
-   * Loads the credentials {@linkplain #in from the given directory}. Returns {@link #NONE} if the name is null or empty.
+   * Loads the credentials {@linkplain #in from the given directory}. Returns {@link #NONE} if the
+   * name is null or empty.
    */
   public static Credentials named(@Nullable String directory) {
     return directory == null || directory.isEmpty() ? NONE : in(Path.of(directory));
@@ -167,9 +173,7 @@ public final class Credentials implements AutoCloseable {
     return credentials;
   }
 
-  /**
-   * Reloads the files and returns whether they have changed. Blocks on disk I/O.
-   */
+  /** Reloads the files and returns whether they have changed. Blocks on disk I/O. */
   public synchronized boolean reload() throws IOException {
     FileContents next = source.read();
     if (next.equals(contents) || next.equals(FileContents.NONE)) {
@@ -179,12 +183,16 @@ public final class Credentials implements AutoCloseable {
       throw new IOException(next.token().file() + ": must contain a single token and nothing else");
     }
     List<X509Certificate> authorities = next.ca().parseWith(Pem::certificates);
-    boolean hasOwnCertificate = next.certificate().isPresent() || next.key().isPresent() || canServe();
-    List<X509Certificate> chain = hasOwnCertificate ? next.certificate().parseWith(Pem::certificates) : List.of();
+    boolean hasOwnCertificate =
+        next.certificate().isPresent() || next.key().isPresent() || canServe();
+    List<X509Certificate> chain =
+        hasOwnCertificate ? next.certificate().parseWith(Pem::certificates) : List.of();
     try {
       Keys fresh =
           new Keys(
-              authorities, chain, hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
+              authorities,
+              chain,
+              hasOwnCertificate ? next.key().parseWith(text -> Pem.key(text, chain.get(0))) : null);
       requirement.check(fresh);
       keys = fresh;
     } catch (GeneralSecurityException e) {
@@ -196,6 +204,7 @@ public final class Credentials implements AutoCloseable {
 
   /**
    * Starts a background thread that reloads the files every second until {@link #close} is called.
+   *
    * @param info receives a message after each renewal
    * @param warning receives a message when a reload fails, once per distinct error
    * @return this object
@@ -218,7 +227,8 @@ public final class Credentials implements AutoCloseable {
         }
         lastWarning = "";
       } catch (IOException | RuntimeException e) {
-        String problem = "cannot reload the credentials, keeping the current ones: " + e.getMessage();
+        String problem =
+            "cannot reload the credentials, keeping the current ones: " + e.getMessage();
         if (!problem.equals(lastWarning)) {
           warning.accept(problem);
         }
@@ -240,46 +250,35 @@ public final class Credentials implements AutoCloseable {
     return canServe() ? ", valid until " + keys().chain().get(0).getNotAfter().toInstant() : "";
   }
 
-  /**
-   * Returns whether TLS is enabled. Once true, it stays true.
-   */
+  /** Returns whether TLS is enabled. Once true, it stays true. */
   public boolean isSecure() {
     return keys != null;
   }
 
-  /**
-   * Returns whether the process has its own certificate. Once true, it stays true.
-   */
+  /** Returns whether the process has its own certificate. Once true, it stays true. */
   public boolean canServe() {
     return isSecure() && !keys().chain().isEmpty();
   }
 
-  /**
-   * Returns the current keys. May be called only if {@link #isSecure} is true.
-   */
+  /** Returns the current keys. May be called only if {@link #isSecure} is true. */
   public Keys keys() {
     return Objects.requireNonNull(keys, "TLS is not enabled");
   }
 
-  /**
-   * Returns the token, or an empty string if there is none.
-   */
+  /** Returns the token, or an empty string if there is none. */
   String token() {
     return contents.token().content();
   }
 
-  /**
-   * Builds an object that is expensive to create from keys, such as an SSL context.
-   */
+  /** Builds an object that is expensive to create from keys, such as an SSL context. */
   public interface Making<T> {
-    /**
-     * Builds the object for the given keys.
-     */
+    /** Builds the object for the given keys. */
     T of(Keys keys) throws SSLException;
   }
 
   /**
-   * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the keys change.
+   * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the
+   * keys change.
    */
   public <T> Supplier<T> following(Making<T> factory) {
     Map<Keys, T> cache = new HashMap<>();
@@ -300,9 +299,7 @@ public final class Credentials implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops reloading the files.
-   */
+  /** Stops reloading the files. */
   @Override
   public void close() {
     closed.countDown();

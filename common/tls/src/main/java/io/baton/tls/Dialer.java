@@ -12,23 +12,18 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens gRPC channels with the credentials of this process. Thread-safe.
- */
+/** Opens gRPC channels with the credentials of this process. Thread-safe. */
 public final class Dialer {
-  /**
-   * The header that carries a token, prefixed with {@link #BEARER}.
-   */
+  /** The header that carries a token, prefixed with {@link #BEARER}. */
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  /**
-   * The prefix of a token in the {@link #AUTHORIZATION} header.
-   */
+  /** The prefix of a token in the {@link #AUTHORIZATION} header. */
   public static final String BEARER = "Bearer ";
 
   /**
-   * The service that other members provide. It never receives the token, because those members could reuse it.
+   * The service that other members provide. It never receives the token, because those members
+   * could reuse it.
    */
   private static final String PEER_SERVICE = "baton.v1.PeerService";
 
@@ -36,7 +31,8 @@ public final class Dialer {
   private @Nullable ClientContext context;
 
   /**
-   * Creates a dialer. If the credentials use TLS, the TLS context is initialized now, because that can take longer than the timeout of the first call.
+   * Creates a dialer. If the credentials use TLS, the TLS context is initialized now, because that
+   * can take longer than the timeout of the first call.
    */
   public Dialer(Credentials credentials) {
     this.credentials = credentials;
@@ -44,7 +40,8 @@ public final class Dialer {
   }
 
   /**
-   * Opens a channel that uses TLS if the credentials currently do. With TLS, the server's host name is verified.
+   * Opens a channel that uses TLS if the credentials currently do. With TLS, the server's host name
+   * is verified.
    */
   public synchronized ManagedChannel open(NettyChannelBuilder builder) {
     if (!credentials.isSecure()) {
@@ -60,7 +57,8 @@ public final class Dialer {
   }
 
   /**
-   * Attaches the token to each call. A connection keeps the certificate it was opened with, so the first call after the keys change forces a new connection.
+   * Attaches the token to each call. A connection keeps the certificate it was opened with, so the
+   * first call after the keys change forces a new connection.
    */
   private final class AuthInterceptor implements ClientInterceptor {
     private volatile Runnable reconnect = () -> {};

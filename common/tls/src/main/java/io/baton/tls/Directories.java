@@ -8,9 +8,7 @@ import java.nio.file.Path;
 public final class Directories {
   private Directories() {}
 
-  /**
-   * Returns whether the path belongs to a Windows file system.
-   */
+  /** Returns whether the path belongs to a Windows file system. */
   public static boolean isOnWindows(Path path) {
     return path.getFileSystem().getSeparator().equals("\\");
   }

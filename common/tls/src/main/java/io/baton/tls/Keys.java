@@ -21,13 +21,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The trusted CAs of a process, and its own certificate and key if it has them. Immutable.
- */
+/** The trusted CAs of a process, and its own certificate and key if it has them. Immutable. */
 public final class Keys {
-  /**
-   * The enabled TLS versions, in order of preference.
-   */
+  /** The enabled TLS versions, in order of preference. */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
   private static final Pattern ATTRIBUTE =
@@ -53,31 +49,30 @@ public final class Keys {
     this.key = key;
   }
 
-  /**
-   * Returns a trust manager that accepts certificates issued by one of the trusted CAs.
-   */
+  /** Returns a trust manager that accepts certificates issued by one of the trusted CAs. */
   public X509TrustManager trust() {
     return trust;
   }
 
   /**
-   * Returns the certificate chain, starting with the process's own certificate, or an empty list if it has none.
+   * Returns the certificate chain, starting with the process's own certificate, or an empty list if
+   * it has none.
    */
   public List<X509Certificate> chain() {
     return chain;
   }
 
-  /**
-   * Returns the private key of the process's own certificate, if it has one.
-   */
+  /** Returns the private key of the process's own certificate, if it has one. */
   public Optional<PrivateKey> key() {
     return Optional.ofNullable(key);
   }
 
   /**
    * Authenticates a client and returns its name, or empty if it presented no certificate.
+   *
    * @param session the TLS session, or null if the client does not use TLS
-   * @throws CertificateException if the certificate is invalid or not trusted; the message gives the reason
+   * @throws CertificateException if the certificate is invalid or not trusted; the message gives
+   *     the reason
    */
   public Optional<String> proven(@Nullable SSLSession session) throws CertificateException {
     X509Certificate[] shown = shown(session);
@@ -89,7 +84,8 @@ public final class Keys {
   }
 
   /**
-   * Verifies the process's own certificate and returns the name under which peers with the same CAs authenticate it.
+   * Verifies the process's own certificate and returns the name under which peers with the same CAs
+   * authenticate it.
    */
   public String ownName() throws CertificateException {
     verify(chain.toArray(X509Certificate[]::new));
@@ -103,19 +99,24 @@ public final class Keys {
       leaf.checkValidity();
       trust.checkClientTrusted(shown, leaf.getPublicKey().getAlgorithm());
     } catch (CertificateExpiredException e) {
-      throw new CertificateException(description + " expired at " + leaf.getNotAfter().toInstant(), e);
+      throw new CertificateException(
+          description + " expired at " + leaf.getNotAfter().toInstant(), e);
     } catch (CertificateNotYetValidException e) {
       throw new CertificateException(
           description + " is not valid before " + leaf.getNotBefore().toInstant(), e);
     } catch (CertificateException e) {
       throw new CertificateException(
-          description + ", issued by " + leaf.getIssuerX500Principal() + ", is not a client certificate from a trusted CA",
+          description
+              + ", issued by "
+              + leaf.getIssuerX500Principal()
+              + ", is not a client certificate from a trusted CA",
           e);
     }
   }
 
   /**
-   * Returns the certificate chain that the peer presented. The handshake proves that the peer holds the private key, but the certificates have not been verified.
+   * Returns the certificate chain that the peer presented. The handshake proves that the peer holds
+   * the private key, but the certificates have not been verified.
    */
   public static X509Certificate[] shown(@Nullable SSLSession session) {
     try {
@@ -130,7 +131,8 @@ public final class Keys {
   }
 
   /**
-   * Returns the certificate's common name or, if it has none, its first subject alternative name of type URI or DNS.
+   * Returns the certificate's common name or, if it has none, its first subject alternative name of
+   * type URI or DNS.
    */
   public static String name(X509Certificate certificate) throws CertificateException {
     Matcher attribute = ATTRIBUTE.matcher(certificate.getSubjectX500Principal().getName());
@@ -141,9 +143,14 @@ public final class Keys {
     }
     return Stream.ofNullable(certificate.getSubjectAlternativeNames())
         .flatMap(Collection::stream)
-        .filter(alternativeName -> alternativeName.get(0).equals(URI_NAME) || alternativeName.get(0).equals(DNS_NAME))
+        .filter(
+            alternativeName ->
+                alternativeName.get(0).equals(URI_NAME) || alternativeName.get(0).equals(DNS_NAME))
         .map(alternativeName -> String.valueOf(alternativeName.get(1)))
         .findFirst()
-        .orElseThrow(() -> new CertificateException("the certificate has no common name and no URI or DNS alternative name"));
+        .orElseThrow(
+            () ->
+                new CertificateException(
+                    "the certificate has no common name and no URI or DNS alternative name"));
   }
 }

@@ -15,16 +15,15 @@ public final class LineBudget {
   private int written;
   private long omitted;
 
-  /**
-   * Creates a rate limiter that uses the given monotonic clock.
-   */
+  /** Creates a rate limiter that uses the given monotonic clock. */
   public LineBudget(LongSupplier nanos) {
     this.nanos = nanos;
     this.windowStartNanos = nanos.getAsLong();
   }
 
   /**
-   * Returns the line to log, or empty if it must be dropped. If earlier lines were dropped, their number is appended to the line.
+   * Returns the line to log, or empty if it must be dropped. If earlier lines were dropped, their
+   * number is appended to the line.
    */
   public synchronized Optional<String> admit(String line) {
     long now = nanos.getAsLong();

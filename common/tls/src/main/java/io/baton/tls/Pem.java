@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Parses and formats certificates and keys in PEM format. Performs no I/O.
- */
+/** Parses and formats certificates and keys in PEM format. Performs no I/O. */
 public final class Pem {
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
@@ -35,6 +33,7 @@ public final class Pem {
 
   /**
    * Returns all certificates in the text, in order.
+   *
    * @throws GeneralSecurityException if there is no certificate or one is invalid
    */
   public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
@@ -57,9 +56,11 @@ public final class Pem {
   }
 
   /**
-   * Parses a private key in PKCS #8, PKCS #1 or SEC 1 format, and verifies that it matches the given certificate.
+   * Parses a private key in PKCS #8, PKCS #1 or SEC 1 format, and verifies that it matches the
+   * given certificate.
    */
-  public static PrivateKey key(String text, X509Certificate certificate) throws GeneralSecurityException {
+  public static PrivateKey key(String text, X509Certificate certificate)
+      throws GeneralSecurityException {
     Matcher block = KEY.matcher(text);
     if (!block.find()) {
       throw new KeyException(
@@ -73,7 +74,8 @@ public final class Pem {
       byte[] pkcs8 =
           block.group(1).isEmpty()
               ? der
-              : derElement(SEQUENCE, VERSION, algorithmIdentifier(publicKey), derElement(OCTETS, der));
+              : derElement(
+                  SEQUENCE, VERSION, algorithmIdentifier(publicKey), derElement(OCTETS, der));
       PrivateKey key =
           KeyFactory.getInstance(publicKey.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -84,18 +86,18 @@ public final class Pem {
     }
   }
 
-  /**
-   * Formats DER bytes as one PEM block.
-   */
+  /** Formats DER bytes as one PEM block. */
   public static String block(String label, byte[] der) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
     return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
   }
 
   /**
-   * Verifies that the key matches the certificate. The two files cannot be replaced atomically, so during a rotation one may be newer than the other.
+   * Verifies that the key matches the certificate. The two files cannot be replaced atomically, so
+   * during a rotation one may be newer than the other.
    */
-  private static void requirePair(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
+  private static void requirePair(PrivateKey key, PublicKey publicKey)
+      throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(
             switch (publicKey.getAlgorithm()) {
@@ -103,7 +105,9 @@ public final class Pem {
               case "RSA" -> "SHA256withRSA";
               default ->
                   throw new KeyException(
-                      "has the unsupported key type " + publicKey.getAlgorithm() + "; use EC or RSA");
+                      "has the unsupported key type "
+                          + publicKey.getAlgorithm()
+                          + "; use EC or RSA");
             });
     signature.initSign(key);
     byte[] signed = signature.sign();
@@ -114,7 +118,8 @@ public final class Pem {
   }
 
   /**
-   * Returns the algorithm identifier at the start of the encoded public key. PKCS #8 requires it, but the older private key formats omit it.
+   * Returns the algorithm identifier at the start of the encoded public key. PKCS #8 requires it,
+   * but the older private key formats omit it.
    */
   private static byte[] algorithmIdentifier(PublicKey key) {
     byte[] der = key.getEncoded();

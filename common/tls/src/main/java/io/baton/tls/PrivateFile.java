@@ -21,18 +21,15 @@ import java.util.Objects;
 public final class PrivateFile {
   private PrivateFile() {}
 
-  /**
-   * Produces the content of a file.
-   */
+  /** Produces the content of a file. */
   public interface Content {
-    /**
-     * Writes the complete content, or throws an exception.
-     */
+    /** Writes the complete content, or throws an exception. */
     void writeTo(OutputStream out) throws IOException;
   }
 
   /**
-   * Replaces the file atomically, so that it is never left partially written. If the file exists, its owner, group and permissions are preserved.
+   * Replaces the file atomically, so that it is never left partially written. If the file exists,
+   * its owner, group and permissions are preserved.
    */
   public static void write(Path file, Content content) throws IOException {
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
@@ -49,22 +46,22 @@ public final class PrivateFile {
         channel.force(true);
       }
       copyPermissions(temporary, file);
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(
+          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       Directories.sync(directory);
     } finally {
       Files.deleteIfExists(temporary);
     }
   }
 
-  /**
-   * Writes text as UTF-8, with the same guarantees as {@link #write(Path, Content)}.
-   */
+  /** Writes text as UTF-8, with the same guarantees as {@link #write(Path, Content)}. */
   public static void write(Path file, String text) throws IOException {
     write(file, out -> out.write(text.getBytes(UTF_8)));
   }
 
   private static void copyPermissions(Path temporary, Path file) throws IOException {
-    PosixFileAttributeView view = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
     if (view != null && Files.exists(file)) {
       PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
       view.setPermissions(before.permissions());

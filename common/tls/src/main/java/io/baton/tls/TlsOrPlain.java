@@ -22,12 +22,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Lets a gRPC port accept both TLS and plaintext, chosen by the first byte of each connection. It does not authenticate clients. The service must call {@link Keys#proven}, which lets it report to a client why it was rejected.
+ * Lets a gRPC port accept both TLS and plaintext, chosen by the first byte of each connection. It
+ * does not authenticate clients. The service must call {@link Keys#proven}, which lets it report to
+ * a client why it was rejected.
  */
 public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator {
-  /**
-   * The first byte of a TLS handshake. No HTTP request starts with it.
-   */
+  /** The first byte of a TLS handshake. No HTTP request starts with it. */
   public static final byte HANDSHAKE = 0x16;
 
   private final Credentials credentials;
@@ -41,7 +41,8 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
   }
 
   /**
-   * Returns a builder for a server at the given address, which accepts TLS as soon as the credentials include a certificate.
+   * Returns a builder for a server at the given address, which accepts TLS as soon as the
+   * credentials include a certificate.
    */
   public static NettyServerBuilder at(SocketAddress address, Credentials credentials) {
     return credentials.equals(Credentials.NONE)
@@ -50,7 +51,8 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
   }
 
   /**
-   * Returns a builder like {@link #at(SocketAddress, Credentials)}. {@code accepted} is called for each new connection on its event loop, before any data is read.
+   * Returns a builder like {@link #at(SocketAddress, Credentials)}. {@code accepted} is called for
+   * each new connection on its event loop, before any data is read.
    */
   public static NettyServerBuilder at(
       SocketAddress address, Credentials credentials, Consumer<Channel> accepted) {
@@ -62,7 +64,8 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
   }
 
   /**
-   * Returns a builder for a server context. Its handshake proves only that a client holds the key of its certificate; the certificate itself is not verified.
+   * Returns a builder for a server context. Its handshake proves only that a client holds the key
+   * of its certificate; the certificate itself is not verified.
    */
   public static SslContextBuilder server(Keys keys) {
     return SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain())

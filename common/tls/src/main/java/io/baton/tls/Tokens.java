@@ -9,32 +9,27 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Creates and hashes bearer tokens. Tokens are long and random, so a plain unsalted hash is enough to store them safely.
+ * Creates and hashes bearer tokens. Tokens are long and random, so a plain unsalted hash is enough
+ * to store them safely.
  */
 public final class Tokens {
   private static final int BYTES = 32;
 
   private Tokens() {}
 
-  /**
-   * Returns a new random token.
-   */
+  /** Returns a new random token. */
   public static String create() {
     byte[] secret = new byte[BYTES];
     new SecureRandom().nextBytes(secret);
     return "baton_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
   }
 
-  /**
-   * Returns the form in which the cluster stores a token: its SHA-256 hash, in hex.
-   */
+  /** Returns the form in which the cluster stores a token: its SHA-256 hash, in hex. */
   public static String hash(String token) {
     return HexFormat.of().formatHex(sha256().digest(token.getBytes(UTF_8)));
   }
 
-  /**
-   * Returns a new SHA-256 digest. Every Java runtime supports this algorithm.
-   */
+  /** Returns a new SHA-256 digest. Every Java runtime supports this algorithm. */
   public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

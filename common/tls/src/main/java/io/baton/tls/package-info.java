@@ -1,6 +1,4 @@
-/**
- * Loads certificates and tokens from files, reloads them while in use, and verifies them.
- */
+/** Loads certificates and tokens from files, reloads them while in use, and verifies them. */
 @NullMarked
 package io.baton.tls;
 

@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * The contents of a backup file.
+ *
  * @param atMillis the time up to which the backup is known to be current; for display only
  * @param history the retained events, in ascending revision order
  * @param checksum the file's checksum, in hexadecimal

@@ -27,18 +27,20 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Reads and writes backup files. A file consists of a line that names the format, a gzip stream, and the SHA-256 of both. The stream contains the cluster name, a timestamp, the entities and then the events. Entities and events use their storage encoding with a length prefix, and a length of 0 terminates each list.
+ * Reads and writes backup files. A file consists of a line that names the format, a gzip stream,
+ * and the SHA-256 of both. The stream contains the cluster name, a timestamp, the entities and then
+ * the events. Entities and events use their storage encoding with a length prefix, and a length of
+ * 0 terminates each list.
  */
 public final class BackupFile {
   private static final byte[] HEADER = "baton backup 1\n".getBytes(UTF_8);
   private static final int CHECKSUM_BYTES = 32;
 
-  /**
-   * A paged source of retained events.
-   */
+  /** A paged source of retained events. */
   interface EventPages {
     /**
-     * Returns the next page, starting at the given revision, or an empty list if there are no more events.
+     * Returns the next page, starting at the given revision, or an empty list if there are no more
+     * events.
      */
     List<HistoryEvent> from(long revision) throws IOException;
   }
@@ -50,17 +52,20 @@ public final class BackupFile {
   private BackupFile() {}
 
   /**
-   * Returns the entities to back up. Stored responses for retries are omitted, because they are invalid after a restore.
+   * Returns the entities to back up. Stored responses for retries are omitted, because they are
+   * invalid after a restore.
    */
   static List<Entity> entities(ClusterState state) {
     return state.unorderedEntities().filter(entity -> !(entity instanceof StoredResponse)).toList();
   }
 
-  /**
-   * Writes a backup to the stream, and leaves the stream open.
-   */
+  /** Writes a backup to the stream, and leaves the stream open. */
   static void write(
-      OutputStream file, String clusterName, long atMillis, List<Entity> entities, EventPages history)
+      OutputStream file,
+      String clusterName,
+      long atMillis,
+      List<Entity> entities,
+      EventPages history)
       throws IOException {
     MessageDigest digest = Tokens.sha256();
     OutputStream digesting =
@@ -96,6 +101,7 @@ public final class BackupFile {
 
   /**
    * Parses and verifies a backup.
+   *
    * @throws IOException if the bytes are not a backup, or are corrupt or truncated
    */
   public static Backup read(byte[] file) throws IOException {

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Describes the contents of a backup, and the effects of restoring it, in human-readable lines. Does no I/O.
+ * Describes the contents of a backup, and the effects of restoring it, in human-readable lines.
+ * Does no I/O.
  */
 public final class BackupFormatter {
   private static final int MAX_LISTED_NAMES = 10;
@@ -22,9 +23,7 @@ public final class BackupFormatter {
 
   private BackupFormatter() {}
 
-  /**
-   * Returns a summary of the backup's contents.
-   */
+  /** Returns a summary of the backup's contents. */
   public static List<String> contents(Backup backup) {
     ClusterState state = backup.state();
     List<String> lines = new ArrayList<>();
@@ -54,9 +53,7 @@ public final class BackupFormatter {
     return lines;
   }
 
-  /**
-   * Returns a description of what a restore loses and what happens after it.
-   */
+  /** Returns a description of what a restore loses and what happens after it. */
   public static List<String> consequences(Backup backup, long unixSeconds) {
     ClusterState state = backup.state();
     long leases =
@@ -66,9 +63,15 @@ public final class BackupFormatter {
             .count();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Lost:      all changes after revision " + state.revision() + ", and all events outside the retained history");
+        "Lost:      all changes after revision "
+            + state.revision()
+            + ", and all events outside the retained history");
     lines.add(
-        "Dropped:   " + state.sessions().size() + " sessions and " + leases + " leases; running agents will rejoin");
+        "Dropped:   "
+            + state.sessions().size()
+            + " sessions and "
+            + leases
+            + " leases; running agents will rejoin");
     lines.add(
         "Epochs:    continue above " + StateRestorer.firstRevision(state.revision(), unixSeconds));
     if (StateRestorer.isClockBehind(unixSeconds, state.revision())) {
@@ -81,7 +84,10 @@ public final class BackupFormatter {
         .ifPresent(
             names ->
                 lines.add(
-                    "Paused:    " + names + ", whose active members may still be working; once they have stopped, run: baton resume GROUP"));
+                    "Paused:    "
+                        + names
+                        + ", whose active members may still be working; once they have stopped,"
+                        + " run: baton resume GROUP"));
     groups(
             state,
             group ->
@@ -90,7 +96,9 @@ public final class BackupFormatter {
         .ifPresent(
             names ->
                 lines.add(
-                    "Waiting:   " + names + ", in which failover is not automatic; run: baton failover GROUP"));
+                    "Waiting:   "
+                        + names
+                        + ", in which failover is not automatic; run: baton failover GROUP"));
     if (state.cluster().featureLevel() < FeatureLevel.SECOND) {
       lines.add("Level:     will be raised to " + FeatureLevel.SECOND);
     }

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Initializes a data directory from a backup. The state is written as a snapshot that precedes the log, so a coordinator that is added later receives it through the normal snapshot transfer.
+ * Initializes a data directory from a backup. The state is written as a snapshot that precedes the
+ * log, so a coordinator that is added later receives it through the normal snapshot transfer.
  */
 public final class BackupRestorer {
   /**
@@ -27,13 +28,13 @@ public final class BackupRestorer {
 
   private BackupRestorer() {}
 
-  /**
-   * Restores a backup into a directory that contains no data.
-   */
+  /** Restores a backup into a directory that contains no data. */
   public static void restore(Backup backup, Path path, String coordinator) throws IOException {
     ClusterState seed = StateRestorer.seed(backup.state());
     Map<Entity.Key, Optional<Entity>> retentions = new HashMap<>();
-    seed.historyRetentions().values().forEach(each -> retentions.put(each.key(), Optional.of(each)));
+    seed.historyRetentions()
+        .values()
+        .forEach(each -> retentions.put(each.key(), Optional.of(each)));
     try (DataDirectory directory = DataDirectory.open(path, backup.clusterName(), coordinator);
         DiskSpaceGuard disk = DiskSpaceGuard.of(path, DiskSpaceGuard.Bounds.DEFAULT)) {
       directory.markRestored(backup.checksum(), backup.state().cluster().id());

@@ -22,7 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically writes a backup to a directory if the state has changed, and deletes the oldest backups. The time of the last backup is taken from the file names, so restarts do not affect the schedule. A failed backup is logged and retried. All work runs on a dedicated thread.
+ * Periodically writes a backup to a directory if the state has changed, and deletes the oldest
+ * backups. The time of the last backup is taken from the file names, so restarts do not affect the
+ * schedule. A failed backup is logged and retried. All work runs on a dedicated thread.
  */
 public final class BackupScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
@@ -48,12 +50,14 @@ public final class BackupScheduler implements AutoCloseable {
 
   /**
    * Starts the schedule.
+   *
    * @param onBackedUp receives the latest time at which the state is known to be backed up
    */
   public void start(Consumer<Instant> onBackedUp) {
     long millis = Math.min(MAX_CHECK_INTERVAL_MILLIS, config.interval().toMillis());
     var unused =
-        thread.scheduleWithFixedDelay(() -> checkSchedule(onBackedUp), millis, millis, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            () -> checkSchedule(onBackedUp), millis, millis, TimeUnit.MILLISECONDS);
   }
 
   private void checkSchedule(Consumer<Instant> onBackedUp) {
@@ -66,7 +70,9 @@ public final class BackupScheduler implements AutoCloseable {
 
   /**
    * Writes a backup if one is due and the state has changed.
-   * @return the latest time at which the state is known to be backed up, or empty if the cluster has not been bootstrapped yet
+   *
+   * @return the latest time at which the state is known to be backed up, or empty if the cluster
+   *     has not been bootstrapped yet
    */
   Optional<Instant> saveIfDue(Instant now) throws IOException {
     String cluster = backups.clusterId();
@@ -100,9 +106,7 @@ public final class BackupScheduler implements AutoCloseable {
     return config.directory().resolve(stem + TIME.format(at) + ".backup");
   }
 
-  /**
-   * Returns the backup files with the given name prefix, newest first.
-   */
+  /** Returns the backup files with the given name prefix, newest first. */
   private List<Path> listBackups(String stem) throws IOException {
     if (!Files.exists(config.directory())) {
       return List.of();

@@ -19,7 +19,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Salvages the state from the data directory of a stopped coordinator. It loads the newest intact snapshot, and replays the log up to its end or the first corrupt entry. The directory is not modified.
+ * Salvages the state from the data directory of a stopped coordinator. It loads the newest intact
+ * snapshot, and replays the log up to its end or the first corrupt entry. The directory is not
+ * modified.
  */
 public final class DataDirectoryReader {
   private static final int PAGE_SIZE = 1_000;
@@ -31,6 +33,7 @@ public final class DataDirectoryReader {
 
   /**
    * Creates a reader.
+   *
    * @param onDamage receives a description of each part that cannot be read
    */
   public DataDirectoryReader(RaftConfig config, Consumer<String> onDamage) {
@@ -39,7 +42,8 @@ public final class DataDirectoryReader {
   }
 
   /**
-   * Returns the salvaged state as the bytes of a backup file. The same directory always yields the same bytes.
+   * Returns the salvaged state as the bytes of a backup file. The same directory always yields the
+   * same bytes.
    */
   public byte[] salvage() throws IOException {
     Path scratch = Files.createTempDirectory("baton-recover-");
@@ -62,15 +66,14 @@ public final class DataDirectoryReader {
   }
 
   /**
-   * Returns the term of the last salvaged entry. Among several disks, the one with the highest term is the most up to date.
+   * Returns the term of the last salvaged entry. Among several disks, the one with the highest term
+   * is the most up to date.
    */
   public long term() {
     return term;
   }
 
-  /**
-   * Returns the snapshot directories, newest first.
-   */
+  /** Returns the snapshot directories, newest first. */
   private List<Path> snapshots() throws IOException {
     Path directory = config.directory().resolve("store/snapshots");
     if (!Files.isDirectory(directory)) {
@@ -85,7 +88,8 @@ public final class DataDirectoryReader {
   }
 
   /**
-   * Creates a store directory under {@code scratch} that contains only a copy of the given snapshot.
+   * Creates a store directory under {@code scratch} that contains only a copy of the given
+   * snapshot.
    */
   private static Path copy(Path snapshot, Path scratch) throws IOException {
     Path store = scratch.resolve(name(snapshot));

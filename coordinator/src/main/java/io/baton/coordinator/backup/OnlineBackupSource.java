@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Takes backups of a running coordinator. The history is read in pages, so that the core thread is never blocked for long.
+ * Takes backups of a running coordinator. The history is read in pages, so that the core thread is
+ * never blocked for long.
  */
 public final class OnlineBackupSource implements BackupSource {
   private static final int PAGE_SIZE = 500;
@@ -25,9 +26,7 @@ public final class OnlineBackupSource implements BackupSource {
   private final CoordinatorApi api;
   private final Executor core;
 
-  /**
-   * Creates a source that reads the state through {@code api} on the core thread.
-   */
+  /** Creates a source that reads the state through {@code api} on the core thread. */
   public OnlineBackupSource(String clusterName, CoordinatorApi api, Executor core) {
     this.clusterName = clusterName;
     this.api = api;
@@ -61,15 +60,14 @@ public final class OnlineBackupSource implements BackupSource {
     };
   }
 
-  /**
-   * Captures the locally applied state. Blocks, so it must not be called on the core thread.
-   */
+  /** Captures the locally applied state. Blocks, so it must not be called on the core thread. */
   BackupSource.Frozen freezeNow() throws IOException {
     return read(this::freeze);
   }
 
   /**
-   * Returns the cluster id, or an empty string before bootstrap. Blocks, so it must not be called on the core thread.
+   * Returns the cluster id, or an empty string before bootstrap. Blocks, so it must not be called
+   * on the core thread.
    */
   String clusterId() throws IOException {
     return read(view -> view.state().cluster().id());

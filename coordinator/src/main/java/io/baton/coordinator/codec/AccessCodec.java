@@ -11,9 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes the stored access control state, and access commands in log requests.
- */
+/** Encodes and decodes the stored access control state, and access commands in log requests. */
 record AccessCodec(LogRequest.Builder request)
     implements AccessCommand.Handler<LogRequest.Builder> {
   private static final EnumCodec<Account.Role, StoredAccount.Role> ROLE =
@@ -34,9 +32,7 @@ record AccessCodec(LogRequest.Builder request)
     return request.setEnforceAccess(command.enforced());
   }
 
-  /**
-   * Returns the request's access command, or null if it has another kind of command.
-   */
+  /** Returns the request's access command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case GRANT_ACCESS -> new AccessCommand.GrantAccess(account(request.getGrantAccess()));

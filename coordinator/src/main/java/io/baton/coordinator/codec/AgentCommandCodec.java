@@ -17,9 +17,7 @@ import io.baton.disk.v1.StartedCommand;
 import io.baton.disk.v1.StoppedCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes agent commands in log requests.
- */
+/** Encodes and decodes agent commands in log requests. */
 record AgentCommandCodec(LogRequest.Builder request)
     implements AgentCommand.Handler<LogRequest.Builder> {
 
@@ -148,9 +146,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setRevision(command.revision()));
   }
 
-  /**
-   * Returns the request's agent command, or null if it has another kind of command.
-   */
+  /** Returns the request's agent command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case OPEN_SESSION -> new AgentCommand.OpenSession(request.getOpenSession().getAgent());

@@ -5,9 +5,7 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.disk.v1.AgreementImage;
 
-/**
- * Encodes and decodes the stored form of a {@link PeerAgreement}.
- */
+/** Encodes and decodes the stored form of a {@link PeerAgreement}. */
 final class AgreementCodec {
   private AgreementCodec() {}
 

@@ -11,9 +11,7 @@ import io.baton.disk.v1.RetireCoordinatorCommand;
 import io.baton.disk.v1.WitnessCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes cluster commands in log requests.
- */
+/** Encodes and decodes cluster commands in log requests. */
 record ClusterCommandCodec(LogRequest.Builder request)
     implements ClusterCommand.Handler<LogRequest.Builder> {
 
@@ -63,9 +61,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
         WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
   }
 
-  /**
-   * Returns the request's cluster command, or null if it has another kind of command.
-   */
+  /** Returns the request's cluster command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case FOUND -> {

@@ -5,9 +5,7 @@ import io.baton.disk.v1.LogRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dispatches each command to the codec for its family, such as agent or operator commands.
- */
+/** Dispatches each command to the codec for its family, such as agent or operator commands. */
 final class CommandCodec {
   private static final List<FamilyDecoder> DECODERS =
       List.of(
@@ -21,16 +19,12 @@ final class CommandCodec {
 
   private CommandCodec() {}
 
-  /**
-   * Decodes the commands of one family, and returns null for all others.
-   */
+  /** Decodes the commands of one family, and returns null for all others. */
   private interface FamilyDecoder {
     @Nullable Command decode(LogRequest request) throws CorruptDataException;
   }
 
-  /**
-   * Adds a command to a log request.
-   */
+  /** Adds a command to a log request. */
   static LogRequest.Builder encode(Command command, LogRequest.Builder request) {
     return command.accept(
         new Command.Handlers<>(
@@ -43,9 +37,7 @@ final class CommandCodec {
             new LockCodec(request)));
   }
 
-  /**
-   * Returns the command in a log request.
-   */
+  /** Returns the command in a log request. */
   static Command decode(LogRequest request) throws CorruptDataException {
     for (FamilyDecoder decoder : DECODERS) {
       Command command = decoder.decode(request);

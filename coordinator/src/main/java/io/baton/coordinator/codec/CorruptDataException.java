@@ -3,14 +3,13 @@ package io.baton.coordinator.codec;
 import java.io.IOException;
 
 /**
- * Thrown if stored bytes cannot be decoded, because they are corrupt or were written by a newer version.
+ * Thrown if stored bytes cannot be decoded, because they are corrupt or were written by a newer
+ * version.
  */
 public final class CorruptDataException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Creates an exception whose message describes what is wrong with the data.
-   */
+  /** Creates an exception whose message describes what is wrong with the data. */
   public CorruptDataException(String message) {
     super(message);
   }

@@ -38,21 +38,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes the stored form of entities. Equal entities encode to equal bytes on every coordinator and in every Java version.
+ * Encodes and decodes the stored form of entities. Equal entities encode to equal bytes on every
+ * coordinator and in every Java version.
  */
 public final class EntityCodec {
   private EntityCodec() {}
 
-  /**
-   * Encodes a key. Entities are read back from a snapshot in the unsigned order of these bytes.
-   */
+  /** Encodes a key. Entities are read back from a snapshot in the unsigned order of these bytes. */
   public static byte[] encodeKey(Entity.Key key) {
     return EntityKeyCodec.encode(key);
   }
 
-  /**
-   * Encodes an entity. The result includes all fields of the entity's key.
-   */
+  /** Encodes an entity. The result includes all fields of the entity's key. */
   public static byte[] encode(Entity entity) {
     EntityImage.Builder image = EntityImage.newBuilder();
     switch (entity.key().kind()) {
@@ -76,6 +73,7 @@ public final class EntityCodec {
 
   /**
    * Decodes an entity.
+   *
    * @throws CorruptDataException if the bytes are corrupt or were written by a newer version
    */
   public static Entity decode(byte[] bytes) throws CorruptDataException {

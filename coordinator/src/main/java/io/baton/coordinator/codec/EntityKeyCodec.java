@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes an entity key so that unsigned byte order matches key order. The encoding is the kind, the two strings, and the number with its sign bit flipped. Each string is terminated by the bytes 0, 1, and a 0 byte within a string is followed by 0xFF.
+ * Encodes an entity key so that unsigned byte order matches key order. The encoding is the kind,
+ * the two strings, and the number with its sign bit flipped. Each string is terminated by the bytes
+ * 0, 1, and a 0 byte within a string is followed by 0xFF.
  */
 final class EntityKeyCodec {
   private EntityKeyCodec() {}
@@ -31,9 +33,7 @@ final class EntityKeyCodec {
     out.write(1);
   }
 
-  /**
-   * Returns the kind's number. These numbers are stored on disk and must never change.
-   */
+  /** Returns the kind's number. These numbers are stored on disk and must never change. */
   private static int kindNumber(Entity.Kind kind) {
     return switch (kind) {
       case CLUSTER -> 1;

@@ -4,7 +4,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Maps a domain enum to the protobuf enum that is stored on disk, whose constants have the same names with a prefix. The constructor fails if a constant has no counterpart, so the mistake shows up at class initialization and not when that constant is first written.
+ * Maps a domain enum to the protobuf enum that is stored on disk, whose constants have the same
+ * names with a prefix. The constructor fails if a constant has no counterpart, so the mistake shows
+ * up at class initialization and not when that constant is first written.
  */
 final class EnumCodec<J extends Enum<J>, P extends Enum<P>> {
   private final Map<J, P> toProto;

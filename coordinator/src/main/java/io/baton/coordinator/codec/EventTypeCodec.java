@@ -8,7 +8,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Encodes and decodes the type of a stored event. Types that have a protobuf constant are stored by number, and newer types by name.
+ * Encodes and decodes the type of a stored event. Types that have a protobuf constant are stored by
+ * number, and newer types by name.
  */
 final class EventTypeCodec {
   private static final Map<HistoryEvent.Type, EventType> NUMBERED = numbered();

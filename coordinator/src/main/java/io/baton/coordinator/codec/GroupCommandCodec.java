@@ -8,9 +8,7 @@ import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.UpdateGroupCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes group commands in log requests.
- */
+/** Encodes and decodes group commands in log requests. */
 record GroupCommandCodec(LogRequest.Builder request)
     implements GroupCommand.Handler<LogRequest.Builder> {
 
@@ -39,9 +37,7 @@ record GroupCommandCodec(LogRequest.Builder request)
             .setIfRevision(command.ifRevision()));
   }
 
-  /**
-   * Returns the request's group command, or null if it has another kind of command.
-   */
+  /** Returns the request's group command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case CREATE_GROUP -> {

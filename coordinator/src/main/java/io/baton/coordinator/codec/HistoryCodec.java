@@ -12,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Encodes and decodes the stored form of history events.
- */
+/** Encodes and decodes the stored form of history events. */
 public final class HistoryCodec {
   private static final EnumCodec<FailoverRule, io.baton.disk.v1.Rule> RULE =
       new EnumCodec<>(FailoverRule.class, io.baton.disk.v1.Rule.class, "RULE_");
@@ -22,15 +20,14 @@ public final class HistoryCodec {
   private HistoryCodec() {}
 
   /**
-   * Returns the storage key for a revision. Revisions are never negative, so unsigned byte order matches revision order.
+   * Returns the storage key for a revision. Revisions are never negative, so unsigned byte order
+   * matches revision order.
    */
   public static byte[] encodeKey(long revision) {
     return ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
   }
 
-  /**
-   * Encodes an event.
-   */
+  /** Encodes an event. */
   public static byte[] encode(HistoryEvent event) {
     EventImage.Builder image =
         EventImage.newBuilder()
@@ -65,6 +62,7 @@ public final class HistoryCodec {
 
   /**
    * Decodes an event.
+   *
    * @throws CorruptDataException if the bytes are corrupt or were written by a newer version
    */
   public static HistoryEvent decode(byte[] bytes) throws CorruptDataException {

@@ -15,9 +15,7 @@ import io.baton.disk.v1.TakeoverCommand;
 import io.baton.disk.v1.WaitOverCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes the commands of leader tasks in log requests.
- */
+/** Encodes and decodes the commands of leader tasks in log requests. */
 record LeaderCommandCodec(LogRequest.Builder request)
     implements LeaderCommand.Handler<LogRequest.Builder> {
 
@@ -116,9 +114,7 @@ record LeaderCommandCodec(LogRequest.Builder request)
             .setSpecRevision(command.specRevision()));
   }
 
-  /**
-   * Returns the request's leader command, or null if it has another kind of command.
-   */
+  /** Returns the request's leader command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case SUSPECT_SELF -> {

@@ -9,9 +9,7 @@ import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.ReleaseCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes stored lock claims, and lock commands in log requests.
- */
+/** Encodes and decodes stored lock claims, and lock commands in log requests. */
 record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogRequest.Builder> {
   @Override
   public LogRequest.Builder acquire(LockCommand.Acquire command) {
@@ -42,9 +40,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     return request.setRested(command.epoch());
   }
 
-  /**
-   * Returns the request's lock command, or null if it has another kind of command.
-   */
+  /** Returns the request's lock command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) {
     return switch (request.getCommandCase()) {
       case ACQUIRE -> {

@@ -22,21 +22,18 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts between a round and the bytes of a Raft log entry.
- */
+/** Converts between a round and the bytes of a Raft log entry. */
 public final class LogCodec {
   /**
-   * Discards unknown fields, which makes the message smaller. Comparing sizes is a faster way to detect them than walking the message.
+   * Discards unknown fields, which makes the message smaller. Comparing sizes is a faster way to
+   * detect them than walking the message.
    */
   private static final Parser<LogEntry> KNOWN_FIELDS =
       DiscardUnknownFieldsParser.wrap(LogEntry.parser());
 
   private LogCodec() {}
 
-  /**
-   * Encodes a round as a log entry.
-   */
+  /** Encodes a round as a log entry. */
   public static byte[] encode(Round round) {
     LogRound.Builder builder =
         LogRound.newBuilder()
@@ -62,7 +59,9 @@ public final class LogCodec {
 
   /**
    * Decodes the round in a log entry.
-   * @throws CorruptDataException if the entry cannot be fully decoded. The caller must not skip it, because the replicas would diverge
+   *
+   * @throws CorruptDataException if the entry cannot be fully decoded. The caller must not skip it,
+   *     because the replicas would diverge
    */
   public static Round decode(byte[] bytes) throws CorruptDataException {
     LogEntry entry = parse(KNOWN_FIELDS, bytes);
@@ -88,7 +87,8 @@ public final class LogCodec {
   private static Round decode(LogRound round, int level) throws CorruptDataException {
     int count = round.getRenewalSessionsCount();
     if (round.getRenewalKeepalivesCount() != count) {
-      throw new CorruptDataException("log entry has different numbers of renewals and keepalive numbers");
+      throw new CorruptDataException(
+          "log entry has different numbers of renewals and keepalive numbers");
     }
     List<Renewal> renewals = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -119,7 +119,9 @@ public final class LogCodec {
           .computeIfAbsent(renewalIndex, p -> new TreeMap<>())
           .put(reported.getProgress().getGroup(), SharedTypeCodec.decode(reported.getProgress()));
     }
-    byRenewalIndex.forEach((renewalIndex, reported) -> renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
+    byRenewalIndex.forEach(
+        (renewalIndex, reported) ->
+            renewals.set(renewalIndex, renewals.get(renewalIndex).with(reported)));
   }
 
   private static LogRequest.Builder encode(CommandRequest request, int level) {

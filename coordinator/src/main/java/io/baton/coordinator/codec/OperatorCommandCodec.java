@@ -15,9 +15,7 @@ import io.baton.disk.v1.RevokeCommand;
 import io.baton.disk.v1.SwitchoverCommand;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes and decodes operator commands in log requests.
- */
+/** Encodes and decodes operator commands in log requests. */
 record OperatorCommandCodec(LogRequest.Builder request)
     implements OperatorCommand.Handler<LogRequest.Builder> {
 
@@ -114,9 +112,7 @@ record OperatorCommandCodec(LogRequest.Builder request)
     };
   }
 
-  /**
-   * Returns the request's operator command, or null if it has another kind of command.
-   */
+  /** Returns the request's operator command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case SWITCHOVER -> {

@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Encodes and decodes the types that appear in both log entries and snapshots.
- */
+/** Encodes and decodes the types that appear in both log entries and snapshots. */
 final class SharedTypeCodec {
   static final EnumCodec<GroupMode, io.baton.disk.v1.Mode> MODE =
       new EnumCodec<>(GroupMode.class, io.baton.disk.v1.Mode.class, "MODE_");
@@ -65,9 +63,7 @@ final class SharedTypeCodec {
     return new Actor(actor.getName(), actor.getReason());
   }
 
-  /**
-   * Encodes a map sorted by key, so that equal maps produce equal bytes.
-   */
+  /** Encodes a map sorted by key, so that equal maps produce equal bytes. */
   static List<Pair> encode(Map<String, String> map) {
     return new TreeMap<>(map)
         .entrySet().stream()

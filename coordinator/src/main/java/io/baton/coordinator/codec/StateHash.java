@@ -8,14 +8,14 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /**
- * Computes the canonical hash of the state: SHA-256 over the entities in key order, with each key and value prefixed by its length. Coordinators that have applied the log up to the same entry have the same hash.
+ * Computes the canonical hash of the state: SHA-256 over the entities in key order, with each key
+ * and value prefixed by its length. Coordinators that have applied the log up to the same entry
+ * have the same hash.
  */
 public final class StateHash {
   private StateHash() {}
 
-  /**
-   * Returns the hash in lowercase hexadecimal. The entities must be in key order.
-   */
+  /** Returns the hash in lowercase hexadecimal. The entities must be in key order. */
   public static String of(Stream<Entity> entities) {
     MessageDigest digest = sha256();
     entities.forEachOrdered(

@@ -4,9 +4,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.disk.v1.AnswerImage;
 
-/**
- * Encodes and decodes the responses that are stored for retried requests.
- */
+/** Encodes and decodes the responses that are stored for retried requests. */
 final class StoredResponseCodec {
   private StoredResponseCodec() {}
 

@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Encodes and decodes a group spec, for both log entries and snapshots.
- */
+/** Encodes and decodes a group spec, for both log entries and snapshots. */
 final class StoredSpecCodec {
   private static final EnumCodec<FailoverPolicy.Kind, FailoverKind> KIND =
       new EnumCodec<>(FailoverPolicy.Kind.class, FailoverKind.class, "FAILOVER_KIND_");
@@ -186,7 +184,8 @@ final class StoredSpecCodec {
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
     for (MemberPreference entry : preference.getMembersList()) {
       members.put(
-          entry.getMember(), new Preference.MemberPreference(entry.getPriority(), entry.getWeight()));
+          entry.getMember(),
+          new Preference.MemberPreference(entry.getPriority(), entry.getWeight()));
     }
     return new Preference(preference.getZonesList(), preference.getMaxLag(), members);
   }

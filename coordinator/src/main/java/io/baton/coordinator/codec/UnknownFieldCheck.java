@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Rejects messages that contain fields added by a newer version. A coordinator that ignored such a field could make different decisions than the others.
+ * Rejects messages that contain fields added by a newer version. A coordinator that ignored such a
+ * field could make different decisions than the others.
  */
 final class UnknownFieldCheck {
   private UnknownFieldCheck() {}
@@ -14,7 +15,10 @@ final class UnknownFieldCheck {
   static void requireKnownFields(Message message) throws CorruptDataException {
     if (!message.getUnknownFields().asMap().isEmpty()) {
       throw new CorruptDataException(
-          "%s has unknown field %d; it was written by a newer version".formatted(message.getDescriptorForType().getName(), message.getUnknownFields().asMap().keySet().iterator().next()));
+          "%s has unknown field %d; it was written by a newer version"
+              .formatted(
+                  message.getDescriptorForType().getName(),
+                  message.getUnknownFields().asMap().keySet().iterator().next()));
     }
     for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
       if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 /**
  * Settings that rarely need to be changed.
+ *
  * @param coreQueue the maximum number of client tasks that may wait for the core thread
  */
 public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) {
@@ -13,10 +14,13 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   private static final long MAX_SEGMENT_BYTES = 1L << 30;
 
   /**
-   * Controls when a snapshot is taken and how much of the log is kept afterwards. A snapshot is taken at whichever threshold is reached first.
+   * Controls when a snapshot is taken and how much of the log is kept afterwards. A snapshot is
+   * taken at whichever threshold is reached first.
+   *
    * @param entries the number of log entries that triggers a snapshot
    * @param interval the time that triggers a snapshot, if anything has changed
-   * @param logBytes the log growth that triggers a snapshot, which bounds what a restart has to replay
+   * @param logBytes the log growth that triggers a snapshot, which bounds what a restart has to
+   *     replay
    * @param keptEntries the number of entries kept for coordinators that return after a short outage
    */
   public record SnapshotRules(
@@ -30,6 +34,7 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
 
   /**
    * Thresholds for free disk space.
+   *
    * @param watermarkBytes the free space below which changes are rejected
    * @param floorBytes the free space below which the process exits
    */

@@ -5,6 +5,7 @@ import java.time.Duration;
 
 /**
  * Settings for the backups that a coordinator writes automatically.
+ *
  * @param keep the number of its own backups that the coordinator retains in the directory
  */
 public record BackupConfig(Path directory, Duration interval, int keep) {

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All single-valued configuration keys and their defaults. Each key has one environment variable and one flag. The list of coordinators can be set only in the file.
+ * All single-valued configuration keys and their defaults. Each key has one environment variable
+ * and one flag. The list of coordinators can be set only in the file.
  */
 enum ConfigKey {
   CLUSTER("cluster", null),
@@ -51,9 +52,7 @@ enum ConfigKey {
   MOST_GROUPS("limits.groups", Integer.toString(ClientLimits.DEFAULT.groups())),
   MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members()));
 
-  /**
-   * The key of the list of coordinators.
-   */
+  /** The key of the list of coordinators. */
   static final String COORDINATORS = "coordinators";
 
   private static final String PREFIX = "BATON_";
@@ -74,15 +73,14 @@ enum ConfigKey {
     return Optional.ofNullable(defaultValue);
   }
 
-  /**
-   * Returns the value for logging, masked if it may contain a secret.
-   */
+  /** Returns the value for logging, masked if it may contain a secret. */
   String redact(String value) {
     return (this == HOOK_URL || this == HOOK_AUTHORIZATION) && !value.isEmpty() ? "***" : value;
   }
 
   /**
-   * Returns the key's environment variable, such as {@code BATON_NODE_DATA_DIR} for {@code node.data-dir}.
+   * Returns the key's environment variable, such as {@code BATON_NODE_DATA_DIR} for {@code
+   * node.data-dir}.
    */
   String environmentVariable() {
     return PREFIX + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
@@ -93,7 +91,8 @@ enum ConfigKey {
   }
 
   /**
-   * Returns the key that an unknown environment variable was probably meant to set, as with {@code BATON_DATA_DIR} or {@code BATON_LEASE_MAXTTL}.
+   * Returns the key that an unknown environment variable was probably meant to set, as with {@code
+   * BATON_DATA_DIR} or {@code BATON_LEASE_MAXTTL}.
    */
   static Optional<ConfigKey> suggestFor(String variable) {
     if (!variable.startsWith(PREFIX)
@@ -106,7 +105,9 @@ enum ConfigKey {
         .or(() -> all.stream().filter(known -> known.endsWith(suffix)).findFirst())
         .flatMap(
             known ->
-                Arrays.stream(values()).filter(k -> k.environmentVariable().equals(known)).findFirst());
+                Arrays.stream(values())
+                    .filter(k -> k.environmentVariable().equals(known))
+                    .findFirst());
   }
 
   static Optional<ConfigKey> of(String path) {
@@ -117,9 +118,7 @@ enum ConfigKey {
     return Arrays.stream(values()).map(ConfigKey::path).toList();
   }
 
-  /**
-   * Returns the section names, which are the parts of the keys before the dot.
-   */
+  /** Returns the section names, which are the parts of the keys before the dot. */
   static Set<String> sections() {
     return paths().stream()
         .filter(path -> path.indexOf('.') > 0)

@@ -24,13 +24,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Loads and validates a coordinator's configuration, and reports all errors at once.
- */
+/** Loads and validates a coordinator's configuration, and reports all errors at once. */
 public final class ConfigLoader {
-  /**
-   * Matches a range such as {@code 300ms..600ms}, and other common ways to write one.
-   */
+  /** Matches a range such as {@code 300ms..600ms}, and other common ways to write one. */
   private static final Pattern RANGE =
       Pattern.compile("(.+?)\\s*(?:\\.\\.+|\\bto\\b|[-\u2013\u2026])\\s*(.+)");
 
@@ -48,6 +44,7 @@ public final class ConfigLoader {
 
   /**
    * A valid configuration.
+   *
    * @param effective every value with its origin, one per line
    * @param warnings findings that are not errors but need the operator's attention
    */
@@ -55,6 +52,7 @@ public final class ConfigLoader {
 
   /**
    * Loads the configuration.
+   *
    * @throws InvalidSettingsException if it is invalid; the exception lists all errors
    */
   public static LoadedConfig load(ConfigSources sources) throws InvalidSettingsException {
@@ -69,7 +67,9 @@ public final class ConfigLoader {
     }
     mistakes.throwIfAny();
     return new LoadedConfig(
-        config.orElseThrow(() -> new IllegalStateException("no configuration was built, but no error was recorded")),
+        config.orElseThrow(
+            () ->
+                new IllegalStateException("no configuration was built, but no error was recorded")),
         values.effective(),
         values.warnings());
   }
@@ -186,7 +186,8 @@ public final class ConfigLoader {
   }
 
   /**
-   * Reads the TLS settings. An operator who sets any TLS key expects TLS, so incomplete settings are an error and never result in plaintext.
+   * Reads the TLS settings. An operator who sets any TLS key expects TLS, so incomplete settings
+   * are an error and never result in plaintext.
    */
   private Optional<TlsConfig> tls() {
     List<ConfigKey> files = List.of(ConfigKey.TLS_CA, ConfigKey.TLS_CERT, ConfigKey.TLS_KEY);
@@ -222,7 +223,8 @@ public final class ConfigLoader {
         .findFirst()
         .orElseThrow(
             () ->
-                new IllegalArgumentException("'" + text + "' is not one of accept, prefer, require"));
+                new IllegalArgumentException(
+                    "'" + text + "' is not one of accept, prefer, require"));
   }
 
   private Optional<BackupConfig> backup() {
@@ -231,7 +233,8 @@ public final class ConfigLoader {
     return path(ConfigKey.BACKUP_DIR)
         .flatMap(
             directory ->
-                interval.flatMap(every -> buildValidated(() -> new BackupConfig(directory, every, keep))));
+                interval.flatMap(
+                    every -> buildValidated(() -> new BackupConfig(directory, every, keep))));
   }
 
   private Optional<LogConfig> log() {
@@ -262,11 +265,13 @@ public final class ConfigLoader {
   }
 
   private Optional<Path> path(ConfigKey key) {
-    return parseIfSet(key, text -> DataPath.of(text, values.isFromFile(key), sources.baseDirectories()).path());
+    return parseIfSet(
+        key, text -> DataPath.of(text, values.isFromFile(key), sources.baseDirectories()).path());
   }
 
   /**
-   * Reads a positive integer. If it is invalid, records an error, which fails the load, and returns a placeholder.
+   * Reads a positive integer. If it is invalid, records an error, which fails the load, and returns
+   * a placeholder.
    */
   private int limit(ConfigKey key) {
     return values.value(key, ConfigLoader::positive).orElse(MAX_VALUE);
@@ -274,7 +279,8 @@ public final class ConfigLoader {
 
   private static String name(String text) {
     if (!StateLimits.isName(text)) {
-      throw new IllegalArgumentException("'" + text + "' is not a valid name: " + StateLimits.NAME_RULE);
+      throw new IllegalArgumentException(
+          "'" + text + "' is not a valid name: " + StateLimits.NAME_RULE);
     }
     return text;
   }
@@ -300,7 +306,8 @@ public final class ConfigLoader {
   }
 
   /**
-   * Constructs a record whose constructor checks that its values are consistent. If they are not, records an error and returns empty.
+   * Constructs a record whose constructor checks that its values are consistent. If they are not,
+   * records an error and returns empty.
    */
   private <T> Optional<T> buildValidated(Supplier<T> record) {
     try {

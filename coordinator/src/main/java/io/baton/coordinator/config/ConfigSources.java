@@ -4,6 +4,7 @@ import java.util.Map;
 
 /**
  * The inputs from which a configuration is loaded.
+ *
  * @param fileName the file name to use in messages
  * @param text the content of the file
  * @param environment the environment variables by name

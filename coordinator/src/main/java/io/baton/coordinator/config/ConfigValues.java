@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/**
- * The raw value of each configuration key, taken from the source with the highest precedence.
- */
+/** The raw value of each configuration key, taken from the source with the highest precedence. */
 final class ConfigValues {
   private final ConfigSources sources;
   private final Mistakes mistakes;
@@ -37,7 +35,9 @@ final class ConfigValues {
 
   /**
    * Reads all sources.
-   * @throws InvalidSettingsException if the file cannot be parsed at all; no other errors are reported in that case
+   *
+   * @throws InvalidSettingsException if the file cannot be parsed at all; no other errors are
+   *     reported in that case
    */
   static ConfigValues read(ConfigSources sources, Mistakes mistakes)
       throws InvalidSettingsException {
@@ -58,9 +58,7 @@ final class ConfigValues {
     return origins.containsKey(ConfigKey.COORDINATORS);
   }
 
-  /**
-   * Returns the findings that are not errors, but are probably unintended.
-   */
+  /** Returns the findings that are not errors, but are probably unintended. */
   List<String> warnings() {
     return warnings;
   }
@@ -125,11 +123,17 @@ final class ConfigValues {
     sources.environment().keySet().stream()
         .sorted()
         .forEach(
-            name -> ConfigKey.suggestFor(name).ifPresent(key -> warnings.add(ignoredVariableWarning(name, key))));
+            name ->
+                ConfigKey.suggestFor(name)
+                    .ifPresent(key -> warnings.add(ignoredVariableWarning(name, key))));
   }
 
   private static String ignoredVariableWarning(String name, ConfigKey key) {
-    return "environment " + name + ": unknown setting, ignored (did you mean '" + key.environmentVariable() + "'?)";
+    return "environment "
+        + name
+        + ": unknown setting, ignored (did you mean '"
+        + key.environmentVariable()
+        + "'?)";
   }
 
   private void readFlags() {
@@ -141,9 +145,7 @@ final class ConfigValues {
                     .flatMap(ConfigKey::of)
                     .ifPresentOrElse(
                         key -> values.put(key, new Located(value, "flag " + key.flag())),
-                        () ->
-                            mistakes.add(
-                                "flag --" + name, "unknown flag" + suggestion(name))));
+                        () -> mistakes.add("flag --" + name, "unknown flag" + suggestion(name))));
   }
 
   private static String suggestion(String path) {
@@ -157,9 +159,7 @@ final class ConfigValues {
     return known;
   }
 
-  /**
-   * Uses the host name as the default node id if a coordinator has that id.
-   */
+  /** Uses the host name as the default node id if a coordinator has that id. */
   private void defaultNodeId() {
     if (coordinators.stream().anyMatch(c -> c.id().equals(sources.hostname()))) {
       values.putIfAbsent(ConfigKey.NODE_ID, new Located(sources.hostname(), "hostname"));
@@ -168,9 +168,7 @@ final class ConfigValues {
 
   // Access to individual values
 
-  /**
-   * Parses the value of a key. If it is missing or invalid, records an error and returns empty.
-   */
+  /** Parses the value of a key. If it is missing or invalid, records an error and returns empty. */
   <T> Optional<T> value(ConfigKey key, Function<String, T> parser) {
     Located value = values.get(key);
     if (value == null && unreadable.contains(key)) {
@@ -179,15 +177,18 @@ final class ConfigValues {
     if (value == null) {
       mistakes.add(
           sources.fileName(),
-          key.path() + ": is not set (set it in the file, or with " + key.environmentVariable() + " or " + key.flag() + ")");
+          key.path()
+              + ": is not set (set it in the file, or with "
+              + key.environmentVariable()
+              + " or "
+              + key.flag()
+              + ")");
       return Optional.empty();
     }
     return mistakes.parse(key.path(), value, parser);
   }
 
-  /**
-   * Returns the raw value of a key, which must have one.
-   */
+  /** Returns the raw value of a key, which must have one. */
   Located located(ConfigKey key) {
     Located value = values.get(key);
     if (value == null) {
@@ -196,32 +197,24 @@ final class ConfigValues {
     return value;
   }
 
-  /**
-   * Returns whether the key was set explicitly.
-   */
+  /** Returns whether the key was set explicitly. */
   boolean isSet(ConfigKey key) {
     return inFile.contains(key) || !located(key).origin().equals("default");
   }
 
-  /**
-   * Returns whether the key's effective value comes from the file.
-   */
+  /** Returns whether the key's effective value comes from the file. */
   boolean isFromFile(ConfigKey key) {
     return located(key).origin().startsWith(sources.fileName() + ":");
   }
 
-  /**
-   * Returns the origin of a key's value or of a coordinator's port.
-   */
+  /** Returns the origin of a key's value or of a coordinator's port. */
   String origin(String key) {
     return ConfigKey.of(key)
         .map(k -> located(k).origin())
         .orElseGet(() -> origins.getOrDefault(key, sources.fileName()));
   }
 
-  /**
-   * Returns every value with its origin, one per line.
-   */
+  /** Returns every value with its origin, one per line. */
   List<String> effective() {
     List<String> lines = new ArrayList<>();
     values.forEach(

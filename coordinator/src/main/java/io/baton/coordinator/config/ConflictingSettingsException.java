@@ -3,7 +3,8 @@ package io.baton.coordinator.config;
 import java.util.List;
 
 /**
- * Thrown if settings are valid individually but inconsistent with each other. It lists the keys involved, and the error is reported at the first one.
+ * Thrown if settings are valid individually but inconsistent with each other. It lists the keys
+ * involved, and the error is reported at the first one.
  */
 final class ConflictingSettingsException extends IllegalArgumentException {
   private final transient List<String> keys;

@@ -4,7 +4,9 @@ import java.util.Map;
 
 /**
  * One entry in the list of coordinators that all nodes share.
- * @param peers overrides for the Raft addresses at which this coordinator reaches its peers, by peer id; peers without an override are reached at their advertised addresses
+ *
+ * @param peers overrides for the Raft addresses at which this coordinator reaches its peers, by
+ *     peer id; peers without an override are reached at their advertised addresses
  */
 public record CoordinatorEntry(
     String id,

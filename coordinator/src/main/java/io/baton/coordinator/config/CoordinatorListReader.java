@@ -13,9 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/**
- * Reads the list of coordinators from the configuration file.
- */
+/** Reads the list of coordinators from the configuration file. */
 final class CoordinatorListReader {
   private static final List<String> KEYS = List.of("id", "api", "http", "raft", "peers");
   private static final List<String> ENDPOINT_KEYS = List.of("bind", "advertise");
@@ -35,9 +33,7 @@ final class CoordinatorListReader {
     this.origins = origins;
   }
 
-  /**
-   * Returns the key under which the origin of a coordinator's port is recorded.
-   */
+  /** Returns the key under which the origin of a coordinator's port is recorded. */
   static String originKey(String id, String port) {
     return ConfigKey.COORDINATORS + "." + id + "." + port;
   }
@@ -82,7 +78,8 @@ final class CoordinatorListReader {
 
   private static String name(String id) {
     if (!StateLimits.isName(id)) {
-      throw new IllegalArgumentException("'" + id + "' is not a valid name: " + StateLimits.NAME_RULE);
+      throw new IllegalArgumentException(
+          "'" + id + "' is not a valid name: " + StateLimits.NAME_RULE);
     }
     return id;
   }
@@ -130,7 +127,10 @@ final class CoordinatorListReader {
     if (WILDCARDS.contains(endpoint.advertise().host())) {
       mistakes.add(
           origin,
-          path + ": other nodes cannot connect to the wildcard address " + endpoint.advertise() + "; write {bind: …, advertise: host:port}");
+          path
+              + ": other nodes cannot connect to the wildcard address "
+              + endpoint.advertise()
+              + "; write {bind: …, advertise: host:port}");
       return false;
     }
     String address = endpoint.advertise().toString();
@@ -145,7 +145,8 @@ final class CoordinatorListReader {
   private static HostPort fixedPort(String text) {
     HostPort address = HostPort.parse(text);
     if (address.port() == 0) {
-      throw new IllegalArgumentException("'" + text + "' needs a fixed port, so that other nodes can connect to it");
+      throw new IllegalArgumentException(
+          "'" + text + "' needs a fixed port, so that other nodes can connect to it");
     }
     return address;
   }
@@ -168,7 +169,10 @@ final class CoordinatorListReader {
       if (!ids.contains(peer)) {
         mistakes.add(
             origins.getOrDefault(originKey(entry.id(), "peers"), ""),
-            "coordinators.peers: unknown coordinator '" + peer + "'" + Spelling.suggestion(peer, ids));
+            "coordinators.peers: unknown coordinator '"
+                + peer
+                + "'"
+                + Spelling.suggestion(peer, ids));
       }
     }
   }

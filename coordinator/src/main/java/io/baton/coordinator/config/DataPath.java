@@ -5,26 +5,27 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 
 /**
- * A resolved path from the configuration. {@code ~} is the user's home directory, and a relative path in the file is resolved against the file's directory, regardless of where the process was started. Earlier versions resolved both against the working directory, so that location is still used if only it contains data.
+ * A resolved path from the configuration. {@code ~} is the user's home directory, and a relative
+ * path in the file is resolved against the file's directory, regardless of where the process was
+ * started. Earlier versions resolved both against the working directory, so that location is still
+ * used if only it contains data.
+ *
  * @param path the absolute path
  * @param warning a warning for the operator, or an empty string
  */
 public record DataPath(Path path, String warning) {
-  /**
-   * The file that marks a coordinator's data directory.
-   */
+  /** The file that marks a coordinator's data directory. */
   private static final String MARKER = "baton.marker";
 
   /**
    * The directories against which paths are resolved.
+   *
    * @param file the directory of the configuration file
    * @param working the working directory
    * @param hasData tests whether a directory contains a coordinator's data
    */
   public record BaseDirectories(Path home, Path file, Path working, Predicate<Path> hasData) {
-    /**
-     * Returns the directories of this process, for the given configuration file.
-     */
+    /** Returns the directories of this process, for the given configuration file. */
     public static BaseDirectories ofThisProcess(Path file) {
       Path working = Path.of("").toAbsolutePath();
       Path parent = working.resolve(file).normalize().getParent();
@@ -42,12 +43,20 @@ public record DataPath(Path path, String warning) {
     if (inFile && resolved.equals(legacyPath)) {
       resolved = baseDirectories.file().resolve(text).normalize();
     }
-    if (resolved.equals(legacyPath) || baseDirectories.hasData().test(resolved) || !baseDirectories.hasData().test(legacyPath)) {
+    if (resolved.equals(legacyPath)
+        || baseDirectories.hasData().test(resolved)
+        || !baseDirectories.hasData().test(legacyPath)) {
       return new DataPath(resolved, "");
     }
     return new DataPath(
         legacyPath,
-        "node.data-dir: '" + text + "' resolves to " + resolved + ", but the existing data is in " + legacyPath + ", which is used instead: configure that absolute path");
+        "node.data-dir: '"
+            + text
+            + "' resolves to "
+            + resolved
+            + ", but the existing data is in "
+            + legacyPath
+            + ", which is used instead: configure that absolute path");
   }
 
   private static Path fromHome(String text, BaseDirectories baseDirectories) {

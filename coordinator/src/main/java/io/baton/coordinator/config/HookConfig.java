@@ -6,10 +6,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The hooks that the leader calls after a failover. The URL may contain a secret, so it never appears in messages.
+ * The hooks that the leader calls after a failover. The URL may contain a secret, so it never
+ * appears in messages.
+ *
  * @param command a shell command line
- * @param authorization the value of the {@code Authorization} header for the URL, or an empty string for none
- * @param planned whether to call the hooks after switchovers, drains and all other planned handovers too
+ * @param authorization the value of the {@code Authorization} header for the URL, or an empty
+ *     string for none
+ * @param planned whether to call the hooks after switchovers, drains and all other planned
+ *     handovers too
  */
 public record HookConfig(
     Optional<String> command,
@@ -17,14 +21,10 @@ public record HookConfig(
     String authorization,
     Duration timeout,
     boolean planned) {
-  /**
-   * The configuration key of the command.
-   */
+  /** The configuration key of the command. */
   public static final String COMMAND = "on-failover.command";
 
-  /**
-   * The configuration key of the URL.
-   */
+  /** The configuration key of the URL. */
   public static final String URL = "on-failover.url";
 
   static final String AUTHORIZATION = "on-failover.authorization";
@@ -45,7 +45,9 @@ public record HookConfig(
 
   /**
    * Parses a webhook URL.
-   * @throws IllegalArgumentException if it is not an HTTP or HTTPS URL with a host, or contains user information
+   *
+   * @throws IllegalArgumentException if it is not an HTTP or HTTPS URL with a host, or contains
+   *     user information
    */
   static URI url(String text) {
     URI url;
@@ -58,7 +60,8 @@ public record HookConfig(
       throw new IllegalArgumentException("must begin with http://HOST or https://HOST");
     }
     if (url.getUserInfo() != null) {
-      throw new IllegalArgumentException("must not contain a user name or password: set " + AUTHORIZATION + " instead");
+      throw new IllegalArgumentException(
+          "must not contain a user name or password: set " + AUTHORIZATION + " instead");
     }
     return url;
   }

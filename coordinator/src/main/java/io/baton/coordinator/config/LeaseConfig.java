@@ -5,6 +5,7 @@ import java.time.Duration;
 
 /**
  * The cluster's TTL settings, which are fixed when the cluster is bootstrapped.
+ *
  * @param defaultTtl the TTL of a session that has no memberships
  */
 public record LeaseConfig(Duration maxTtl, Duration defaultTtl) {

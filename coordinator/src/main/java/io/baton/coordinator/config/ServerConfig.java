@@ -10,8 +10,10 @@ import java.util.Optional;
 
 /**
  * The complete configuration of one coordinator.
+ *
  * @param insecure whether ports may be externally reachable without TLS being required
- * @param coordinators all coordinators, including this one. The list defines the membership only at the first start; afterwards the replicated membership applies.
+ * @param coordinators all coordinators, including this one. The list defines the membership only at
+ *     the first start; afterwards the replicated membership applies.
  */
 public record ServerConfig(
     String cluster,
@@ -36,9 +38,7 @@ public record ServerConfig(
     }
   }
 
-  /**
-   * Returns this node's entry in the list of coordinators.
-   */
+  /** Returns this node's entry in the list of coordinators. */
   public CoordinatorEntry localEntry() {
     return entry(coordinators, node.id());
   }
@@ -47,16 +47,12 @@ public record ServerConfig(
     return tls.filter(set -> set.mode() == TlsMode.REQUIRE).isPresent();
   }
 
-  /**
-   * Returns the trust settings, reading the TLS files if any are configured.
-   */
+  /** Returns the trust settings, reading the TLS files if any are configured. */
   public TrustSettings readTrust() throws IOException {
     return tls.isPresent() ? tls.get().read() : TrustSettings.NONE;
   }
 
-  /**
-   * Returns whether clients on other machines can be served without authentication.
-   */
+  /** Returns whether clients on other machines can be served without authentication. */
   public boolean isExposed() {
     if (requiresTls(tls)) {
       return false;
@@ -74,17 +70,24 @@ public record ServerConfig(
         .orElseThrow(
             () ->
                 new ConflictingSettingsException(
-                    "node.id: '" + id + "' is not one of the coordinators " + coordinators.stream().map(CoordinatorEntry::id).toList(),
+                    "node.id: '"
+                        + id
+                        + "' is not one of the coordinators "
+                        + coordinators.stream().map(CoordinatorEntry::id).toList(),
                     ConfigKey.NODE_ID.path()));
   }
 
-  /**
-   * Rejects a non-loopback address, because a port without TLS must not be exposed by accident.
-   */
+  /** Rejects a non-loopback address, because a port without TLS must not be exposed by accident. */
   private static void requireLoopback(CoordinatorEntry localEntry, String port, HostPort bind) {
     if (!bind.isLoopback()) {
       throw new ConflictingSettingsException(
-          "coordinators." + port + ": " + bind + " is not a loopback address and TLS is not required, so anyone who can reach the port controls the cluster; require TLS, or set 'insecure: true' to accept the risk",
+          "coordinators."
+              + port
+              + ": "
+              + bind
+              + " is not a loopback address and TLS is not required, so anyone who can reach the"
+              + " port controls the cluster; require TLS, or set 'insecure: true' to accept the"
+              + " risk",
           CoordinatorListReader.originKey(localEntry.id(), port));
     }
   }

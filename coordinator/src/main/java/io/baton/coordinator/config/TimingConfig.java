@@ -4,7 +4,8 @@ import io.baton.files.Quantities;
 import java.time.Duration;
 
 /**
- * The range of the election timeout: how long a follower waits for its leader before it starts an election.
+ * The range of the election timeout: how long a follower waits for its leader before it starts an
+ * election.
  */
 public record TimingConfig(Duration electionMin, Duration electionMax) {
   static final String ELECTION = "timing.election-timeout";
@@ -14,12 +15,17 @@ public record TimingConfig(Duration electionMin, Duration electionMax) {
   public TimingConfig {
     if (electionMin.compareTo(MIN_TIMEOUT) < 0 || electionMax.compareTo(MAX_TIMEOUT) > 0) {
       throw new ConflictingSettingsException(
-          ELECTION + " must be between " + Quantities.text(MIN_TIMEOUT) + " and " + Quantities.text(MAX_TIMEOUT),
+          ELECTION
+              + " must be between "
+              + Quantities.text(MIN_TIMEOUT)
+              + " and "
+              + Quantities.text(MAX_TIMEOUT),
           ELECTION);
     }
     if (electionMin.multipliedBy(3).dividedBy(2).compareTo(electionMax) > 0) {
       throw new ConflictingSettingsException(
-          ELECTION + ": the maximum must be at least 1.5 times the minimum, or elections keep colliding",
+          ELECTION
+              + ": the maximum must be at least 1.5 times the minimum, or elections keep colliding",
           ELECTION);
     }
   }

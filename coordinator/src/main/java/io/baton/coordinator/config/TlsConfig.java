@@ -12,6 +12,7 @@ import java.util.List;
 
 /**
  * A coordinator's TLS settings.
+ *
  * @param coordinatorNames the patterns that the names in coordinator certificates must match
  */
 public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String> coordinatorNames) {
@@ -21,6 +22,7 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
 
   /**
    * Reads the TLS files.
+   *
    * @throws IOException if they are invalid, or if other coordinators would reject the certificate
    */
   public TrustSettings read() throws IOException {
@@ -32,7 +34,10 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
     String name = keys.ownName();
     if (!NamePattern.anyMatches(coordinatorNames, name)) {
       throw new CertificateException(
-          "is issued to '" + name + "', which does not match tls.coordinator-names " + coordinatorNames);
+          "is issued to '"
+              + name
+              + "', which does not match tls.coordinator-names "
+              + coordinatorNames);
     }
   }
 }

@@ -18,7 +18,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A coordinator's data directory. It is locked by one process, and has a marker file that records which coordinator owns it and whether it may have voted. The marker is kept outside Ratis's own directory, because Ratis silently formats that directory if it is missing (Ratis pitfall 9). Thread-safe.
+ * A coordinator's data directory. It is locked by one process, and has a marker file that records
+ * which coordinator owns it and whether it may have voted. The marker is kept outside Ratis's own
+ * directory, because Ratis silently formats that directory if it is missing (Ratis pitfall 9).
+ * Thread-safe.
  */
 public final class DataDirectory implements Closeable {
   private static final String MARKER = "baton.marker";
@@ -41,7 +44,9 @@ public final class DataDirectory implements Closeable {
 
   /**
    * Locks the directory, and writes a new marker if it is empty.
-   * @throws UnusableDirectoryException if the directory is in use, belongs to another coordinator, or is not a Baton data directory
+   *
+   * @throws UnusableDirectoryException if the directory is in use, belongs to another coordinator,
+   *     or is not a Baton data directory
    * @throws IOException if it cannot be read or written
    */
   public static DataDirectory open(Path path, String cluster, String coordinator)
@@ -56,27 +61,25 @@ public final class DataDirectory implements Closeable {
     }
   }
 
-  /**
-   * Returns whether the directory contains files that a restore would have to move aside.
-   */
+  /** Returns whether the directory contains files that a restore would have to move aside. */
   public static boolean holdsData(Path path) throws IOException {
     return Files.isDirectory(path) && !listData(path).isEmpty();
   }
 
-  /**
-   * Returns whether a coordinator has ever used the directory.
-   */
+  /** Returns whether a coordinator has ever used the directory. */
   public static boolean wasUsed(Path path) {
     return Files.exists(path.resolve(MARKER)) || Files.exists(path.resolve(LOCK));
   }
 
   /**
-   * Moves all data into a new subdirectory and returns its path. The marker is moved first, so that a coordinator cannot start from a partly moved directory.
+   * Moves all data into a new subdirectory and returns its path. The marker is moved first, so that
+   * a coordinator cannot start from a partly moved directory.
    */
   public static Path setAside(Path path) throws IOException {
     FileChannel lock = lock(path);
     try (lock) {
-      Path aside = Files.createDirectory(path.resolve(SET_ASIDE_PREFIX + System.currentTimeMillis()));
+      Path aside =
+          Files.createDirectory(path.resolve(SET_ASIDE_PREFIX + System.currentTimeMillis()));
       if (Files.exists(path.resolve(MARKER))) {
         DurableFiles.move(path.resolve(MARKER), aside.resolve(MARKER));
       }
@@ -107,7 +110,8 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Locks the directory, whatever it contains. No coordinator can open it until the returned channel is closed.
+   * Locks the directory, whatever it contains. No coordinator can open it until the returned
+   * channel is closed.
    */
   public static FileChannel lock(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path.resolve(LOCK), CREATE, WRITE);
@@ -137,7 +141,8 @@ public final class DataDirectory implements Closeable {
     }
     if (!marker.cluster().equals(cluster) || !marker.coordinator().equals(coordinator)) {
       throw new UnusableDirectoryException(
-          "%s belongs to coordinator %s of cluster %s, but this is coordinator %s of cluster %s".formatted(path, marker.coordinator(), marker.cluster(), coordinator, cluster));
+          "%s belongs to coordinator %s of cluster %s, but this is coordinator %s of cluster %s"
+              .formatted(path, marker.coordinator(), marker.cluster(), coordinator, cluster));
     }
     return marker;
   }
@@ -149,7 +154,13 @@ public final class DataDirectory implements Closeable {
           files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
       if (!foreign.isEmpty()) {
         throw new UnusableDirectoryException(
-            path + " contains " + foreign + " but no " + MARKER + "; it is not a Baton data directory, or its marker was lost. " + rejoinAdvice());
+            path
+                + " contains "
+                + foreign
+                + " but no "
+                + MARKER
+                + "; it is not a Baton data directory, or its marker was lost. "
+                + rejoinAdvice());
       }
     }
     DirectoryMarker marker =
@@ -164,53 +175,50 @@ public final class DataDirectory implements Closeable {
     return marker;
   }
 
-  /**
-   * Returns instructions for replacing a coordinator whose directory can no longer be trusted.
-   */
+  /** Returns instructions for replacing a coordinator whose directory can no longer be trusted. */
   public static String rejoinAdvice() {
-    return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start the server with a new id, and add it with 'baton coordinator add'.";
+    return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start"
+               + " the server with a new id, and add it with 'baton coordinator add'.";
   }
 
-  /**
-   * Returns the directory's path.
-   */
+  /** Returns the directory's path. */
   public Path path() {
     return path;
   }
 
-  /**
-   * Returns the current marker.
-   */
+  /** Returns the current marker. */
   public DirectoryMarker marker() {
     return marker;
   }
 
   /**
    * Durably assigns an empty directory to a Raft group.
-   * @param founders the directory id of each founder by coordinator id, or an empty map if this coordinator joins an existing cluster
+   *
+   * @param founders the directory id of each founder by coordinator id, or an empty map if this
+   *     coordinator joins an existing cluster
    */
   public synchronized void assignToGroup(UUID group, SortedMap<String, String> founders)
       throws IOException {
     writeMarker(marker.withGroup(group, founders));
   }
 
-  /**
-   * Durably records the backup and the cluster that this directory is restored from.
-   */
+  /** Durably records the backup and the cluster that this directory is restored from. */
   public synchronized void markRestored(String checksum, String clusterId) throws IOException {
     DurableFiles.write(path.resolve(ORIGIN), (checksum + "\n" + clusterId + "\n").getBytes(UTF_8));
     origin = List.of(checksum, clusterId);
   }
 
   /**
-   * Returns the checksum of the backup that this directory was restored from, or an empty string if it was not restored.
+   * Returns the checksum of the backup that this directory was restored from, or an empty string if
+   * it was not restored.
    */
   public String restoredFrom() {
     return origin.get(0);
   }
 
   /**
-   * Returns the cluster id of the restored backup, or an empty string if the directory was not restored.
+   * Returns the cluster id of the restored backup, or an empty string if the directory was not
+   * restored.
    */
   public String restoredClusterId() {
     return origin.get(1);

@@ -11,9 +11,12 @@ import java.util.UUID;
 
 /**
  * The identity and bootstrap phase of a data directory, stored in its marker file.
+ *
  * @param directory a random id; a directory that is emptied gets a new one
- * @param group the Raft group that the directory's log and vote belong to, or empty if it has not been assigned yet
- * @param founders the directory id of each founder by coordinator id, as this coordinator saw them at bootstrap; empty if it did not take part in the bootstrap
+ * @param group the Raft group that the directory's log and vote belong to, or empty if it has not
+ *     been assigned yet
+ * @param founders the directory id of each founder by coordinator id, as this coordinator saw them
+ *     at bootstrap; empty if it did not take part in the bootstrap
  */
 public record DirectoryMarker(
     String cluster,
@@ -29,21 +32,16 @@ public record DirectoryMarker(
     founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
   }
 
-  /**
-   * The bootstrap phase of a directory. It only moves forward.
-   */
+  /** The bootstrap phase of a directory. It only moves forward. */
   public enum Phase {
-    /**
-     * The directory is not assigned to a Raft group, and has never voted.
-     */
+    /** The directory is not assigned to a Raft group, and has never voted. */
     EMPTY,
     /**
-     * The directory is assigned to a Raft group. Its log is not formatted yet, so it has never voted.
+     * The directory is assigned to a Raft group. Its log is not formatted yet, so it has never
+     * voted.
      */
     DECIDED,
-    /**
-     * The directory may have voted, so its log and vote file must exist.
-     */
+    /** The directory may have voted, so its log and vote file must exist. */
     MEMBER
   }
 
@@ -60,7 +58,8 @@ public record DirectoryMarker(
 
   private void requirePhase(Phase expected) {
     if (phase != expected) {
-      throw new IllegalStateException("data directory is in phase " + phase + ", expected " + expected);
+      throw new IllegalStateException(
+          "data directory is in phase " + phase + ", expected " + expected);
     }
   }
 
@@ -89,7 +88,10 @@ public record DirectoryMarker(
     }
     if (!FORMAT.equals(properties.getProperty("format"))) {
       throw new IOException(
-          "unsupported format " + properties.getProperty("format") + "; this version reads format " + FORMAT);
+          "unsupported format "
+              + properties.getProperty("format")
+              + "; this version reads format "
+              + FORMAT);
     }
     SortedMap<String, String> founders = new TreeMap<>();
     for (String key : properties.stringPropertyNames()) {

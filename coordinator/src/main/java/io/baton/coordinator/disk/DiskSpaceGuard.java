@@ -9,36 +9,26 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Monitors free disk space so that Ratis never hits a full disk, which would leave its vote file empty (Ratis pitfall 7). Below the watermark, the coordinator rejects new commands. Below the floor, it exits or refuses to start.
+ * Monitors free disk space so that Ratis never hits a full disk, which would leave its vote file
+ * empty (Ratis pitfall 7). Below the watermark, the coordinator rejects new commands. Below the
+ * floor, it exits or refuses to start.
  */
 public final class DiskSpaceGuard implements AutoCloseable {
   private static final long CHECK_INTERVAL_MILLIS = 250;
 
-  /**
-   * The free space relative to the thresholds.
-   */
+  /** The free space relative to the thresholds. */
   public enum Level {
-    /**
-     * At or above the watermark.
-     */
+    /** At or above the watermark. */
     OK,
-    /**
-     * Below the watermark. New commands are rejected.
-     */
+    /** Below the watermark. New commands are rejected. */
     READ_ONLY,
-    /**
-     * Below the floor. The process exits before a write can fail.
-     */
+    /** Below the floor. The process exits before a write can fail. */
     FLOOR
   }
 
-  /**
-   * The free-space thresholds, in bytes.
-   */
+  /** The free-space thresholds, in bytes. */
   public record Bounds(long watermarkBytes, long floorBytes) {
-    /**
-     * A watermark of 256 MB and a floor of 64 MB.
-     */
+    /** A watermark of 256 MB and a floor of 64 MB. */
     public static final Bounds DEFAULT = new Bounds(256L << 20, 64L << 20);
 
     public Bounds {
@@ -55,14 +45,10 @@ public final class DiskSpaceGuard implements AutoCloseable {
     }
   }
 
-  /**
-   * Measures the free space on the data directory's file system.
-   */
+  /** Measures the free space on the data directory's file system. */
   @FunctionalInterface
   public interface Gauge {
-    /**
-     * Returns the number of bytes that this process can still write.
-     */
+    /** Returns the number of bytes that this process can still write. */
     long freeBytes() throws IOException;
   }
 
@@ -77,39 +63,36 @@ public final class DiskSpaceGuard implements AutoCloseable {
           });
   private volatile long free = Long.MAX_VALUE;
 
-  /**
-   * Creates a guard. Monitoring does not start until {@link #startMonitoring} is called.
-   */
+  /** Creates a guard. Monitoring does not start until {@link #startMonitoring} is called. */
   public DiskSpaceGuard(Gauge gauge, Bounds bounds) {
     this.gauge = gauge;
     this.bounds = bounds;
   }
 
-  /**
-   * Creates a guard for the file system that contains the directory.
-   */
+  /** Creates a guard for the file system that contains the directory. */
   public static DiskSpaceGuard of(Path directory, Bounds bounds) {
     return new DiskSpaceGuard(() -> Files.getFileStore(directory).getUsableSpace(), bounds);
   }
 
   /**
    * Checks the free space once. Call this before writing to the directory.
+   *
    * @throws UnusableDirectoryException if the free space is below the floor
    */
   public void requireFreeSpace(Path directory) throws IOException {
     free = gauge.freeBytes();
     if (level() == Level.FLOOR) {
       throw new UnusableDirectoryException(
-          "%s: only %d MB are free, but startup requires %d MB; free up disk space first".formatted(directory, free >> 20, bounds.floorBytes() >> 20));
+          "%s: only %d MB are free, but startup requires %d MB; free up disk space first"
+              .formatted(directory, free >> 20, bounds.floorBytes() >> 20));
     }
   }
 
-  /**
-   * Starts checking the free space four times per second on a background thread.
-   */
+  /** Starts checking the free space four times per second on a background thread. */
   public void startMonitoring(FaultHandler faults) {
     var unused =
-        thread.scheduleWithFixedDelay(() -> check(faults), 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            () -> check(faults), 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void check(FaultHandler faults) {
@@ -117,7 +100,8 @@ public final class DiskSpaceGuard implements AutoCloseable {
       free = gauge.freeBytes();
       if (level() == Level.FLOOR) {
         throw faults.fatal(
-            "disk: only %d MB are free, which is below the floor of %d MB".formatted(free >> 20, bounds.floorBytes() >> 20),
+            "disk: only %d MB are free, which is below the floor of %d MB"
+                .formatted(free >> 20, bounds.floorBytes() >> 20),
             null);
       }
     } catch (IOException e) {
@@ -125,15 +109,14 @@ public final class DiskSpaceGuard implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the level at the last check. May be called from any thread.
-   */
+  /** Returns the level at the last check. May be called from any thread. */
   public Level level() {
     return bounds.level(free);
   }
 
   /**
-   * Returns whether writing this many bytes would leave the free space at or above the watermark, according to the last check. May be called from any thread.
+   * Returns whether writing this many bytes would leave the free space at or above the watermark,
+   * according to the last check. May be called from any thread.
    */
   public boolean hasRoomFor(long bytes) {
     return bounds.level(free - bytes) == Level.OK;

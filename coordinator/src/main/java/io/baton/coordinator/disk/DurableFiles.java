@@ -18,14 +18,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File operations that survive a power failure. The content is synced first, then the file is renamed, and then its directory is synced. A failed fsync is never retried, because the kernel may have dropped the dirty pages and would report success the next time.
+ * File operations that survive a power failure. The content is synced first, then the file is
+ * renamed, and then its directory is synced. A failed fsync is never retried, because the kernel
+ * may have dropped the dirty pages and would report success the next time.
  */
 public final class DurableFiles {
   private DurableFiles() {}
 
-  /**
-   * Atomically replaces a file's content.
-   */
+  /** Atomically replaces a file's content. */
   public static void write(Path file, byte[] bytes) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel = FileChannel.open(temporary, CREATE, WRITE, TRUNCATE_EXISTING)) {
@@ -39,16 +39,15 @@ public final class DurableFiles {
   }
 
   /**
-   * Atomically and durably renames a file within one file system. The content must already be durable.
+   * Atomically and durably renames a file within one file system. The content must already be
+   * durable.
    */
   public static void move(Path from, Path to) throws IOException {
     Files.move(from, to, ATOMIC_MOVE);
     sync(parent(to));
   }
 
-  /**
-   * Syncs a file's content or a directory's entries to disk.
-   */
+  /** Syncs a file's content or a directory's entries to disk. */
   public static void sync(Path path) throws IOException {
     if (Files.isDirectory(path)) {
       Directories.sync(path);
@@ -59,9 +58,7 @@ public final class DurableFiles {
     }
   }
 
-  /**
-   * Syncs every file and directory in a tree, bottom up, and then the root's parent directory.
-   */
+  /** Syncs every file and directory in a tree, bottom up, and then the root's parent directory. */
   public static void syncTree(Path root) throws IOException {
     Files.walkFileTree(
         root,
@@ -86,9 +83,7 @@ public final class DurableFiles {
     sync(parent(root));
   }
 
-  /**
-   * Durably creates a directory and any missing parents.
-   */
+  /** Durably creates a directory and any missing parents. */
   public static void createDirectory(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
@@ -99,9 +94,7 @@ public final class DurableFiles {
     sync(parent);
   }
 
-  /**
-   * Deletes a directory recursively. Does nothing if it does not exist.
-   */
+  /** Deletes a directory recursively. Does nothing if it does not exist. */
   public static void deleteTree(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

@@ -8,7 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Formats I/O errors with both the path and the reason. The JDK's messages usually have only one of them.
+ * Formats I/O errors with both the path and the reason. The JDK's messages usually have only one of
+ * them.
  */
 public final class FileErrors {
   private FileErrors() {}

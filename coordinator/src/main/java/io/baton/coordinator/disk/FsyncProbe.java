@@ -16,28 +16,30 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures disk latency with a few small writes, each followed by an fsync, like those of the Raft log. The probe file is unlinked when it is opened, so a crash leaves nothing in the data directory.
+ * Measures disk latency with a few small writes, each followed by an fsync, like those of the Raft
+ * log. The probe file is unlinked when it is opened, so a crash leaves nothing in the data
+ * directory.
  */
 public final class FsyncProbe {
   private static final int WRITES = 5;
   private static final int WRITE_BYTES = 4 << 10;
 
   /**
-   * No more writes start after this time. A slow disk is evident by then, and the probe should not compete with the Raft log for longer.
+   * No more writes start after this time. A slow disk is evident by then, and the probe should not
+   * compete with the Raft log for longer.
    */
   private static final long TIME_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private FsyncProbe() {}
 
-  /**
-   * Runs the probe in a directory. Blocks without a timeout if the disk stalls.
-   */
+  /** Runs the probe in a directory. Blocks without a timeout if the disk stalls. */
   public static Diagnostics.Disk measure(Path directory) {
     try (FileChannel file =
         FileChannel.open(directory.resolve("baton.trial"), CREATE, WRITE, DELETE_ON_CLOSE)) {
       List<Long> micros = new ArrayList<>();
       long startNanos = System.nanoTime();
-      while (micros.size() < WRITES && (micros.isEmpty() || nanosSince(startNanos) < TIME_LIMIT_NANOS)) {
+      while (micros.size() < WRITES
+          && (micros.isEmpty() || nanosSince(startNanos) < TIME_LIMIT_NANOS)) {
         micros.add(TimeUnit.NANOSECONDS.toMicros(write(file)));
       }
       return new Diagnostics.Disk(

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A hook that runs a shell command, passing the notification in environment variables and on standard input.
+ * A hook that runs a shell command, passing the notification in environment variables and on
+ * standard input.
  */
 record CommandHook(String line, Duration timeout) implements HookTarget {
   private static final int OUTPUT_TAIL_CHARS = 300;
@@ -35,7 +36,8 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
   }
 
   /**
-   * Writes the notification to standard input. It fits in the pipe buffer, so this does not block if the command never reads it.
+   * Writes the notification to standard input. It fits in the pipe buffer, so this does not block
+   * if the command never reads it.
    */
   private static void writeInput(Process process, String json) {
     try (OutputStream in = process.getOutputStream()) {
@@ -46,7 +48,9 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
   }
 
   /**
-   * Waits for the process to exit and returns the tail of its output, formatted as a suffix for error messages. Does not wait for the end of the output, because a child process may keep the stream open.
+   * Waits for the process to exit and returns the tail of its output, formatted as a suffix for
+   * error messages. Does not wait for the end of the output, because a child process may keep the
+   * stream open.
    */
   private String await(Process process) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();

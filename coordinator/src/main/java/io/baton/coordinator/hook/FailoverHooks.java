@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Detects failovers in the stream of events and passes them to the configured hooks. No thread is started before the first failover.
+ * Detects failovers in the stream of events and passes them to the configured hooks. No thread is
+ * started before the first failover.
  */
 public final class FailoverHooks implements AutoCloseable {
   private final String cluster;
@@ -19,7 +20,9 @@ public final class FailoverHooks implements AutoCloseable {
 
   /**
    * Creates the configured hooks.
-   * @param isLeader returns whether this coordinator is the leader, which alone calls the hooks; may be called from any thread
+   *
+   * @param isLeader returns whether this coordinator is the leader, which alone calls the hooks;
+   *     may be called from any thread
    * @param formatter formats an event as a human-readable sentence
    */
   public FailoverHooks(
@@ -33,16 +36,15 @@ public final class FailoverHooks implements AutoCloseable {
     config
         .command()
         .map(line -> new CommandHook(line, config.timeout()))
-        .ifPresent(command -> dispatchers.add(new HookDispatcher(HookConfig.COMMAND, command, isLeader)));
+        .ifPresent(
+            command -> dispatchers.add(new HookDispatcher(HookConfig.COMMAND, command, isLeader)));
     config
         .url()
         .map(url -> new Webhook(url, config.authorization(), config.timeout()))
         .ifPresent(http -> dispatchers.add(new HookDispatcher(HookConfig.URL, http, isLeader)));
   }
 
-  /**
-   * Handles a new event. Never blocks.
-   */
+  /** Handles a new event. Never blocks. */
   public void onEvent(HistoryEvent event) {
     HandoverRecord handover = event.handover();
     if (handover != null && !dispatchers.isEmpty() && (planned || handover.isFailover())) {

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The information that a hook receives about a completed failover. Every coordinator builds the same notification.
+ * The information that a hook receives about a completed failover. Every coordinator builds the
+ * same notification.
+ *
  * @param started the event that records that the new holder is active
  * @param text a human-readable summary
  */
@@ -26,16 +28,12 @@ record FailoverNotification(
     return started.group();
   }
 
-  /**
-   * Returns a short identifier for log lines.
-   */
+  /** Returns a short identifier for log lines. */
   String logLabel() {
     return "group=" + group() + " epoch=" + started.epoch();
   }
 
-  /**
-   * Returns the notification as one line of JSON.
-   */
+  /** Returns the notification as one line of JSON. */
   String json() {
     JsonObject json = new JsonObject();
     json.addProperty("cluster", cluster);
@@ -54,7 +52,8 @@ record FailoverNotification(
   }
 
   /**
-   * Returns the environment variables for a command hook. They contain only names and numbers, so that free text from a member never reaches a shell variable.
+   * Returns the environment variables for a command hook. They contain only names and numbers, so
+   * that free text from a member never reaches a shell variable.
    */
   Map<String, String> variables() {
     Map<String, String> variables = new LinkedHashMap<>();

@@ -11,7 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Decides when a hook is called, and for which failovers. Performs no I/O. <p>Only the leader calls hooks. A follower cannot know which calls the leader has made, so it keeps each notification for one minute and delivers all that it still has if it becomes the leader. A hook may therefore be called twice for one failover, but a leader crash does not lose the call. The notifications of one group are delivered in order.
+ * Decides when a hook is called, and for which failovers. Performs no I/O.
+ *
+ * <p>Only the leader calls hooks. A follower cannot know which calls the leader has made, so it
+ * keeps each notification for one minute and delivers all that it still has if it becomes the
+ * leader. A hook may therefore be called twice for one failover, but a leader crash does not lose
+ * the call. The notifications of one group are delivered in order.
  */
 final class HookBacklog {
   static final long RETRY_WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -34,13 +39,12 @@ final class HookBacklog {
     }
   }
 
-  /**
-   * The pending calls, oldest first.
-   */
+  /** The pending calls, oldest first. */
   private final Map<FailoverNotification.Incident, PendingCall> waiting = new LinkedHashMap<>();
 
   /**
-   * The most recently added failovers. They are remembered for deduplication, because more slots of a failover may be reported after its call has completed.
+   * The most recently added failovers. They are remembered for deduplication, because more slots of
+   * a failover may be reported after its call has completed.
    */
   private final Map<FailoverNotification.Incident, Boolean> seen =
       new LinkedHashMap<>() {
@@ -63,7 +67,12 @@ final class HookBacklog {
       return;
     }
     if (waiting.size() >= MAX_PENDING) {
-      warnings.accept("skipped for " + notification.logLabel() + ": the backlog is full (" + MAX_PENDING + " pending calls)");
+      warnings.accept(
+          "skipped for "
+              + notification.logLabel()
+              + ": the backlog is full ("
+              + MAX_PENDING
+              + " pending calls)");
     } else {
       waiting.putIfAbsent(notification.incident(), new PendingCall(notification, nowNanos));
     }
@@ -74,11 +83,14 @@ final class HookBacklog {
   }
 
   /**
-   * Returns the calls to start now. The caller must report the result of each to {@link #onSuccess} or {@link #onFailure}.
+   * Returns the calls to start now. The caller must report the result of each to {@link #onSuccess}
+   * or {@link #onFailure}.
    */
   List<FailoverNotification> startDueCalls(boolean isLeader, long nowNanos) {
     if (!isLeader) {
-      waiting.values().removeIf(call -> !call.inFlight && nowNanos - call.addedNanos > RETRY_WINDOW_NANOS);
+      waiting
+          .values()
+          .removeIf(call -> !call.inFlight && nowNanos - call.addedNanos > RETRY_WINDOW_NANOS);
       return List.of();
     }
     List<FailoverNotification> started = new ArrayList<>();
@@ -87,7 +99,9 @@ final class HookBacklog {
       if (callsInFlight == MAX_CONCURRENT_CALLS) {
         break;
       }
-      if (groupsAhead.add(call.notification.group()) && !call.inFlight && nowNanos - call.dueNanos >= 0) {
+      if (groupsAhead.add(call.notification.group())
+          && !call.inFlight
+          && nowNanos - call.dueNanos >= 0) {
         call.firstAttemptNanos = call.attempts++ == 0 ? nowNanos : call.firstAttemptNanos;
         call.inFlight = true;
         callsInFlight++;
@@ -103,7 +117,8 @@ final class HookBacklog {
   }
 
   /**
-   * Records a failed call. It is retried with exponential backoff, until one minute has passed since the first attempt.
+   * Records a failed call. It is retried with exponential backoff, until one minute has passed
+   * since the first attempt.
    */
   void onFailure(FailoverNotification notification, String reason, long nowNanos) {
     callsInFlight--;

@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers notifications to one hook, as scheduled by a {@link HookBacklog}. A dedicated thread owns the backlog and is idle while it is empty. The calls run on other threads.
+ * Delivers notifications to one hook, as scheduled by a {@link HookBacklog}. A dedicated thread
+ * owns the backlog and is idle while it is empty. The calls run on other threads.
  */
 final class HookDispatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hook");
@@ -33,9 +34,7 @@ final class HookDispatcher implements AutoCloseable {
   private final ExecutorService callExecutor = Executors.newCachedThreadPool(THREADS);
   private boolean pollScheduled;
 
-  /**
-   * Creates a dispatcher whose log lines start with {@code key}.
-   */
+  /** Creates a dispatcher whose log lines start with {@code key}. */
   HookDispatcher(String key, HookTarget target, BooleanSupplier isLeader) {
     this.key = key;
     this.target = target;
@@ -43,9 +42,7 @@ final class HookDispatcher implements AutoCloseable {
     this.backlog = new HookBacklog(warning -> LOG.warn("{} {}", key, warning));
   }
 
-  /**
-   * Queues a notification. May be called from any thread, and never blocks.
-   */
+  /** Queues a notification. May be called from any thread, and never blocks. */
   void submit(FailoverNotification notification) {
     updateBacklog(() -> backlog.add(notification, System.nanoTime()));
   }
@@ -63,12 +60,14 @@ final class HookDispatcher implements AutoCloseable {
   }
 
   private void poll() {
-    for (FailoverNotification notification : backlog.startDueCalls(isLeader.getAsBoolean(), System.nanoTime())) {
+    for (FailoverNotification notification :
+        backlog.startDueCalls(isLeader.getAsBoolean(), System.nanoTime())) {
       callExecutor.execute(() -> call(notification));
     }
     if (!backlog.isEmpty() && !pollScheduled) {
       pollScheduled = true;
-      var unused = backlogExecutor.schedule(this::onPollTimer, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      var unused =
+          backlogExecutor.schedule(this::onPollTimer, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -78,7 +77,8 @@ final class HookDispatcher implements AutoCloseable {
   }
 
   /**
-   * Calls the hook. Failures are caught here, because an uncaught exception would stop the coordinator.
+   * Calls the hook. Failures are caught here, because an uncaught exception would stop the
+   * coordinator.
    */
   private void call(FailoverNotification notification) {
     try {
@@ -86,15 +86,14 @@ final class HookDispatcher implements AutoCloseable {
       LOG.info("{} was called for {}", key, notification.logLabel());
       updateBacklog(() -> backlog.onSuccess(notification));
     } catch (IOException | RuntimeException e) {
-      updateBacklog(() -> backlog.onFailure(notification, String.valueOf(e.getMessage()), System.nanoTime()));
+      updateBacklog(
+          () -> backlog.onFailure(notification, String.valueOf(e.getMessage()), System.nanoTime()));
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /**
-   * Interrupts the calls in progress, so that no command outlives the coordinator.
-   */
+  /** Interrupts the calls in progress, so that no command outlives the coordinator. */
   @Override
   public void close() {
     backlogExecutor.shutdownNow();

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hook that posts the notification to a URL. Redirects are not followed, because that would leak the secret to their target.
+ * A hook that posts the notification to a URL. Redirects are not followed, because that would leak
+ * the secret to their target.
  */
 final class Webhook implements HookTarget {
   private final URI url;
@@ -51,15 +52,14 @@ final class Webhook implements HookTarget {
     } catch (ExecutionException e) {
       throw new IOException(url.getHost() + ": " + e.getCause(), e);
     } catch (TimeoutException e) {
-      throw new IOException(url.getHost() + " did not respond within " + Quantities.text(timeout), e);
+      throw new IOException(
+          url.getHost() + " did not respond within " + Quantities.text(timeout), e);
     } finally {
       response.cancel(true);
     }
   }
 
-  /**
-   * Returns the HTTP client. It is created lazily, because creating it would slow down startup.
-   */
+  /** Returns the HTTP client. It is created lazily, because creating it would slow down startup. */
   private synchronized HttpClient client() {
     if (client == null) {
       client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

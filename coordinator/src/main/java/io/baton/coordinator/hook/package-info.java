@@ -1,6 +1,4 @@
-/**
- * Runs an operator-defined command or webhook after each failover.
- */
+/** Runs an operator-defined command or webhook after each failover. */
 @NullMarked
 package io.baton.coordinator.hook;
 

@@ -12,7 +12,9 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards gRPC's {@code java.util.logging} output to the coordinator's log. Any client that can reach a port can trigger unlimited output, so lines are rate-limited and stack traces are omitted.
+ * Forwards gRPC's {@code java.util.logging} output to the coordinator's log. Any client that can
+ * reach a port can trigger unlimited output, so lines are rate-limited and stack traces are
+ * omitted.
  */
 public final class GrpcLogBridge extends Handler {
   private final Formatter formatter = new SimpleFormatter();
@@ -24,9 +26,7 @@ public final class GrpcLogBridge extends Handler {
     this.budget = new LineBudget(nanos);
   }
 
-  /**
-   * Replaces the JDK's log handlers with this bridge. Must be called before anything is logged.
-   */
+  /** Replaces the JDK's log handlers with this bridge. Must be called before anything is logged. */
   public static void install() {
     Logger root = Logger.getLogger("");
     for (Handler handler : root.getHandlers()) {

@@ -8,9 +8,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Encodes each log event as one line of JSON, using the field names that log collectors expect.
- */
+/** Encodes each log event as one line of JSON, using the field names that log collectors expect. */
 final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
   private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 

@@ -2,9 +2,7 @@ package io.baton.coordinator.logs;
 
 import java.util.Locale;
 
-/**
- * A component of the coordinator that has its own log level.
- */
+/** A component of the coordinator that has its own log level. */
 public enum LogComponent {
   BATON(org.slf4j.Logger.ROOT_LOGGER_NAME),
   RAFT("org.apache.ratis"),
@@ -20,9 +18,7 @@ public enum LogComponent {
     return logger;
   }
 
-  /**
-   * Returns the component's name as it is written in the configuration.
-   */
+  /** Returns the component's name as it is written in the configuration. */
   String configName() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Changes log levels at run time, and restores them when a change expires. Guarded by its own monitor.
+ * Changes log levels at run time, and restores them when a change expires. Guarded by its own
+ * monitor.
  */
 public final class LogLevelController {
   private final LoggerContext logback;
@@ -22,14 +23,10 @@ public final class LogLevelController {
   private boolean expires;
   private long expiryNanos;
 
-  /**
-   * The effective levels and the time until they expire, which is zero if they do not expire.
-   */
+  /** The effective levels and the time until they expire, which is zero if they do not expire. */
   public record EffectiveLevels(LogLevels levels, Duration remaining) {}
 
-  /**
-   * Creates a controller and applies the configured levels.
-   */
+  /** Creates a controller and applies the configured levels. */
   LogLevelController(LoggerContext logback, LogLevels configured) {
     this(
         logback,
@@ -52,16 +49,16 @@ public final class LogLevelController {
     applyLevels(configured);
   }
 
-  /**
-   * Returns the effective levels.
-   */
+  /** Returns the effective levels. */
   public synchronized EffectiveLevels effectiveLevels() {
     long remainingMillis = TimeUnit.NANOSECONDS.toMillis(expiryNanos - nanos.getAsLong());
-    return new EffectiveLevels(readLevels(), Duration.ofMillis(expires ? Math.max(1, remainingMillis) : 0));
+    return new EffectiveLevels(
+        readLevels(), Duration.ofMillis(expires ? Math.max(1, remainingMillis) : 0));
   }
 
   /**
    * Sets the given levels, and resets all other components to their startup levels.
+   *
    * @param duration how long the change lasts, or zero to keep it until the next change
    */
   public synchronized EffectiveLevels set(LogLevels levels, Duration duration) {
@@ -90,6 +87,8 @@ public final class LogLevelController {
   }
 
   private void applyLevels(LogLevels levels) {
-    levels.byComponent().forEach((component, level) -> logback.getLogger(component.logger()).setLevel(level));
+    levels
+        .byComponent()
+        .forEach((component, level) -> logback.getLogger(component.logger()).setLevel(level));
   }
 }

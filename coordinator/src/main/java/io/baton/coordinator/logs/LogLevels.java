@@ -11,12 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The log levels of some components, written like {@code debug} or {@code warn,raft=info}. Immutable.
+ * The log levels of some components, written like {@code debug} or {@code warn,raft=info}.
+ * Immutable.
  */
 public record LogLevels(Map<LogComponent, Level> byComponent) {
-  /**
-   * Sets no level for any component.
-   */
+  /** Sets no level for any component. */
   public static final LogLevels NONE = new LogLevels(Map.of());
 
   public LogLevels {
@@ -27,6 +26,7 @@ public record LogLevels(Map<LogComponent, Level> byComponent) {
 
   /**
    * Parses a list of levels. A level without a component applies to Baton itself.
+   *
    * @throws IllegalArgumentException if a component or level is unknown; the message names it
    */
   public static LogLevels parse(String text) {
@@ -44,7 +44,8 @@ public record LogLevels(Map<LogComponent, Level> byComponent) {
 
   private static LogComponent component(String name) {
     Map<String, LogComponent> components = new LinkedHashMap<>();
-    Stream.of(LogComponent.values()).forEach(component -> components.put(component.configName(), component));
+    Stream.of(LogComponent.values())
+        .forEach(component -> components.put(component.configName(), component));
     return name.equalsIgnoreCase("ratis") ? LogComponent.RAFT : Quantities.choice(name, components);
   }
 
@@ -59,26 +60,20 @@ public record LogLevels(Map<LogComponent, Level> byComponent) {
     return level.toString().toLowerCase(Locale.ROOT);
   }
 
-  /**
-   * Returns the name of a component's level, or an empty string if it is not set.
-   */
+  /** Returns the name of a component's level, or an empty string if it is not set. */
   public String levelName(LogComponent component) {
     Level level = byComponent.get(component);
     return level == null ? "" : name(level);
   }
 
-  /**
-   * Returns these levels, using the given defaults for the components that are not set here.
-   */
+  /** Returns these levels, using the given defaults for the components that are not set here. */
   LogLevels withDefaults(LogLevels defaults) {
     Map<LogComponent, Level> merged = new LinkedHashMap<>(defaults.byComponent);
     merged.putAll(byComponent);
     return new LogLevels(merged);
   }
 
-  /**
-   * Formats the levels so that {@link #parse} can read them.
-   */
+  /** Formats the levels so that {@link #parse} can read them. */
   public String text() {
     return byComponent.keySet().stream()
         .map(component -> component.configName() + "=" + levelName(component))

@@ -10,21 +10,15 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.spi.AppenderAttachable;
 import java.util.List;
 
-/**
- * Applies a coordinator's log settings on top of logback's own configuration file.
- */
+/** Applies a coordinator's log settings on top of logback's own configuration file. */
 public final class LogSetup {
-  /**
-   * The loggers that, below INFO, log every network frame, including clients' tokens.
-   */
+  /** The loggers that, below INFO, log every network frame, including clients' tokens. */
   private static final List<String> FRAME_LOGGERS =
       List.of("io.grpc.netty", "org.apache.ratis.thirdparty.io.grpc.netty");
 
   private LogSetup() {}
 
-  /**
-   * Applies the settings. Must be called before the first line is logged.
-   */
+  /** Applies the settings. Must be called before the first line is logged. */
   public static LogLevelController apply(LoggerContext logback, LogConfig config) {
     pin(logback, "audit", Level.INFO);
     FRAME_LOGGERS.forEach(name -> pin(logback, name, Level.WARN));
@@ -39,7 +33,8 @@ public final class LogSetup {
   }
 
   /**
-   * Fixes a logger's level, so that it does not inherit a component's level. A level set in a custom logback file takes precedence.
+   * Fixes a logger's level, so that it does not inherit a component's level. A level set in a
+   * custom logback file takes precedence.
    */
   private static void pin(LoggerContext logback, String name, Level level) {
     Logger logger = logback.getLogger(name);

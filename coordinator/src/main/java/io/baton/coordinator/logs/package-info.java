@@ -1,6 +1,4 @@
-/**
- * Controls the levels and the format of the log that a coordinator writes to standard error.
- */
+/** Controls the levels and the format of the log that a coordinator writes to standard error. */
 @NullMarked
 package io.baton.coordinator.logs;
 

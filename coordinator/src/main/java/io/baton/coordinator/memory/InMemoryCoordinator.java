@@ -27,7 +27,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A single-coordinator cluster that keeps its state in memory and listens on a free loopback port. The caller is responsible for calling the core's tick.
+ * A single-coordinator cluster that keeps its state in memory and listens on a free loopback port.
+ * The caller is responsible for calling the core's tick.
  */
 public final class InMemoryCoordinator implements AutoCloseable {
   private static final String CLUSTER = "test";
@@ -44,6 +45,7 @@ public final class InMemoryCoordinator implements AutoCloseable {
 
   /**
    * Bootstraps the cluster and starts serving.
+   *
    * @param core a single-threaded executor that acts as the core thread
    * @param level the cluster's feature level
    * @param apiDecorator wraps the core's API before it is passed to the gRPC server
@@ -100,16 +102,12 @@ public final class InMemoryCoordinator implements AutoCloseable {
         : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
-  /**
-   * Returns the API address as {@code host:port}.
-   */
+  /** Returns the API address as {@code host:port}. */
   public String endpoint() {
     return LOOPBACK + ":" + api.port();
   }
 
-  /**
-   * Runs a function with the coordinator core, on the core thread.
-   */
+  /** Runs a function with the coordinator core, on the core thread. */
   public <T> CompletableFuture<T> callOnCore(Function<CoordinatorCore, T> work) {
     return CompletableFuture.supplyAsync(() -> work.apply(node), core);
   }

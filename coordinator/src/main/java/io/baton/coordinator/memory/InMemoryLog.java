@@ -9,7 +9,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-node log that commits every proposal immediately and is always the leader. Owned by the core thread.
+ * A single-node log that commits every proposal immediately and is always the leader. Owned by the
+ * core thread.
  */
 final class InMemoryLog implements ReplicatedLog {
   private final String id;
@@ -24,9 +25,7 @@ final class InMemoryLog implements ReplicatedLog {
     this.core = core;
   }
 
-  /**
-   * Sets the listener that receives committed rounds.
-   */
+  /** Sets the listener that receives committed rounds. */
   void setListener(LogListener node) {
     listener = node;
   }

@@ -14,48 +14,37 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * An in-memory {@link EventStore}. Like the store on disk, it contains only what was written to it. Use {@link #copy} to take a snapshot.
+ * An in-memory {@link EventStore}. Like the store on disk, it contains only what was written to it.
+ * Use {@link #copy} to take a snapshot.
  */
 public final class InMemoryStore implements EventStore {
   private final TreeMap<Entity.Key, Entity> entities = new TreeMap<>();
 
-  /**
-   * Events with consecutive revisions. The first one directly follows a compacted revision.
-   */
+  /** Events with consecutive revisions. The first one directly follows a compacted revision. */
   private final ArrayList<HistoryEvent> events = new ArrayList<>();
 
-  /**
-   * The number of leading events that are compacted but have not been removed from the list.
-   */
+  /** The number of leading events that are compacted but have not been removed from the list. */
   private int compacted;
 
   private final TreeMap<Long, HistoryEvent> retained = new TreeMap<>();
 
-  /**
-   * Creates an empty store.
-   */
+  /** Creates an empty store. */
   public InMemoryStore() {}
 
-  /**
-   * Creates a store with the given entities and history.
-   */
+  /** Creates a store with the given entities and history. */
   public InMemoryStore(List<Entity> snapshotEntities, List<HistoryEvent> history) {
     snapshotEntities.forEach(e -> entities.put(e.key(), e));
     events.addAll(history);
   }
 
-  /**
-   * Returns an independent copy of this store.
-   */
+  /** Returns an independent copy of this store. */
   public InMemoryStore copy() {
     InMemoryStore copy = new InMemoryStore();
     copy.replaceWith(this);
     return copy;
   }
 
-  /**
-   * Replaces this store's contents with those of another store.
-   */
+  /** Replaces this store's contents with those of another store. */
   public void replaceWith(InMemoryStore other) {
     entities.clear();
     entities.putAll(other.entities);
@@ -66,9 +55,7 @@ public final class InMemoryStore implements EventStore {
     retained.putAll(other.retained);
   }
 
-  /**
-   * Updates the given session entities, and returns all stored entities.
-   */
+  /** Updates the given session entities, and returns all stored entities. */
   public List<Entity> snapshotEntities(Stream<Entity> sessions) {
     sessions.forEach(e -> entities.put(e.key(), e));
     return List.copyOf(entities.values());

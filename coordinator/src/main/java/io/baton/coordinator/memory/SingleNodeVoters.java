@@ -16,11 +16,13 @@ final class SingleNodeVoters implements VoterChanges {
   @Override
   public CompletableFuture<Void> add(
       CoordinatorInfo coordinator, int level, boolean guarded, Actor actor) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("cannot add a coordinator to an in-memory cluster"));
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("cannot add a coordinator to an in-memory cluster"));
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
+      List<CoordinatorInfo> coordinators) {
     SortedMap<String, Integer> levels = new TreeMap<>();
     coordinators.forEach(each -> levels.put(each.id(), FeatureLevel.LATEST));
     return CompletableFuture.completedFuture(levels);
@@ -28,7 +30,8 @@ final class SingleNodeVoters implements VoterChanges {
 
   @Override
   public CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("cannot remove a coordinator from an in-memory cluster"));
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("cannot remove a coordinator from an in-memory cluster"));
   }
 
   @Override

@@ -10,11 +10,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The metrics that a coordinator exposes at {@code /metrics}. Only the leader reports group metrics, so that each group has exactly one set of time series. Owned by the metrics thread.
+ * The metrics that a coordinator exposes at {@code /metrics}. Only the leader reports group
+ * metrics, so that each group has exactly one set of time series. Owned by the metrics thread.
  */
 public final class CoordinatorMeters implements MetricsPage.Source {
   /**
    * The sources of the metrics.
+   *
    * @param status the Raft status; may be called on any thread
    * @param store the storage statistics; called on the core thread
    * @param environmentMeters registers the metrics for the disk, the backups and the certificate
@@ -31,9 +33,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
   private final Sources sources;
   private Runnable refresh = () -> {};
 
-  /**
-   * Creates the meters. Nothing is read before the first scrape.
-   */
+  /** Creates the meters. Nothing is read before the first scrape. */
   public CoordinatorMeters(Sources sources) {
     this.sources = sources;
   }
@@ -61,12 +61,14 @@ public final class CoordinatorMeters implements MetricsPage.Source {
                 view -> CoordinatorStats.of(view, sources.log().leading(), sources.store().get()));
     boolean isLeader = stats.filter(CoordinatorStats::leading).isPresent();
     Optional<GroupStatsCollector> groupStats = isLeader ? groupStats() : Optional.empty();
-    node.update(sources.status().get(), isLeader && groupStats.isEmpty() ? Optional.empty() : stats);
+    node.update(
+        sources.status().get(), isLeader && groupStats.isEmpty() ? Optional.empty() : stats);
     groups.update(groupStats, sources.wallMillis().getAsLong());
   }
 
   /**
-   * Collects the statistics of all groups. Returns empty if any page could not be read, because partial totals would be wrong.
+   * Collects the statistics of all groups. Returns empty if any page could not be read, because
+   * partial totals would be wrong.
    */
   private Optional<GroupStatsCollector> groupStats() {
     GroupStatsCollector groupStats = new GroupStatsCollector(sources.handovers());

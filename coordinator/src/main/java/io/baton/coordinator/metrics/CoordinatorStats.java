@@ -5,7 +5,9 @@ import io.baton.coordinator.service.StoreStats;
 
 /**
  * A snapshot of the coordinator statistics that can be read only on the core thread.
- * @param leading whether this coordinator is the leader and has applied all entries of earlier terms
+ *
+ * @param leading whether this coordinator is the leader and has applied all entries of earlier
+ *     terms
  */
 record CoordinatorStats(
     boolean leading,

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Runs local reads on the core thread for the metrics thread, which waits for each result. The reads are queued like client requests, so rounds continue between them.
+ * Runs local reads on the core thread for the metrics thread, which waits for each result. The
+ * reads are queued like client requests, so rounds continue between them.
  */
 public final class CoreThreadReader {
   private final CoordinatorApi node;
@@ -22,6 +23,7 @@ public final class CoreThreadReader {
 
   /**
    * Creates a reader.
+   *
    * @param core queues a task for the core thread, and returns false if the queue is full
    * @param timeout the timeout of one read
    */
@@ -32,7 +34,8 @@ public final class CoreThreadReader {
   }
 
   /**
-   * Runs a query and returns its result, or empty if the core thread is overloaded or stalled. The query may still run later.
+   * Runs a query and returns its result, or empty if the core thread is overloaded or stalled. The
+   * query may still run later.
    */
   <T> Optional<T> read(Function<StateView, T> query) {
     CompletableFuture<T> result = new CompletableFuture<>();

@@ -7,7 +7,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The group metrics that the leader reports. The totals cover all groups. A cluster may have ten thousand groups, and each time series costs memory here and in Prometheus, so only a limited number of groups get their own series, the most urgent first. Owned by the metrics thread.
+ * The group metrics that the leader reports. The totals cover all groups. A cluster may have ten
+ * thousand groups, and each time series costs memory here and in Prometheus, so only a limited
+ * number of groups get their own series, the most urgent first. Owned by the metrics thread.
  */
 final class GroupMeters {
   static final int MAX_GROUPS = 500;
@@ -68,10 +70,14 @@ final class GroupMeters {
     meters.gauge(
         "baton_group_slots", "Slots that should have an active member.", () -> group.get().slots());
     meters.gauge(
-        "baton_group_active_slots", "Slots that have an active member.", () -> group.get().active());
+        "baton_group_active_slots",
+        "Slots that have an active member.",
+        () -> group.get().active());
     meters.gauge("baton_group_handovers_waiting", WAITING_HELP, () -> group.get().waiting());
     meters.gauge(
-        "baton_group_epoch", "Highest epoch of the group's current leases, or 0 if there is no lease.", () -> group.get().epoch());
+        "baton_group_epoch",
+        "Highest epoch of the group's current leases, or 0 if there is no lease.",
+        () -> group.get().epoch());
     String members = "baton_group_members";
     String membersHelp = "Members that are present, by readiness.";
     meters.gauge(members, membersHelp, () -> group.get().ready(), "readiness", "ready");
@@ -80,7 +86,9 @@ final class GroupMeters {
     meters.gauge(
         "baton_group_standbys", "Members that could take over.", () -> group.get().standbys());
     meters.flag(
-        "baton_group_paused", "Whether the group or the whole cluster is paused.", () -> group.get().paused());
+        "baton_group_paused",
+        "Whether the group or the whole cluster is paused.",
+        () -> group.get().paused());
     meters.flag(
         "baton_group_flapping",
         "Whether the group has exhausted its flap budget and is waiting for an operator.",
@@ -91,7 +99,8 @@ final class GroupMeters {
         () -> group.get().failovers().counted());
     meters.gauge(
         "baton_group_last_failover_timestamp_seconds",
-        "Time at which the group's last failover completed, or 0 if there was none since this coordinator started.",
+        "Time at which the group's last failover completed, or 0 if there was none since this"
+            + " coordinator started.",
         () -> group.get().failovers().lastMillis() / 1000.0);
   }
 }

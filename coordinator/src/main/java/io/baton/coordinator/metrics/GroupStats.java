@@ -17,7 +17,9 @@ import java.util.function.Function;
 
 /**
  * A snapshot of one group's statistics.
- * @param slots the number of slots that should have an active member; at least 1, even in modes where slots exist only while they are leased
+ *
+ * @param slots the number of slots that should have an active member; at least 1, even in modes
+ *     where slots exist only while they are leased
  * @param active the number of slots whose holder has reported that it is active
  * @param waiting the number of handovers that are waiting for a holder to finish its work
  * @param epoch the highest epoch of the current leases, or 0 if there is no lease
@@ -80,7 +82,8 @@ record GroupStats(
   }
 
   /**
-   * Returns the number of standbys. In all-active and sharded groups, every other member counts as a standby for the one that fails.
+   * Returns the number of standbys. In all-active and sharded groups, every other member counts as
+   * a standby for the one that fails.
    */
   private static int standbys(GroupInfo info, int held, int candidates) {
     return switch (info.spec().mode()) {

@@ -10,16 +10,16 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * Collects the statistics of all groups, except those being deleted. Groups are read one page at a time, so the results may span several revisions. Performs no I/O and is not thread-safe.
+ * Collects the statistics of all groups, except those being deleted. Groups are read one page at a
+ * time, so the results may span several revisions. Performs no I/O and is not thread-safe.
  */
 final class GroupStatsCollector {
-  /**
-   * The number of groups, members and slots per page, which is about one millisecond of work.
-   */
+  /** The number of groups, members and slots per page, which is about one millisecond of work. */
   static final int PAGE_SIZE = 2_000;
 
   /**
-   * How long a failover raises a group's priority for having its own series. The failover alert covers a shorter period.
+   * How long a failover raises a group's priority for having its own series. The failover alert
+   * covers a shorter period.
    */
   private static final long RECENT_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
@@ -32,7 +32,8 @@ final class GroupStatsCollector {
   }
 
   /**
-   * Reads the next page, which contains at least one group, and returns whether it was the last. Must be called on the core thread.
+   * Reads the next page, which contains at least one group, and returns whether it was the last.
+   * Must be called on the core thread.
    */
   boolean readPage(ClusterState state) {
     int visited = 0;
@@ -62,7 +63,8 @@ final class GroupStatsCollector {
   }
 
   /**
-   * Returns at most {@code limit} groups, starting with those that most need an operator's attention. Ties are ordered by name.
+   * Returns at most {@code limit} groups, starting with those that most need an operator's
+   * attention. Ties are ordered by name.
    */
   List<GroupStats> mostUrgent(int limit, long nowMillis) {
     return groups.stream()

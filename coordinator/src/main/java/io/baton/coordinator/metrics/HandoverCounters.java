@@ -15,13 +15,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts completed handovers from the journal's new events. Only the coordinator that is the leader at the time counts a handover, so the sum over all coordinators includes each one once. Every coordinator records the time of each group's last failover, so that a new leader can report it. Updated by the core thread.
+ * Counts completed handovers from the journal's new events. Only the coordinator that is the leader
+ * at the time counts a handover, so the sum over all coordinators includes each one once. Every
+ * coordinator records the time of each group's last failover, so that a new leader can report it.
+ * Updated by the core thread.
  */
 public final class HandoverCounters {
   private static final int BUFFERED_SAMPLES = 256;
 
   /**
-   * The causes of planned handovers. Their series all exist from startup, because Prometheus sees no increase in a series that first appears with the value 1.
+   * The causes of planned handovers. Their series all exist from startup, because Prometheus sees
+   * no increase in a series that first appears with the value 1.
    */
   private static final Set<Cause> PLANNED =
       EnumSet.of(
@@ -38,8 +42,10 @@ public final class HandoverCounters {
 
   /**
    * The failover statistics of one group.
+   *
    * @param counted the number of failovers that this coordinator counted as the leader
-   * @param lastMillis the time of the last failover by the leader's wall clock, or 0 if this process has seen none
+   * @param lastMillis the time of the last failover by the leader's wall clock, or 0 if this
+   *     process has seen none
    */
   record GroupFailovers(long counted, long lastMillis) {
     static final GroupFailovers NONE = new GroupFailovers(0, 0);
@@ -52,9 +58,7 @@ public final class HandoverCounters {
   private final Map<HandoverPhase, DurationRecorder> planned = phases();
   private final Map<String, GroupFailovers> byGroup = new HashMap<>();
 
-  /**
-   * Creates the counters. {@code log} reports whether this coordinator is the leader.
-   */
+  /** Creates the counters. {@code log} reports whether this coordinator is the leader. */
   public HandoverCounters(RaftLogCounters log) {
     this.log = log;
   }
@@ -67,9 +71,7 @@ public final class HandoverCounters {
     return phases;
   }
 
-  /**
-   * Counts a new event.
-   */
+  /** Counts a new event. */
   public void count(HistoryEvent event) {
     if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {
       byGroup.remove(event.group());
@@ -101,9 +103,7 @@ public final class HandoverCounters {
         });
   }
 
-  /**
-   * Returns the failover statistics of a group. Must be called on the core thread.
-   */
+  /** Returns the failover statistics of a group. Must be called on the core thread. */
   GroupFailovers failoversOf(String group) {
     return byGroup.getOrDefault(group, GroupFailovers.NONE);
   }
@@ -114,11 +114,19 @@ public final class HandoverCounters {
       if (cause.isFailure() || cause == Cause.FAILOVER) {
         count(meters, "baton_failovers_total", "Completed failovers, counted per slot.", cause);
       } else if (PLANNED.contains(cause)) {
-        count(meters, "baton_planned_handovers_total", "Completed planned handovers, counted per slot.", cause);
+        count(
+            meters,
+            "baton_planned_handovers_total",
+            "Completed planned handovers, counted per slot.",
+            cause);
       }
     }
     time(meters, "baton_failover_seconds", "Duration of failovers, by phase.", failovers);
-    time(meters, "baton_planned_handover_seconds", "Duration of planned handovers, by phase.", planned);
+    time(
+        meters,
+        "baton_planned_handover_seconds",
+        "Duration of planned handovers, by phase.",
+        planned);
   }
 
   private void count(MeterGroup meters, String name, String help, Cause cause) {
@@ -131,6 +139,11 @@ public final class HandoverCounters {
     phases.forEach(
         (phase, recorder) ->
             meters.histogram(
-                name, help, HistogramBuckets.SLOW, recorder, "phase", MeterGroup.labelValue(phase)));
+                name,
+                help,
+                HistogramBuckets.SLOW,
+                recorder,
+                "phase",
+                MeterGroup.labelValue(phase)));
   }
 }

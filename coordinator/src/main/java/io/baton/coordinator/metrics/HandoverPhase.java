@@ -3,7 +3,9 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.model.HandoverRecord;
 
 /**
- * The phases of a handover, as {@code baton history --handovers} shows them: how long the holder had been silent, and four milestones measured from the time at which the cluster detected the need for the handover.
+ * The phases of a handover, as {@code baton history --handovers} shows them: how long the holder
+ * had been silent, and four milestones measured from the time at which the cluster detected the
+ * need for the handover.
  */
 enum HandoverPhase {
   SILENT,
@@ -12,7 +14,8 @@ enum HandoverPhase {
   GRANTED,
   ACTIVE,
   /**
-   * The time from the last contact with the holder, or otherwise from detection, until the new holder is active.
+   * The time from the last contact with the holder, or otherwise from detection, until the new
+   * holder is active.
    */
   TOTAL;
 
@@ -24,7 +27,8 @@ enum HandoverPhase {
   }
 
   /**
-   * Returns the duration of this phase. It can be negative if the leader changed and the new leader's clock was behind.
+   * Returns the duration of this phase. It can be negative if the leader changed and the new
+   * leader's clock was behind.
    */
   long millisOf(HandoverRecord record) {
     return switch (this) {

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Maintains a set of meters for each item of a changing collection, such as the groups. An item's meters stay registered as long as the item exists, and report its latest values. Owned by the metrics thread.
+ * Maintains a set of meters for each item of a changing collection, such as the groups. An item's
+ * meters stay registered as long as the item exists, and report its latest values. Owned by the
+ * metrics thread.
  */
 final class KeyedMeters<T> {
-  /**
-   * Registers the meters of one item.
-   */
+  /** Registers the meters of one item. */
   interface Registrar<T> {
     void register(MeterGroup meters, Supplier<T> latest);
   }
@@ -39,24 +39,22 @@ final class KeyedMeters<T> {
   }
 
   /**
-   * Creates meters for items that are distinguished by the given label, whose value is the item's name.
+   * Creates meters for items that are distinguished by the given label, whose value is the item's
+   * name.
    */
   static <T> KeyedMeters<T> byLabel(String label, MeterGroup meters, Registrar<T> registrar) {
     return new KeyedMeters<>(name -> meters.detachedChild(label, name), registrar);
   }
 
-  /**
-   * Creates meters for a single item that may be absent.
-   */
+  /** Creates meters for a single item that may be absent. */
   static <T> KeyedMeters<T> single(MeterGroup meters, Registrar<T> registrar) {
     return new KeyedMeters<>(name -> meters.detachedChild(), registrar);
   }
 
-  /**
-   * Replaces the reported items with the given ones, which are keyed by name.
-   */
+  /** Replaces the reported items with the given ones, which are keyed by name. */
   void update(Map<String, T> items) {
-    for (Iterator<Map.Entry<String, Row<T>>> iterator = rows.entrySet().iterator(); iterator.hasNext(); ) {
+    for (Iterator<Map.Entry<String, Row<T>>> iterator = rows.entrySet().iterator();
+        iterator.hasNext(); ) {
       Map.Entry<String, Row<T>> row = iterator.next();
       if (!items.containsKey(row.getKey())) {
         row.getValue().meters.remove();
@@ -67,9 +65,7 @@ final class KeyedMeters<T> {
         (name, stats) -> rows.computeIfAbsent(name, any -> add(name, stats)).stats = stats);
   }
 
-  /**
-   * Reports the given single item, or nothing if it is empty.
-   */
+  /** Reports the given single item, or nothing if it is empty. */
   void update(Optional<T> item) {
     update(item.map(stats -> Map.of("", stats)).orElse(Map.of()));
   }

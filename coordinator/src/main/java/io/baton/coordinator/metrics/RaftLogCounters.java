@@ -16,7 +16,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts and times the traffic between the coordinator core and its Raft log. Only rounds that this process proposed are counted, which excludes those replayed at startup. Updated by the core thread; any thread may read.
+ * Counts and times the traffic between the coordinator core and its Raft log. Only rounds that this
+ * process proposed are counted, which excludes those replayed at startup. Updated by the core
+ * thread; any thread may read.
  */
 public final class RaftLogCounters {
   private static final int BUFFERED_SAMPLES = 1_024;
@@ -34,36 +36,29 @@ public final class RaftLogCounters {
   private long lastLeaderTerm;
   private boolean leading;
 
-  /**
-   * Creates the counters, all at zero.
-   */
+  /** Creates the counters, all at zero. */
   public RaftLogCounters(Ticker ticker) {
     this.ticker = ticker;
   }
 
-  /**
-   * Wraps the log to which the core proposes rounds.
-   */
+  /** Wraps the log to which the core proposes rounds. */
   public ReplicatedLog instrument(ReplicatedLog log) {
     return new InstrumentedLog(log);
   }
 
-  /**
-   * Wraps the listener that the log notifies.
-   */
+  /** Wraps the listener that the log notifies. */
   public LogListener instrument(LogListener node) {
     return new InstrumentedListener(node);
   }
 
-  /**
-   * Records the duration of an fsync of the log. May be called from any thread.
-   */
+  /** Records the duration of an fsync of the log. May be called from any thread. */
   public void recordFsync(long nanos) {
     fsyncTimes.record(nanos);
   }
 
   /**
-   * Returns whether this coordinator is the leader and has applied all entries of earlier terms. Must be called on the core thread.
+   * Returns whether this coordinator is the leader and has applied all entries of earlier terms.
+   * Must be called on the core thread.
    */
   boolean leading() {
     return leading;
@@ -72,7 +67,8 @@ public final class RaftLogCounters {
   void register(MeterGroup meters) {
     meters.counter(
         "baton_raft_elections_total",
-        "Leader elections that this coordinator has observed, not counting the first leader it saw.",
+        "Leader elections that this coordinator has observed, not counting the first leader it"
+            + " saw.",
         elections::get);
     meters.histogram(
         "baton_raft_fsync_seconds",
@@ -92,8 +88,14 @@ public final class RaftLogCounters {
         "Time that the leader's core thread took to apply a round and send the responses.",
         HistogramBuckets.QUICK,
         applyTimes);
-    meters.counter("baton_renewals_total", "Renewals in the rounds proposed by this coordinator.", renewals::get);
-    meters.counter("baton_commands_total", "Commands in the rounds proposed by this coordinator.", commands::get);
+    meters.counter(
+        "baton_renewals_total",
+        "Renewals in the rounds proposed by this coordinator.",
+        renewals::get);
+    meters.counter(
+        "baton_commands_total",
+        "Commands in the rounds proposed by this coordinator.",
+        commands::get);
   }
 
   private final class InstrumentedLog implements ReplicatedLog {

@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The metrics that a coordinator reports about itself, its Raft log and its store. Owned by the metrics thread.
+ * The metrics that a coordinator reports about itself, its Raft log and its store. Owned by the
+ * metrics thread.
  */
 final class ReplicaMeters {
   private final KeyedMeters<LogStatus> log;
@@ -29,7 +30,8 @@ final class ReplicaMeters {
   }
 
   /**
-   * Updates the metrics. If the statistics are empty because the core thread did not respond, their series are removed, so that stale values are not mistaken for current ones.
+   * Updates the metrics. If the statistics are empty because the core thread did not respond, their
+   * series are removed, so that stale values are not mistaken for current ones.
    */
   void update(LogStatus status, Optional<CoordinatorStats> stats) {
     coreResponsive = stats.isPresent();
@@ -78,7 +80,10 @@ final class ReplicaMeters {
   }
 
   private static void registerNode(MeterGroup meters, Supplier<CoordinatorStats> node) {
-    meters.gauge("baton_revision", "Latest revision applied by this coordinator.", () -> node.get().revision());
+    meters.gauge(
+        "baton_revision",
+        "Latest revision applied by this coordinator.",
+        () -> node.get().revision());
     meters.gauge(
         "baton_feature_level", "The cluster's feature level.", () -> node.get().featureLevel());
     meters.gauge("baton_sessions", "Sessions in the cluster.", () -> node.get().sessions());
@@ -104,18 +109,24 @@ final class ReplicaMeters {
         "baton_snapshot_index",
         "Index of the last log entry included in a snapshot, or -1 if there is no snapshot.",
         () -> store.get().snapshotIndex());
-    meters.gauge("baton_rocksdb_files_bytes", "Size of RocksDB's SST files.", () -> store.get().fileBytes());
+    meters.gauge(
+        "baton_rocksdb_files_bytes", "Size of RocksDB's SST files.", () -> store.get().fileBytes());
     meters.gauge(
         "baton_rocksdb_memtables_bytes",
         "Size of RocksDB's memtables, which have not been flushed yet.",
         () -> store.get().memoryBytes());
     meters.gauge(
-        "baton_rocksdb_block_cache_bytes", "Size of RocksDB's block cache.", () -> store.get().cacheBytes());
+        "baton_rocksdb_block_cache_bytes",
+        "Size of RocksDB's block cache.",
+        () -> store.get().cacheBytes());
     meters.gauge(
         "baton_rocksdb_pending_compaction_bytes",
         "RocksDB's estimate of the data waiting for compaction.",
         () -> store.get().unmergedBytes());
-    meters.gauge("baton_rocksdb_keys", "RocksDB's estimate of the number of keys.", () -> store.get().keys());
+    meters.gauge(
+        "baton_rocksdb_keys",
+        "RocksDB's estimate of the number of keys.",
+        () -> store.get().keys());
     meters.flag(
         "baton_rocksdb_write_stalled",
         "Whether RocksDB is delaying or stopping writes.",

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts clean and forced stops, and aborted handovers. Updated by the core thread; any thread may read.
+ * Counts clean and forced stops, and aborted handovers. Updated by the core thread; any thread may
+ * read.
  */
 final class StopCounters {
   private final Map<String, Long> stopsByKind = new ConcurrentHashMap<>();

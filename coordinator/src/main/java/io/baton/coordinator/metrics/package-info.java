@@ -1,5 +1,6 @@
 /**
- * The coordinator's {@code /metrics} adapter. It observes the traffic through the service layer's interfaces and makes no decisions.
+ * The coordinator's {@code /metrics} adapter. It observes the traffic through the service layer's
+ * interfaces and makes no decisions.
  */
 @NullMarked
 package io.baton.coordinator.metrics;

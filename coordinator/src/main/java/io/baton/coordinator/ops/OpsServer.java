@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The coordinator's HTTP server. It serves {@code /health} (liveness; alias {@code /livez}), {@code /ready} (readiness; alias {@code /readyz}) and any additional routes that are registered. Thread-safe.
+ * The coordinator's HTTP server. It serves {@code /health} (liveness; alias {@code /livez}), {@code
+ * /ready} (readiness; alias {@code /readyz}) and any additional routes that are registered.
+ * Thread-safe.
  */
 public final class OpsServer implements AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -23,8 +25,11 @@ public final class OpsServer implements AutoCloseable {
   private final HttpServerPort port;
 
   /**
-   * Opens the port. {@code cluster}, {@code id} and {@code version} must not contain characters that need escaping in JSON.
-   * @param notReadyReason returns the reason why this coordinator is not ready, or empty if it is ready; must not block
+   * Opens the port. {@code cluster}, {@code id} and {@code version} must not contain characters
+   * that need escaping in JSON.
+   *
+   * @param notReadyReason returns the reason why this coordinator is not ready, or empty if it is
+   *     ready; must not block
    * @throws IOException if the port cannot be bound
    */
   public OpsServer(
@@ -41,16 +46,12 @@ public final class OpsServer implements AutoCloseable {
     this.port = new HttpServerPort(bind, REQUEST_TIMEOUT, authorizer, this::handle);
   }
 
-  /**
-   * Registers a route that handles a single-segment path and everything below it.
-   */
+  /** Registers a route that handles a single-segment path and everything below it. */
   public void route(String path, Route route) {
     port.route(path, route);
   }
 
-  /**
-   * Returns the port that the server listens on.
-   */
+  /** Returns the port that the server listens on. */
   public int port() {
     return port.portNumber();
   }
@@ -70,7 +71,9 @@ public final class OpsServer implements AutoCloseable {
     return notReadyReason
         .get()
         .map(
-            reason -> new HttpServerPort.JsonResponse(503, body("not ready", ",\"reason\":\"" + reason + "\"")))
+            reason ->
+                new HttpServerPort.JsonResponse(
+                    503, body("not ready", ",\"reason\":\"" + reason + "\"")))
         .orElseGet(() -> new HttpServerPort.JsonResponse(200, body("ready", "")));
   }
 
@@ -78,9 +81,7 @@ public final class OpsServer implements AutoCloseable {
     return "{\"status\":\"" + status + "\"," + identity + extraFields + "}\n";
   }
 
-  /**
-   * Closes the port immediately.
-   */
+  /** Closes the port immediately. */
   @Override
   public void close() {
     port.close();

@@ -11,12 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches whether this coordinator is ready to serve requests. Readiness is checked several times per second in the background, so callers never wait, however often they poll. Thread-safe.
+ * Caches whether this coordinator is ready to serve requests. Readiness is checked several times
+ * per second in the background, so callers never wait, however often they poll. Thread-safe.
  */
 public final class ReadinessMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessMonitor.class);
   private static final long CHECK_INTERVAL_MILLIS = 200;
-  private static final Optional<String> NOT_SERVING = Optional.of("the coordinator is starting or stopping");
+  private static final Optional<String> NOT_SERVING =
+      Optional.of("the coordinator is starting or stopping");
 
   private final ReadinessProbe probe;
   private final ScheduledExecutorService scheduler =
@@ -27,6 +29,7 @@ public final class ReadinessMonitor implements AutoCloseable {
 
   /**
    * Creates a monitor that reports not ready until {@link #start} is called.
+   *
    * @param core the executor on which calls to {@code api} run
    */
   public ReadinessMonitor(CoordinatorApi api, Executor core) {
@@ -39,20 +42,21 @@ public final class ReadinessMonitor implements AutoCloseable {
     return thread;
   }
 
-  /**
-   * Returns the reason why the coordinator is not ready, or empty if it is ready.
-   */
+  /** Returns the reason why the coordinator is not ready, or empty if it is ready. */
   public Optional<String> notReadyReason() {
     return notReadyReason;
   }
 
   /**
    * Starts the periodic checks.
+   *
    * @param onChange notified when the coordinator first becomes ready, and on every later change
    */
   public synchronized void start(Consumer<Boolean> onChange) {
     listener = onChange;
-    var unused = scheduler.scheduleWithFixedDelay(this::check, 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    var unused =
+        scheduler.scheduleWithFixedDelay(
+            this::check, 0, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void check() {
@@ -78,9 +82,7 @@ public final class ReadinessMonitor implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops the checks. The monitor reports not ready from then on.
-   */
+  /** Stops the checks. The monitor reports not ready from then on. */
   @Override
   public synchronized void close() {
     update(NOT_SERVING);

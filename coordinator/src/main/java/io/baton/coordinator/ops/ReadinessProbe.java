@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and applies within one second everything that was committed when the check started. <p>May be called from any thread, and blocks for up to {@link #TIMEOUT_NANOS}.
+ * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and
+ * applies within one second everything that was committed when the check started.
+ *
+ * <p>May be called from any thread, and blocks for up to {@link #TIMEOUT_NANOS}.
  */
 final class ReadinessProbe {
   static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,9 +31,7 @@ final class ReadinessProbe {
 
   private record Indices(String leader, long applied, long committed) {}
 
-  /**
-   * Returns the reason why the coordinator is not ready, or empty if it is ready.
-   */
+  /** Returns the reason why the coordinator is not ready, or empty if it is ready. */
   Optional<String> notReadyReason() throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
     Optional<Indices> first = readIndices(deadline);
@@ -48,7 +49,11 @@ final class ReadinessProbe {
     return current.applied >= first.get().committed
         ? Optional.empty()
         : Optional.of(
-            "the coordinator is behind: applied " + current.applied + " of " + first.get().committed + " entries");
+            "the coordinator is behind: applied "
+                + current.applied
+                + " of "
+                + first.get().committed
+                + " entries");
   }
 
   private Optional<Indices> readIndices(long deadlineNanos) throws InterruptedException {

@@ -1,6 +1,4 @@
-/**
- * The HTTP adapter for liveness and readiness probes. It makes no decisions.
- */
+/** The HTTP adapter for liveness and readiness probes. It makes no decisions. */
 @NullMarked
 package io.baton.coordinator.ops;
 

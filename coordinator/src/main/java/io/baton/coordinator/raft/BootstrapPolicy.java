@@ -19,28 +19,48 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Decides what a coordinator with an empty data directory may do: bootstrap the cluster together with the others, wait to be added to it, or refuse to start.
- * <p>The goal is to prevent a coordinator that has voted and then lost its disk from voting again. There are three rules:
+ * Decides what a coordinator with an empty data directory may do: bootstrap the cluster together
+ * with the others, wait to be added to it, or refuse to start.
+ *
+ * <p>The goal is to prevent a coordinator that has voted and then lost its disk from voting again.
+ * There are three rules:
+ *
  * <ol>
- * <li>Each directory has a random id, which is durable before the coordinator responds to any request.
- * <li>Before its first vote, a bootstrapping coordinator durably records the set of <i>founders</i>: the directory id that each listed coordinator reported.
- * <li>An empty directory bootstraps only after every listed coordinator has responded, and each of them is either empty itself or has this directory's id in its founder set.
+ *   <li>Each directory has a random id, which is durable before the coordinator responds to any
+ *       request.
+ *   <li>Before its first vote, a bootstrapping coordinator durably records the set of
+ *       <i>founders</i>: the directory id that each listed coordinator reported.
+ *   <li>An empty directory bootstraps only after every listed coordinator has responded, and each
+ *       of them is either empty itself or has this directory's id in its founder set.
  * </ol>
- * <p>These rules are sufficient without a second phase. Suppose that coordinator B, with directory d, gave a vote or an acknowledgement to another coordinator X, then lost d and restarted with directory d'. X recorded its founder set before it requested the vote, while d still existed, so the set cannot contain d'. X keeps the set on disk, and B needs a response from X before it can bootstrap, so B is refused. A third coordinator may have collected its responses slowly, and have d' or an older directory in its set. That makes no difference, because all coordinators must agree. A vote that B gave only to itself does not need to be remembered: to become the leader, B also needs the vote of another coordinator, which recorded its set before voting.
- * <p>Votes and entries are valid in only one Raft group, whose id is derived from the founder set. Coordinators with different sets therefore never form a cluster. If a coordinator loses its disk and lists too few peers to detect that, it bootstraps a separate cluster and cannot vote in the old one.
- * <p>A coordinator that joins later does not rely on this argument. It starts only after it has been notified that its directory is registered, and the log binds each id to one directory permanently.
+ *
+ * <p>These rules are sufficient without a second phase. Suppose that coordinator B, with directory
+ * d, gave a vote or an acknowledgement to another coordinator X, then lost d and restarted with
+ * directory d'. X recorded its founder set before it requested the vote, while d still existed, so
+ * the set cannot contain d'. X keeps the set on disk, and B needs a response from X before it can
+ * bootstrap, so B is refused. A third coordinator may have collected its responses slowly, and have
+ * d' or an older directory in its set. That makes no difference, because all coordinators must
+ * agree. A vote that B gave only to itself does not need to be remembered: to become the leader, B
+ * also needs the vote of another coordinator, which recorded its set before voting.
+ *
+ * <p>Votes and entries are valid in only one Raft group, whose id is derived from the founder set.
+ * Coordinators with different sets therefore never form a cluster. If a coordinator loses its disk
+ * and lists too few peers to detect that, it bootstraps a separate cluster and cannot vote in the
+ * old one.
+ *
+ * <p>A coordinator that joins later does not rely on this argument. It starts only after it has
+ * been notified that its directory is registered, and the log binds each id to one directory
+ * permanently.
  */
 public final class BootstrapPolicy {
-  /**
-   * The decision for an empty directory.
-   */
+  /** The decision for an empty directory. */
   public sealed interface Decision {
-    /**
-     * Bootstrap the cluster as a voter, together with the given founders.
-     */
+    /** Bootstrap the cluster as a voter, together with the given founders. */
     record Bootstrap(String clusterName, SortedMap<String, String> founders) implements Decision {
       /**
-       * Returns the id of the new Raft group. It is derived from the founder set, so votes and entries from one bootstrap are not valid in another, even if both clusters have the same name.
+       * Returns the id of the new Raft group. It is derived from the founder set, so votes and
+       * entries from one bootstrap are not valid in another, even if both clusters have the same
+       * name.
        */
       UUID group() {
         return UUID.nameUUIDFromBytes(
@@ -48,14 +68,10 @@ public final class BootstrapPolicy {
       }
     }
 
-    /**
-     * Wait and try again. The text completes the phrase "waiting for ..." in a log line.
-     */
+    /** Wait and try again. The text completes the phrase "waiting for ..." in a log line. */
     record Wait(String waitingFor) implements Decision {}
 
-    /**
-     * Never start from this directory.
-     */
+    /** Never start from this directory. */
     record Refuse(String reason) implements Decision {}
   }
 
@@ -69,9 +85,11 @@ public final class BootstrapPolicy {
 
   /**
    * Returns the first commands of a new cluster.
+   *
    * @param level the highest feature level that all founders support
    * @param marker the marker of a founder
-   * @param nowMillis the local wall-clock time, which becomes the first revision because no earlier cluster can have reached it
+   * @param nowMillis the local wall-clock time, which becomes the first revision because no earlier
+   *     cluster can have reached it
    * @param configured all configured coordinators, without directory ids
    */
   public static List<Command> commands(
@@ -92,9 +110,7 @@ public final class BootstrapPolicy {
         : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
-  /**
-   * Returns the configured coordinators that are founders, with their directory ids.
-   */
+  /** Returns the configured coordinators that are founders, with their directory ids. */
   public static List<CoordinatorInfo> founders(
       DirectoryMarker marker, List<CoordinatorInfo> configured) {
     List<CoordinatorInfo> founders = new ArrayList<>();
@@ -110,9 +126,11 @@ public final class BootstrapPolicy {
   }
 
   /**
-   * Returns a decision to wait if a peer was not restored from the same backup as this coordinator. Founders that start from different states would diverge.
+   * Returns a decision to wait if a peer was not restored from the same backup as this coordinator.
+   * Founders that start from different states would diverge.
    */
-  static Optional<Decision> checkSameBackup(String ownBackup, Map<String, Optional<Description>> responses) {
+  static Optional<Decision> checkSameBackup(
+      String ownBackup, Map<String, Optional<Description>> responses) {
     return new TreeMap<>(responses)
         .values().stream()
             .flatMap(Optional::stream)
@@ -121,12 +139,14 @@ public final class BootstrapPolicy {
             .map(
                 other ->
                     new Decision.Wait(
-                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)".formatted(other.getCoordinator(), other.getBackup().isEmpty() ? "none" : other.getBackup(), ownBackup.isEmpty() ? "none" : ownBackup)));
+                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)"
+                            .formatted(
+                                other.getCoordinator(),
+                                other.getBackup().isEmpty() ? "none" : other.getBackup(),
+                                ownBackup.isEmpty() ? "none" : ownBackup)));
   }
 
-  /**
-   * Builds the description that a coordinator sends to its peers.
-   */
+  /** Builds the description that a coordinator sends to its peers. */
   static Description.Builder describe(RaftConfig config, DirectoryMarker marker) {
     Description.Builder description =
         Description.newBuilder()
@@ -151,9 +171,7 @@ public final class BootstrapPolicy {
     return description;
   }
 
-  /**
-   * Returns the highest feature level that the described coordinator supports.
-   */
+  /** Returns the highest feature level that the described coordinator supports. */
   static int level(Description description) {
     return Math.max(FeatureLevel.FIRST, description.getLevel());
   }
@@ -163,7 +181,8 @@ public final class BootstrapPolicy {
   }
 
   /**
-   * Decides what to do, given the responses of all other listed coordinators. An empty value means that the coordinator did not respond.
+   * Decides what to do, given the responses of all other listed coordinators. An empty value means
+   * that the coordinator did not respond.
    */
   Decision decide(Map<String, Optional<Description>> responses) {
     List<String> unreachable = new ArrayList<>();
@@ -181,7 +200,8 @@ public final class BootstrapPolicy {
       descriptions.add(description);
     }
     if (descriptions.stream().anyMatch(this::isOtherCluster)) {
-      return new Decision.Wait("'baton coordinator add', because the cluster already exists without this coordinator");
+      return new Decision.Wait(
+          "'baton coordinator add', because the cluster already exists without this coordinator");
     }
     if (!unreachable.isEmpty()) {
       return new Decision.Wait("a response from " + String.join(", ", unreachable));
@@ -189,24 +209,26 @@ public final class BootstrapPolicy {
     for (Description description : descriptions) {
       if (!description.getListedList().equals(listedIds(config))) {
         return new Decision.Wait(
-            "all configurations to list the same coordinators (%s lists %s, this coordinator lists %s)".formatted(description.getCoordinator(), description.getListedList(), listedIds(config)));
+            "all configurations to list the same coordinators (%s lists %s, this coordinator lists %s)"
+                .formatted(
+                    description.getCoordinator(), description.getListedList(), listedIds(config)));
       }
     }
     return chooseFounders(descriptions);
   }
 
-  /**
-   * Returns the reason why this directory must not start, if a peer's response reveals one.
-   */
+  /** Returns the reason why this directory must not start, if a peer's response reveals one. */
   private Optional<String> refusalReason(String peerId, Description response) {
     if (!response.getClusterName().equals(config.clusterName())
         || !response.getCoordinator().equals(peerId)) {
       return Optional.of(
-          "the address of coordinator %s is served by coordinator %s of cluster %s; correct the list of coordinators".formatted(peerId, response.getCoordinator(), response.getClusterName()));
+          "the address of coordinator %s is served by coordinator %s of cluster %s; correct the list of coordinators"
+              .formatted(peerId, response.getCoordinator(), response.getClusterName()));
     }
     if (response.getRetired()) {
       return Optional.of(
-          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id".formatted(config.self()));
+          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id"
+              .formatted(config.self()));
     }
     String founder = founders(response).getOrDefault(config.self(), marker.directory());
     String registered = response.getRegisteredDirectory();
@@ -216,7 +238,8 @@ public final class BootstrapPolicy {
     return sameDirectory
         ? Optional.empty()
         : Optional.of(
-            "coordinator %s lost its disk: %s has a different data directory on record for it. %s".formatted(config.self(), peerId, DataDirectory.rejoinAdvice()));
+            "coordinator %s lost its disk: %s has a different data directory on record for it. %s"
+                .formatted(config.self(), peerId, DataDirectory.rejoinAdvice()));
   }
 
   private boolean isOtherCluster(Description response) {
@@ -227,7 +250,8 @@ public final class BootstrapPolicy {
   private Decision chooseFounders(List<Description> descriptions) {
     SortedMap<String, String> present = new TreeMap<>();
     present.put(config.self(), marker.directory());
-    descriptions.forEach(response -> present.put(response.getCoordinator(), response.getDirectory()));
+    descriptions.forEach(
+        response -> present.put(response.getCoordinator(), response.getDirectory()));
     for (Description response : descriptions) {
       if (response.getPhase() == Phase.PHASE_INITIALISED) {
         return new Decision.Bootstrap(config.clusterName(), founders(response));

@@ -18,7 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the other listed coordinators until {@link BootstrapPolicy} decides how an empty data directory may be used, or the leader admits this coordinator to an existing cluster.
+ * Polls the other listed coordinators until {@link BootstrapPolicy} decides how an empty data
+ * directory may be used, or the leader admits this coordinator to an existing cluster.
  */
 public final class ClusterBootstrapper {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrapper.class);
@@ -31,7 +32,8 @@ public final class ClusterBootstrapper {
   private final Map<String, String> lastErrors = new ConcurrentHashMap<>();
 
   /**
-   * Creates a bootstrapper. The peer service must already be serving, because the other coordinators poll this one too.
+   * Creates a bootstrapper. The peer service must already be serving, because the other
+   * coordinators poll this one too.
    */
   public ClusterBootstrapper(
       RaftConfig config, DataDirectory directory, PeerService service, PeerClients peers) {
@@ -42,8 +44,11 @@ public final class ClusterBootstrapper {
   }
 
   /**
-   * Blocks until the coordinator may start from its directory, and logs what it is waiting for. There is no timeout, so it waits indefinitely for a peer that never responds.
-   * @return the highest feature level that all founders support, or the first level if this process did not receive a response from all of them
+   * Blocks until the coordinator may start from its directory, and logs what it is waiting for.
+   * There is no timeout, so it waits indefinitely for a peer that never responds.
+   *
+   * @return the highest feature level that all founders support, or the first level if this process
+   *     did not receive a response from all of them
    * @throws UnusableDirectoryException if the coordinator must never start from this directory
    * @throws InterruptedException if the wait is interrupted
    */
@@ -54,15 +59,20 @@ public final class ClusterBootstrapper {
       Map<String, Optional<Description>> responses = describeAll();
       BootstrapPolicy.Decision decision =
           new BootstrapPolicy(config, directory.marker()).decide(responses);
-      if (decision instanceof BootstrapPolicy.Decision.Bootstrap || !directory.restoredFrom().isEmpty()) {
-        decision = BootstrapPolicy.checkSameBackup(directory.restoredFrom(), responses).orElse(decision);
+      if (decision instanceof BootstrapPolicy.Decision.Bootstrap
+          || !directory.restoredFrom().isEmpty()) {
+        decision =
+            BootstrapPolicy.checkSameBackup(directory.restoredFrom(), responses).orElse(decision);
       }
       if (decision instanceof BootstrapPolicy.Decision.Refuse refuse) {
         throw new UnusableDirectoryException(refuse.reason());
       } else if (decision instanceof BootstrapPolicy.Decision.Bootstrap bootstrap) {
         level = commonLevel(responses);
         directory.assignToGroup(bootstrap.group(), bootstrap.founders());
-        LOG.info("bootstrapping cluster {} with coordinators {}", config.clusterName(), bootstrap.founders().keySet());
+        LOG.info(
+            "bootstrapping cluster {} with coordinators {}",
+            config.clusterName(),
+            bootstrap.founders().keySet());
       } else if (decision instanceof BootstrapPolicy.Decision.Wait wait) {
         if (!wait.waitingFor().equals(waitedFor)) {
           waitedFor = wait.waitingFor();

@@ -16,8 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the Raft commit index in a file for the next start. A coordinator that restarts without a quorum can then apply and serve the entries that it knew were committed, although no leader sends it the commit index.
- * <p>Committed entries stay committed, so a stale value is safe and the file is written without an fsync. A corrupt value could be too high, so the file has a checksum. Thread-safe.
+ * Saves the Raft commit index in a file for the next start. A coordinator that restarts without a
+ * quorum can then apply and serve the entries that it knew were committed, although no leader sends
+ * it the commit index.
+ *
+ * <p>Committed entries stay committed, so a stale value is safe and the file is written without an
+ * fsync. A corrupt value could be too high, so the file has a checksum. Thread-safe.
  */
 final class CommitIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitIndexFile.class);
@@ -64,7 +68,8 @@ final class CommitIndexFile implements AutoCloseable {
   }
 
   /**
-   * Returns the saved commit index, or empty if the bytes are corrupt or belong to another Raft group.
+   * Returns the saved commit index, or empty if the bytes are corrupt or belong to another Raft
+   * group.
    */
   static OptionalLong decode(UUID group, byte[] content) {
     if (content.length != BYTES) {
@@ -76,9 +81,7 @@ final class CommitIndexFile implements AutoCloseable {
         : OptionalLong.empty();
   }
 
-  /**
-   * Writes the current commit index if it has advanced. Write errors are logged and ignored.
-   */
+  /** Writes the current commit index if it has advanced. Write errors are logged and ignored. */
   synchronized void write(RaftServer.Division division) {
     long committed = division.getRaftLog().getLastCommittedIndex();
     if (committed <= savedIndex) {

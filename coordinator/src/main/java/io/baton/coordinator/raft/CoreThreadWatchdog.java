@@ -4,13 +4,15 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that the core thread is stuck, for example on disk I/O. A stuck leader serves no requests and cannot step down by itself. A core thread that is applying a backlog, or accepting the agents of the previous leader, counts as busy and not as stuck. All ticks must come from one thread.
- * <p>The watchdog counts its own ticks instead of elapsed time, so a pause of the whole process is not mistaken for a stuck core thread.
+ * Detects that the core thread is stuck, for example on disk I/O. A stuck leader serves no requests
+ * and cannot step down by itself. A core thread that is applying a backlog, or accepting the agents
+ * of the previous leader, counts as busy and not as stuck. All ticks must come from one thread.
+ *
+ * <p>The watchdog counts its own ticks instead of elapsed time, so a pause of the whole process is
+ * not mistaken for a stuck core thread.
  */
 final class CoreThreadWatchdog {
-  /**
-   * The units of work between two ticks at which the core thread counts as busy.
-   */
+  /** The units of work between two ticks at which the core thread counts as busy. */
   private static final int MIN_WORK_PER_TICK = 3;
 
   private final Executor core;
@@ -24,7 +26,9 @@ final class CoreThreadWatchdog {
 
   /**
    * Creates a watchdog.
-   * @param work a counter that grows by 1 for each small entry or message that the core thread handles, and by more for a large one
+   *
+   * @param work a counter that grows by 1 for each small entry or message that the core thread
+   *     handles, and by more for a large one
    * @param timeoutTicks the number of ticks to wait for a response to a ping
    * @param onStuck called each time the timeout elapses
    */

@@ -15,8 +15,14 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Removes entries that the follower already has from an AppendEntries request, to work around Ratis pitfall 33.
- * <p>Ratis discards the voter configurations from the request's first entry onwards, and rebuilds them from the request's entries. If a request repeats old entries and ends before the latest configuration change, the follower reverts to the previous voters, although its log contains the change. If that follower were elected, it would bring back removed coordinators and exclude those added since. Two majorities could then have no coordinator in common.
+ * Removes entries that the follower already has from an AppendEntries request, to work around Ratis
+ * pitfall 33.
+ *
+ * <p>Ratis discards the voter configurations from the request's first entry onwards, and rebuilds
+ * them from the request's entries. If a request repeats old entries and ends before the latest
+ * configuration change, the follower reverts to the previous voters, although its log contains the
+ * change. If that follower were elected, it would bring back removed coordinators and exclude those
+ * added since. Two majorities could then have no coordinator in common.
  */
 final class DuplicateEntryFilter {
   private final RaftServer server;
@@ -25,9 +31,7 @@ final class DuplicateEntryFilter {
     this.server = server;
   }
 
-  /**
-   * Returns a proxy for the server that filters incoming AppendEntries requests.
-   */
+  /** Returns a proxy for the server that filters incoming AppendEntries requests. */
   static RaftServer wrap(RaftServer server) {
     DuplicateEntryFilter filter = new DuplicateEntryFilter(server);
     return (RaftServer)
@@ -66,7 +70,8 @@ final class DuplicateEntryFilter {
     AppendEntriesRequestProto filtered =
         request.toBuilder()
             .clearEntries()
-            .addAllEntries(request.getEntriesList().subList(duplicateCount, request.getEntriesCount()))
+            .addAllEntries(
+                request.getEntriesList().subList(duplicateCount, request.getEntriesCount()))
             .setPreviousLog(last.toProto())
             .build();
     CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(filtered);
@@ -75,9 +80,7 @@ final class DuplicateEntryFilter {
         : reply.thenApply(heartbeatReply -> toEntriesReply(heartbeatReply, log, last));
   }
 
-  /**
-   * Returns the number of leading entries in the request that are already in the log.
-   */
+  /** Returns the number of leading entries in the request that are already in the log. */
   private static int duplicateCount(RaftLog log, AppendEntriesRequestProto request) {
     TermIndex newest = log.getLastEntryTermIndex();
     int duplicateCount = 0;
@@ -95,7 +98,8 @@ final class DuplicateEntryFilter {
   }
 
   /**
-   * Converts a heartbeat reply to a reply for entries. If all entries were filtered out, Ratis treats the request as a heartbeat, but the leader still expects its entries to be acknowledged.
+   * Converts a heartbeat reply to a reply for entries. If all entries were filtered out, Ratis
+   * treats the request as a heartbeat, but the leader still expects its entries to be acknowledged.
    */
   private static AppendEntriesReplyProto toEntriesReply(
       AppendEntriesReplyProto reply, RaftLog log, TermIndex last) {

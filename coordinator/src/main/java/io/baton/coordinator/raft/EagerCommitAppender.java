@@ -12,19 +12,21 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log appender that notifies a follower of new commits promptly. Ratis either writes an extra metadata entry for this, which costs an fsync on every coordinator, or waits for the next regular heartbeat. This appender sends the commit index with the next entries if they follow immediately, and otherwise sends an early heartbeat.
+ * A log appender that notifies a follower of new commits promptly. Ratis either writes an extra
+ * metadata entry for this, which costs an fsync on every coordinator, or waits for the next regular
+ * heartbeat. This appender sends the commit index with the next entries if they follow immediately,
+ * and otherwise sends an early heartbeat.
  */
 final class EagerCommitAppender extends GrpcLogAppender {
   /**
-   * The time after the last message for which the appender waits for new entries to carry the commit index.
+   * The time after the last message for which the appender waits for new entries to carry the
+   * commit index.
    */
   private static final long PIGGYBACK_MILLIS = 2;
 
   private final Wakeup wakeup = new Wakeup();
 
-  /**
-   * The highest commit index that has been sent to the follower.
-   */
+  /** The highest commit index that has been sent to the follower. */
   private volatile long sentCommitIndex;
 
   EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
@@ -44,7 +46,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   /**
-   * Returns whether an early heartbeat is needed to send the commit index. A heartbeat does not carry the commit index while entries are in flight.
+   * Returns whether an early heartbeat is needed to send the commit index. A heartbeat does not
+   * carry the commit index while entries are in flight.
    */
   private boolean needsCommitHeartbeat() {
     return sentCommitIndex < getRaftLog().getLastCommittedIndex()
@@ -63,7 +66,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   /**
-   * Wakes the appender only if it has something to send. Ratis calls this for every entry, commit and reply, and most replies leave nothing to do.
+   * Wakes the appender only if it has something to send. Ratis calls this for every entry, commit
+   * and reply, and most replies leave nothing to do.
    */
   @Override
   public void notifyLogAppender() {
@@ -78,7 +82,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   /**
-   * A signal that is remembered if it arrives just before the wait. Ratis's own implementation loses it (Ratis pitfall 31).
+   * A signal that is remembered if it arrives just before the wait. Ratis's own implementation
+   * loses it (Ratis pitfall 31).
    */
   private static final class Wakeup extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);

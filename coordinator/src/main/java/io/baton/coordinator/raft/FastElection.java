@@ -25,14 +25,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election as soon as the leader is known to be dead, without waiting for the election timeout. A leader counts as dead if its connections have closed and its host refuses new ones.
- * <p>One coordinator's observation may be wrong, so a majority of the voters must confirm it. Raft still grants votes by term and log, so a wrong conclusion costs only an unnecessary leader change.
+ * Starts an election as soon as the leader is known to be dead, without waiting for the election
+ * timeout. A leader counts as dead if its connections have closed and its host refuses new ones.
+ *
+ * <p>One coordinator's observation may be wrong, so a majority of the voters must confirm it. Raft
+ * still grants votes by term and log, so a wrong conclusion costs only an unnecessary leader
+ * change.
  */
 final class FastElection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
 
   /**
-   * The time to keep probing. A dying process may close its connections a few milliseconds before its listening ports.
+   * The time to keep probing. A dying process may close its connections a few milliseconds before
+   * its listening ports.
    */
   private static final long PROBE_DURATION_MILLIS = 100;
 
@@ -40,9 +45,7 @@ final class FastElection implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 100;
   private static final long CONFIRMATION_TIMEOUT_MILLIS = 500;
 
-  /**
-   * The head start that each coordinator with a better log gets for its election.
-   */
+  /** The head start that each coordinator with a better log gets for its election. */
   private static final long HEAD_START_MILLIS = 120;
 
   private static final long COOL_DOWN_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -54,9 +57,7 @@ final class FastElection implements AutoCloseable {
   private final ExecutorService peerExecutor =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
 
-  /**
-   * Runs the attempts. One queued attempt is enough, so further ones are dropped.
-   */
+  /** Runs the attempts. One queued attempt is enough, so further ones are dropped. */
   private final ExecutorService thread =
       new ThreadPoolExecutor(
           1,
@@ -78,7 +79,8 @@ final class FastElection implements AutoCloseable {
   }
 
   /**
-   * Starts an attempt after a connection from the leader has closed. Does not block, and may be called from any thread.
+   * Starts an attempt after a connection from the leader has closed. Does not block, and may be
+   * called from any thread.
    */
   void onLeaderDisconnected() {
     thread.execute(
@@ -127,7 +129,8 @@ final class FastElection implements AutoCloseable {
   }
 
   /**
-   * Builds the request that the dead leader would have sent to transfer leadership to this coordinator.
+   * Builds the request that the dead leader would have sent to transfer leadership to this
+   * coordinator.
    */
   private StartLeaderElectionRequestProto electionRequest(RaftPeerId leader) {
     RaftRpcRequestProto request =
@@ -145,7 +148,8 @@ final class FastElection implements AutoCloseable {
   // ------------------------------------------------------------------ local observation
 
   /**
-   * Reports to a peer whether the given coordinator is down, and if so, where the local log ends. Blocks briefly while it probes the ports.
+   * Reports to a peer whether the given coordinator is down, and if so, where the local log ends.
+   * Blocks briefly while it probes the ports.
    */
   Testimony checkPeerDown(String peerId) {
     LogEnd own = logEnd();
@@ -169,12 +173,16 @@ final class FastElection implements AutoCloseable {
   }
 
   /**
-   * Returns whether the peer's host refuses connections on both the Raft port and the API port. Returns false for a peer that is reached through a proxy or tunnel, which may refuse connections while the peer is alive.
+   * Returns whether the peer's host refuses connections on both the Raft port and the API port.
+   * Returns false for a peer that is reached through a proxy or tunnel, which may refuse
+   * connections while the peer is alive.
    */
   private boolean isDown(RaftPeerId id, long probeMillis) throws InterruptedException {
     RaftPeer peer = division.getRaftConf().getPeer(id);
     String name = id.toString();
-    if (peer == null || config.raftAddressOverrides().containsKey(name) || config.apiAddressOverrides().containsKey(name)) {
+    if (peer == null
+        || config.raftAddressOverrides().containsKey(name)
+        || config.apiAddressOverrides().containsKey(name)) {
       return false;
     }
     long startNanos = System.nanoTime();
@@ -207,7 +215,8 @@ final class FastElection implements AutoCloseable {
     List<CompletableFuture<@Nullable LogEnd>> responses = new ArrayList<>();
     for (RaftPeer voter : voters) {
       if (!voter.getId().equals(leader) && !voter.getId().equals(division.getId())) {
-        responses.add(CompletableFuture.supplyAsync(() -> requestConfirmation(voter, leader), peerExecutor));
+        responses.add(
+            CompletableFuture.supplyAsync(() -> requestConfirmation(voter, leader), peerExecutor));
       }
     }
     List<LogEnd> confirmations = new ArrayList<>();
@@ -224,8 +233,11 @@ final class FastElection implements AutoCloseable {
     String id = voter.getId().toString();
     try {
       long millis = scale(CONFIRMATION_TIMEOUT_MILLIS);
-      Testimony response = peers.at(id, voter.getClientAddress()).checkPeerDown(leader.toString(), millis);
-      return response.getEnded() ? new LogEnd(id, response.getLastTerm(), response.getLastIndex()) : null;
+      Testimony response =
+          peers.at(id, voter.getClientAddress()).checkPeerDown(leader.toString(), millis);
+      return response.getEnded()
+          ? new LogEnd(id, response.getLastTerm(), response.getLastIndex())
+          : null;
     } catch (IOException unreachable) {
       LOG.debug("coordinator {} did not respond to the leader check", id, unreachable);
       return null;

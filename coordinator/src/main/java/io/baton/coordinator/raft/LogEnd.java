@@ -4,7 +4,8 @@ import java.util.Collection;
 import java.util.Comparator;
 
 /**
- * The term and index of the last entry in a coordinator's log. The coordinator with the most up-to-date log can get the vote of every other.
+ * The term and index of the last entry in a coordinator's log. The coordinator with the most
+ * up-to-date log can get the vote of every other.
  */
 record LogEnd(String coordinator, long term, long index) {
   private static final Comparator<LogEnd> BEST_FIRST =
@@ -13,15 +14,14 @@ record LogEnd(String coordinator, long term, long index) {
           .reversed()
           .thenComparing(LogEnd::coordinator);
 
-  /**
-   * Returns whether this coordinator and the given others form a majority of the voters.
-   */
+  /** Returns whether this coordinator and the given others form a majority of the voters. */
   boolean isMajorityWith(Collection<LogEnd> others, int voters) {
     return 2 * (others.size() + 1) > voters;
   }
 
   /**
-   * Returns how many of the others should start an election before this coordinator. Every coordinator computes the same order.
+   * Returns how many of the others should start an election before this coordinator. Every
+   * coordinator computes the same order.
    */
   long rankAmong(Collection<LogEnd> others) {
     return others.stream().filter(other -> BEST_FIRST.compare(other, this) < 0).count();

@@ -17,9 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/**
- * Reads the Raft log of a stopped coordinator, without starting Ratis or modifying any file.
- */
+/** Reads the Raft log of a stopped coordinator, without starting Ratis or modifying any file. */
 public final class OfflineLogReader {
   private static final Pattern SEGMENT =
       Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-(\\d{1,18}))?");
@@ -34,7 +32,10 @@ public final class OfflineLogReader {
   }
 
   /**
-   * Passes each round and its term to the consumer, from the given index to the end of the log. Rounds that are not known to be committed are included, because any of them may have been acknowledged.
+   * Passes each round and its term to the consumer, from the given index to the end of the log.
+   * Rounds that are not known to be committed are included, because any of them may have been
+   * acknowledged.
+   *
    * @return the reason why reading stopped early, or empty if it reached the end
    */
   public static Optional<String> replay(
@@ -67,7 +68,8 @@ public final class OfflineLogReader {
   }
 
   /**
-   * Reads one segment. Corrupt records are skipped, and cause an error only if the indices show that a needed entry is missing.
+   * Reads one segment. Corrupt records are skipped, and cause an error only if the indices show
+   * that a needed entry is missing.
    */
   private void read(byte[] bytes) throws IOException {
     if (bytes.length < HEADER_BYTES) {

@@ -11,25 +11,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * Queries all coordinators in parallel for their feature level or TLS requirement.
- */
+/** Queries all coordinators in parallel for their feature level or TLS requirement. */
 record PeerCapabilityQuery(String self, PeerClients peers) {
-  /**
-   * The timeout for the TLS query. The CLI does not wait much longer for its own response.
-   */
+  /** The timeout for the TLS query. The CLI does not wait much longer for its own response. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
   /**
-   * Returns the highest feature level that each coordinator supports, or 0 for one that does not respond.
+   * Returns the highest feature level that each coordinator supports, or 0 for one that does not
+   * respond.
    */
   CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
-    return queryAll(coordinators, FeatureLevel.LATEST, other -> queryPeer(other, BootstrapPolicy::level, 0));
+    return queryAll(
+        coordinators, FeatureLevel.LATEST, other -> queryPeer(other, BootstrapPolicy::level, 0));
   }
 
-  /**
-   * Returns the ids of the other coordinators that do not confirm that they require TLS.
-   */
+  /** Returns the ids of the other coordinators that do not confirm that they require TLS. */
   CompletableFuture<List<String>> notRequiringTls(List<CoordinatorInfo> coordinators) {
     return queryAll(
             coordinators,

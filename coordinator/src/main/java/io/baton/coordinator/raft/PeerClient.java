@@ -24,19 +24,16 @@ import java.util.zip.CRC32C;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client for the peer service of one other coordinator. Every call blocks and has a timeout.
- */
+/** A client for the peer service of one other coordinator. Every call blocks and has a timeout. */
 final class PeerClient {
   private static final int REQUEST_TIMEOUT_SECONDS = 2;
 
-  /**
-   * The timeout between two chunks of a snapshot. The transfer as a whole has no time limit.
-   */
+  /** The timeout between two chunks of a snapshot. The transfer as a whole has no time limit. */
   private static final long CHUNK_TIMEOUT_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
   /**
-   * The timeout for the first chunk. The sender may be serving other peers, and verifies the whole snapshot before sending it.
+   * The timeout for the first chunk. The sender may be serving other peers, and verifies the whole
+   * snapshot before sending it.
    */
   private static final long FIRST_CHUNK_TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
@@ -50,14 +47,16 @@ final class PeerClient {
 
   Description describe(String coordinatorId) throws IOException {
     try {
-      return stubWithTimeout().describe(DescribeRequest.newBuilder().setAbout(coordinatorId).build());
+      return stubWithTimeout()
+          .describe(DescribeRequest.newBuilder().setAbout(coordinatorId).build());
     } catch (StatusRuntimeException e) {
       throw toIoException(e.getStatus(), e);
     }
   }
 
   /**
-   * Queries whether the peer also sees the given coordinator as down, with a timeout of {@code millis}.
+   * Queries whether the peer also sees the given coordinator as down, with a timeout of {@code
+   * millis}.
    */
   Testimony checkPeerDown(String coordinatorId, long millis) throws IOException {
     try {
@@ -84,14 +83,13 @@ final class PeerClient {
     }
   }
 
-  /**
-   * Fetches the peer's newest snapshot and stores it durably. Fails if chunks stop arriving.
-   */
+  /** Fetches the peer's newest snapshot and stores it durably. Fails if chunks stop arriving. */
   Position fetchSnapshot(String group, SnapshotStore store) throws IOException {
     return fetchSnapshot(group, store, FIRST_CHUNK_TIMEOUT_MILLIS, CHUNK_TIMEOUT_MILLIS);
   }
 
-  Position fetchSnapshot(String group, SnapshotStore store, long firstChunkTimeoutMillis, long chunkTimeoutMillis)
+  Position fetchSnapshot(
+      String group, SnapshotStore store, long firstChunkTimeoutMillis, long chunkTimeoutMillis)
       throws IOException {
     FetchSnapshotRequest request = FetchSnapshotRequest.newBuilder().setGroup(group).build();
     BlockingClientCall<?, SnapshotChunk> chunks =
@@ -129,8 +127,8 @@ final class PeerClient {
     }
   }
 
-  private static SnapshotChunk next(BlockingClientCall<?, SnapshotChunk> chunks, long chunkTimeoutMillis)
-      throws IOException {
+  private static SnapshotChunk next(
+      BlockingClientCall<?, SnapshotChunk> chunks, long chunkTimeoutMillis) throws IOException {
     try {
       SnapshotChunk chunk = chunks.read(chunkTimeoutMillis, TimeUnit.MILLISECONDS);
       if (chunk == null) {
@@ -155,17 +153,19 @@ final class PeerClient {
   }
 
   /**
-   * Converts a gRPC status to an exception with a readable message. The message omits the status's cause, which may be a whole stack trace.
+   * Converts a gRPC status to an exception with a readable message. The message omits the status's
+   * cause, which may be a whole stack trace.
    */
   private static IOException toIoException(Status status, Exception e) {
     String description = status.getDescription();
     return new IOException(
-        status.getCode() + (description == null ? "" : ": " + description) + tlsDetail(status.getCause()), e);
+        status.getCode()
+            + (description == null ? "" : ": " + description)
+            + tlsDetail(status.getCause()),
+        e);
   }
 
-  /**
-   * Returns the root cause of a TLS error, which gRPC reports only as "io exception".
-   */
+  /** Returns the root cause of a TLS error, which gRPC reports only as "io exception". */
   private static String tlsDetail(@Nullable Throwable cause) {
     return cause instanceof SSLException
         ? " (" + Throwables.getRootCause(cause).getMessage() + ")"

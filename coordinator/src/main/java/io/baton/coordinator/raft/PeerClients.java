@@ -16,12 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 
-/**
- * Manages the gRPC channels to the other coordinators' peer services. Thread-safe.
- */
+/** Manages the gRPC channels to the other coordinators' peer services. Thread-safe. */
 public final class PeerClients implements AutoCloseable {
   /**
-   * The flow-control window. It is large enough for links between data centers, and small enough that pings are not delayed too long behind snapshot data on a slow link.
+   * The flow-control window. It is large enough for links between data centers, and small enough
+   * that pings are not delayed too long behind snapshot data on a slow link.
    */
   private static final int WINDOW_BYTES = 256 << 10;
 
@@ -31,7 +30,8 @@ public final class PeerClients implements AutoCloseable {
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /**
-   * Creates the pool. Channels are opened on demand, and use this coordinator's address overrides for its peers.
+   * Creates the pool. Channels are opened on demand, and use this coordinator's address overrides
+   * for its peers.
    */
   public PeerClients(RaftConfig config, TrustSettings trust) {
     this.trust = trust;
@@ -39,15 +39,15 @@ public final class PeerClients implements AutoCloseable {
     this.config = config;
   }
 
-  /**
-   * Returns the settings with which coordinators authenticate each other.
-   */
+  /** Returns the settings with which coordinators authenticate each other. */
   TrustSettings trust() {
     return trust;
   }
 
   /**
-   * Returns the addresses at which a coordinator is serving the given cluster. An address that fails TLS or denies the request is included with its error, because it may be serving the cluster too. May block for several seconds.
+   * Returns the addresses at which a coordinator is serving the given cluster. An address that
+   * fails TLS or denies the request is included with its error, because it may be serving the
+   * cluster too. May block for several seconds.
    */
   public List<String> findServing(String clusterId, Map<String, String> idByAddress) {
     List<String> found = new ArrayList<>();
@@ -72,9 +72,7 @@ public final class PeerClients implements AutoCloseable {
         || status.getCode() == Status.Code.PERMISSION_DENIED;
   }
 
-  /**
-   * Returns a peer's description, or empty if the request fails.
-   */
+  /** Returns a peer's description, or empty if the request fails. */
   Optional<Description> describe(String id, String advertised) {
     try {
       return Optional.of(at(id, advertised).describe(config.self()));
@@ -91,9 +89,7 @@ public final class PeerClients implements AutoCloseable {
     return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel(id, advertised)));
   }
 
-  /**
-   * Returns a channel to another coordinator's API port, authenticated as this coordinator.
-   */
+  /** Returns a channel to another coordinator's API port, authenticated as this coordinator. */
   public ManagedChannel channel(String id, String advertised) {
     String address = config.apiAddressOverrides().getOrDefault(id, advertised);
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);

@@ -17,25 +17,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Tests whether the other coordinators' API and Raft ports are reachable, at the addresses that this coordinator normally uses for them.
+ * Tests whether the other coordinators' API and Raft ports are reachable, at the addresses that
+ * this coordinator normally uses for them.
  */
 public record PeerPortProbe(RaftConfig config, PeerClients peers) {
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
   private static final int ROUND_TRIPS = 5;
   private static final long ROUND_TRIP_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * The overall timeout of a probe. It is the only limit on DNS resolution.
-   */
+  /** The overall timeout of a probe. It is the only limit on DNS resolution. */
   private static final long PROBE_TIMEOUT_MILLIS = 3_200;
 
   private static final String TIMED_OUT = "timed out";
 
   private record ApiResult(String failure, long micros) {}
 
-  /**
-   * Probes all other coordinators in parallel. Blocks for at most slightly over three seconds.
-   */
+  /** Probes all other coordinators in parallel. Blocks for at most slightly over three seconds. */
   public List<PeerProbe> probe(List<CoordinatorInfo> coordinators) {
     List<CompletableFuture<PeerProbe>> results =
         coordinators.stream()
@@ -68,13 +65,16 @@ public record PeerPortProbe(RaftConfig config, PeerClients peers) {
   }
 
   /**
-   * Measures the shortest of several round trips to the API port. The first one may include connection setup, and any of them may hit a pause, so the shortest best reflects the network.
+   * Measures the shortest of several round trips to the API port. The first one may include
+   * connection setup, and any of them may hit a pause, so the shortest best reflects the network.
    */
   private ApiResult probeApi(CoordinatorInfo other) {
     long startNanos = System.nanoTime();
     long shortest = Long.MAX_VALUE;
     try {
-      for (int i = 0; i < ROUND_TRIPS && (i < 2 || System.nanoTime() - startNanos < ROUND_TRIP_LIMIT_NANOS); i++) {
+      for (int i = 0;
+          i < ROUND_TRIPS && (i < 2 || System.nanoTime() - startNanos < ROUND_TRIP_LIMIT_NANOS);
+          i++) {
         long sent = System.nanoTime();
         var unused = peers.at(other.id(), other.apiAddress()).describe(config.self());
         shortest = Math.min(shortest, System.nanoTime() - sent);
@@ -89,7 +89,8 @@ public record PeerPortProbe(RaftConfig config, PeerClients peers) {
   private static String connect(String address) {
     HostAndPort target = HostAndPort.fromString(address);
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_TIMEOUT_MILLIS);
       return "";
     } catch (IOException e) {
       return errorMessage(e);

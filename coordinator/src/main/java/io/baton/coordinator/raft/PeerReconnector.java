@@ -8,7 +8,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Resets connections to peers. A reset first closes the old connection, which takes seconds if the peer's host is gone, so each peer is reset on its own thread. Must be called from a single thread.
+ * Resets connections to peers. A reset first closes the old connection, which takes seconds if the
+ * peer's host is gone, so each peer is reset on its own thread. Must be called from a single
+ * thread.
  */
 final class PeerReconnector implements AutoCloseable {
   private final Consumer<String> reset;
@@ -18,6 +20,7 @@ final class PeerReconnector implements AutoCloseable {
 
   /**
    * Creates a reconnector.
+   *
    * @param reset resets the connection to the peer with the given id; may block
    */
   PeerReconnector(Consumer<String> reset) {
@@ -25,7 +28,8 @@ final class PeerReconnector implements AutoCloseable {
   }
 
   /**
-   * Starts a reset for each peer and returns immediately. Skips peers whose previous reset is still running.
+   * Starts a reset for each peer and returns immediately. Skips peers whose previous reset is still
+   * running.
    */
   void reconnect(Collection<String> peers) {
     for (String peer : peers) {

@@ -36,13 +36,15 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * The gRPC service for requests between coordinators that are not part of Raft. It is served on the API port from the beginning of startup, because a coordinator that is waiting to bootstrap must be able to describe itself. Snapshots are sent on dedicated threads, which block if the receiver is slow. Thread-safe.
+ * The gRPC service for requests between coordinators that are not part of Raft. It is served on the
+ * API port from the beginning of startup, because a coordinator that is waiting to bootstrap must
+ * be able to describe itself. Snapshots are sent on dedicated threads, which block if the receiver
+ * is slow. Thread-safe.
  */
 public final class PeerService extends PeerGrpc.PeerImplBase {
-  /**
-   * The error for adding a coordinator that has already bootstrapped or joined another cluster.
-   */
-  static final String ANOTHER_CLUSTER = "belongs to another cluster; empty its data directory first";
+  /** The error for adding a coordinator that has already bootstrapped or joined another cluster. */
+  static final String ANOTHER_CLUSTER =
+      "belongs to another cluster; empty its data directory first";
 
   private static final int SENDERS = 2;
   private static final int MAX_QUEUED_SENDS = 4;
@@ -62,10 +64,12 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           new ArrayBlockingQueue<>(MAX_QUEUED_SENDS),
           DaemonThreads.named("raft-send"));
   private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
-  private volatile Function<String, Testimony> peerDownCheck = peerId -> Testimony.getDefaultInstance();
+  private volatile Function<String, Testimony> peerDownCheck =
+      peerId -> Testimony.getDefaultInstance();
 
   /**
-   * Creates the service. It has no access to the applied state until {@link #setRegistry} is called.
+   * Creates the service. It has no access to the applied state until {@link #setRegistry} is
+   * called.
    */
   public PeerService(
       RaftConfig config, DataDirectory directory, SnapshotStore snapshots, TrustSettings trust) {
@@ -75,9 +79,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.snapshots = snapshots;
   }
 
-  /**
-   * Sets the registry from which responses report the applied state.
-   */
+  /** Sets the registry from which responses report the applied state. */
   public void setRegistry(CoordinatorRegistry source) {
     registry = source;
   }
@@ -131,7 +133,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         .setBackup(directory.restoredFrom());
     Optional<CoordinatorInfo> registered = entry.coordinator();
     if (registered.isPresent()) {
-      description.setRegisteredDirectory(registered.get().directory()).setRetired(registered.get().retired());
+      description
+          .setRegisteredDirectory(registered.get().directory())
+          .setRetired(registered.get().retired());
     }
     return description.build();
   }
@@ -150,7 +154,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /**
-   * Assigns this directory to the leader's Raft group. The assignment is durable before the response is sent.
+   * Assigns this directory to the leader's Raft group. The assignment is durable before the
+   * response is sent.
    */
   private synchronized void admit(AdmitRequest request) throws IOException {
     DirectoryMarker marker = directory.marker();
@@ -214,7 +219,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     try {
       Optional<SnapshotStore.Outgoing> newest = snapshots.openNewest();
       if (newest.isEmpty()) {
-        throw Status.NOT_FOUND.withDescription("no snapshot has been taken yet").asRuntimeException();
+        throw Status.NOT_FOUND
+            .withDescription("no snapshot has been taken yet")
+            .asRuntimeException();
       }
       try (SnapshotStore.Outgoing snapshot = newest.get()) {
         sender.send(snapshot);
@@ -230,14 +237,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private void requireGroup(String group) {
     if (group.isEmpty() || !group.equals(directory.marker().group())) {
       throw Status.FAILED_PRECONDITION
-          .withDescription("this coordinator's log belongs to Raft group " + directory.marker().group())
+          .withDescription(
+              "this coordinator's log belongs to Raft group " + directory.marker().group())
           .asRuntimeException();
     }
   }
 
-  /**
-   * Streams one snapshot, and blocks while the receiver is not ready.
-   */
+  /** Streams one snapshot, and blocks while the receiver is not ready. */
   private static final class SnapshotSender {
     private static final long READY_TIMEOUT_MILLIS = 60_000;
 
@@ -256,9 +262,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       }
     }
 
-    /**
-     * Returns whether the receiver has cancelled the call.
-     */
+    /** Returns whether the receiver has cancelled the call. */
     boolean isCancelled() {
       return observer.isCancelled();
     }

@@ -23,12 +23,19 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
- * A variant of Ratis's gRPC transport that wakes fewer threads per log entry. Messages from a peer are handled on the event loop that read them, and entries are sent by {@link EagerCommitAppender}. On two cores, waking a thread costs as much as the work that is handed to it.
+ * A variant of Ratis's gRPC transport that wakes fewer threads per log entry. Messages from a peer
+ * are handled on the event loop that read them, and entries are sent by {@link
+ * EagerCommitAppender}. On two cores, waking a thread costs as much as the work that is handed to
+ * it.
+ *
  * <p>Ratis instantiates this class by name, so it needs a no-argument constructor.
  */
 final class PeerTransport implements RpcType {
   /**
-   * The number of process-wide event loops, which are assigned to connections round-robin. A reply handler may block on a lock that is held while old entries are read, and with this many loops it delays few other connections. The threads start on demand. Ratis's own event loops are not used, because they would add two seconds to each shutdown.
+   * The number of process-wide event loops, which are assigned to connections round-robin. A reply
+   * handler may block on a lock that is held while old entries are read, and with this many loops
+   * it delays few other connections. The threads start on demand. Ratis's own event loops are not
+   * used, because they would add two seconds to each shutdown.
    */
   private static final int EVENT_LOOPS = 16;
 
@@ -37,23 +44,20 @@ final class PeerTransport implements RpcType {
   private static final Executor FALLBACK_EXECUTOR =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-call"));
 
-  /**
-   * Configures Ratis to use this transport for the server and all of its connections.
-   */
+  /** Configures Ratis to use this transport for the server and all of its connections. */
   static void install(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new PeerTransport());
     ChannelConfigurator.register();
   }
 
-  /**
-   * Sets the credentials for the server's outgoing connections.
-   */
+  /** Sets the credentials for the server's outgoing connections. */
   static void setClientCredentials(Parameters parameters, Credentials credentials) {
     parameters.put(CREDENTIALS, credentials, Credentials.class);
   }
 
   /**
-   * Runs the task inline if it is brief and the current thread is an event loop. Otherwise runs it on a thread pool, because any other thread may be holding a Ratis lock.
+   * Runs the task inline if it is brief and the current thread is an event loop. Otherwise runs it
+   * on a thread pool, because any other thread may be holding a Ratis lock.
    */
   static void run(Runnable task, boolean brief) {
     if (brief && ThreadExecutorMap.currentExecutor() != null) {
@@ -94,7 +98,8 @@ final class PeerTransport implements RpcType {
   }
 
   /**
-   * Customizes the channels that Ratis builds. Ratis has no hook for this, but its shaded gRPC has a process-wide one.
+   * Customizes the channels that Ratis builds. Ratis has no hook for this, but its shaded gRPC has
+   * a process-wide one.
    */
   private static final class ChannelConfigurator implements InternalConfigurator {
     static {
@@ -104,9 +109,7 @@ final class PeerTransport implements RpcType {
       InternalConfiguratorRegistry.setConfigurators(List.of(new ChannelConfigurator()));
     }
 
-    /**
-     * Triggers class initialization, which registers the configurator.
-     */
+    /** Triggers class initialization, which registers the configurator. */
     static void register() {}
 
     @Override

@@ -13,7 +13,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 
 /**
- * A client TLS context that gives each new Ratis connection the current certificate and key. Ratis shades Netty, so the context in {@code io.baton.tls} cannot be used.
+ * A client TLS context that gives each new Ratis connection the current certificate and key. Ratis
+ * shades Netty, so the context in {@code io.baton.tls} cannot be used.
  */
 final class RaftClientContext extends SslContext {
   private final Supplier<SslContext> current;

@@ -9,16 +9,19 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 
 /**
- * Limits the connections to the Raft port. Each one uses a file descriptor, and the log and the store need descriptors too. Thread-safe.
+ * Limits the connections to the Raft port. Each one uses a file descriptor, and the log and the
+ * store need descriptors too. Thread-safe.
  */
 final class RaftConnectionLimiter {
   /**
-   * Extra connections allowed per address, so that a low limit does not disconnect coordinators that share an address.
+   * Extra connections allowed per address, so that a low limit does not disconnect coordinators
+   * that share an address.
    */
   static final int EXTRA_CONNECTIONS = 16;
 
   /**
-   * Twice the API port's handshake timeout, because coordinators connect while they are still starting up.
+   * Twice the API port's handshake timeout, because coordinators connect while they are still
+   * starting up.
    */
   static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -34,6 +37,7 @@ final class RaftConnectionLimiter {
 
   /**
    * Creates a limiter.
+   *
    * @param limit the value of {@code limits.connections}
    */
   RaftConnectionLimiter(TrustSettings trust, int limit, Duration handshakeTimeout, Audit audit) {
@@ -41,16 +45,16 @@ final class RaftConnectionLimiter {
     this.limit = limit;
     this.handshakeTimeout = handshakeTimeout;
     this.audit = audit;
-    this.open = new ConnectionLimiter<>(Math.max(limit, limit + EXTRA_CONNECTIONS), Integer.MAX_VALUE);
+    this.open =
+        new ConnectionLimiter<>(Math.max(limit, limit + EXTRA_CONNECTIONS), Integer.MAX_VALUE);
   }
 
-  /**
-   * Registers a newly accepted connection. Must be called on its event loop.
-   */
+  /** Registers a newly accepted connection. Must be called on its event loop. */
   Connection admit(Channel channel) {
     Connection connection = new Connection(channel);
     if (open.enter(connection.remoteHost, connection).isPresent()) {
-      connection.refuse("", "limits.connections: at most " + limit + " connections are allowed per address");
+      connection.refuse(
+          "", "limits.connections: at most " + limit + " connections are allowed per address");
     } else if (trust.requiresAuthentication()) {
       connection.awaitHandshake();
     }
@@ -58,9 +62,7 @@ final class RaftConnectionLimiter {
     return connection;
   }
 
-  /**
-   * Tracks one connection to the Raft port.
-   */
+  /** Tracks one connection to the Raft port. */
   final class Connection {
     private final Channel channel;
     private final String remoteHost;
@@ -76,7 +78,10 @@ final class RaftConnectionLimiter {
           .enter(remoteHost, this)
           .ifPresent(oldest -> oldest.refuse("", "too many concurrent TLS handshakes"));
       Future<?> timeout =
-          channel.eventLoop().schedule(this::onHandshakeTimeout, handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS);
+          channel
+              .eventLoop()
+              .schedule(
+                  this::onHandshakeTimeout, handshakeTimeout.toMillis(), TimeUnit.MILLISECONDS);
       var unused = channel.closeFuture().addListener(closed -> timeout.cancel(false));
     }
 
@@ -86,9 +91,7 @@ final class RaftConnectionLimiter {
       }
     }
 
-    /**
-     * Handles the connection's first byte, and returns whether the connection may proceed.
-     */
+    /** Handles the connection's first byte, and returns whether the connection may proceed. */
     boolean onFirstByte(boolean withTls) {
       if (!withTls && trust.requiresAuthentication()) {
         refuse("", "the connection is plaintext, but tls.mode is require");
@@ -96,9 +99,7 @@ final class RaftConnectionLimiter {
       return !refused;
     }
 
-    /**
-     * Handles a completed handshake that verified a certificate with the given name.
-     */
+    /** Handles a completed handshake that verified a certificate with the given name. */
     void onAuthenticated(String name) {
       unauthenticated.leave(remoteHost, this);
       if (trust.requiresAuthentication() && !trust.isCoordinator(name)) {
@@ -107,7 +108,8 @@ final class RaftConnectionLimiter {
     }
 
     /**
-     * Audits the rejection and closes the connection. The close runs as a separate task, because gRPC may still be setting up the channel.
+     * Audits the rejection and closes the connection. The close runs as a separate task, because
+     * gRPC may still be setting up the channel.
      */
     void refuse(String callerName, String reason) {
       if (!refused) {
@@ -118,7 +120,8 @@ final class RaftConnectionLimiter {
     }
 
     /**
-     * Closes the channel from the head of the pipeline, because gRPC's handler would wait for the peer to finish its calls.
+     * Closes the channel from the head of the pipeline, because gRPC's handler would wait for the
+     * peer to finish its calls.
      */
     private void close() {
       var first = channel.pipeline().firstContext();

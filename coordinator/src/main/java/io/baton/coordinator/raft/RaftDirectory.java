@@ -15,7 +15,9 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
 
 /**
- * Formats or validates Ratis's storage directory before Ratis starts. Formatting is a separate step, and is fully durable before the marker moves to the MEMBER phase. From then on, a missing log or vote file means data loss, and is never treated as a first start.
+ * Formats or validates Ratis's storage directory before Ratis starts. Formatting is a separate
+ * step, and is fully durable before the marker moves to the MEMBER phase. From then on, a missing
+ * log or vote file means data loss, and is never treated as a first start.
  */
 final class RaftDirectory {
   private RaftDirectory() {}
@@ -52,13 +54,19 @@ final class RaftDirectory {
   }
 
   /**
-   * Checks that no entries are missing between the snapshot and the log. Ratis would not report such a gap.
+   * Checks that no entries are missing between the snapshot and the log. Ratis would not report
+   * such a gap.
    */
   private static void requireNoGap(Path current, long snapshotIndex) throws IOException {
     OptionalLong first = SegmentCheck.firstIndex(current);
     if (first.isPresent() && first.getAsLong() > snapshotIndex + 1) {
       throw new UnusableDirectoryException(
-          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s".formatted(current, first.getAsLong(), snapshotIndex < 0 ? "none" : snapshotIndex, DataDirectory.rejoinAdvice()));
+          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s"
+              .formatted(
+                  current,
+                  first.getAsLong(),
+                  snapshotIndex < 0 ? "none" : snapshotIndex,
+                  DataDirectory.rejoinAdvice()));
     }
   }
 

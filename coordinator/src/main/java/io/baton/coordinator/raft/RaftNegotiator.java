@@ -25,7 +25,8 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The equivalent of {@link TlsOrPlain} for Ratis's shaded gRPC. Its TLS handshake requires a trusted client certificate.
+ * The equivalent of {@link TlsOrPlain} for Ratis's shaded gRPC. Its TLS handshake requires a
+ * trusted client certificate.
  */
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Supplier<SslContext> tls;
@@ -111,7 +112,8 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                   if (done.isSuccess()) {
                     connection.onAuthenticated(RaftPortFilter.name(handler.engine().getSession()));
                   } else if (done.cause() instanceof SSLException failure) {
-                    connection.refuse("", String.valueOf(Throwables.getRootCause(failure).getMessage()));
+                    connection.refuse(
+                        "", String.valueOf(Throwables.getRootCause(failure).getMessage()));
                   }
                 });
   }

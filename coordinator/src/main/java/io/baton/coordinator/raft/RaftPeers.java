@@ -6,13 +6,16 @@ import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * Converts coordinators to Ratis peers. All peers have the same priority. Ratis does not use the client address here, so that field carries the API address. A coordinator can thus reach the peer service of a coordinator that is not in its configuration file.
+ * Converts coordinators to Ratis peers. All peers have the same priority. Ratis does not use the
+ * client address here, so that field carries the API address. A coordinator can thus reach the peer
+ * service of a coordinator that is not in its configuration file.
  */
 final class RaftPeers {
   private RaftPeers() {}
 
   /**
-   * Returns the initial voters. The list is empty for a coordinator that was added later, which learns the voters from the leader.
+   * Returns the initial voters. The list is empty for a coordinator that was added later, which
+   * learns the voters from the leader.
    */
   static List<RaftPeer> founders(RaftConfig config, DirectoryMarker marker) {
     return config.coordinators().stream()
@@ -26,9 +29,7 @@ final class RaftPeers {
         .toList();
   }
 
-  /**
-   * Returns the peers for which this coordinator has a Raft address override.
-   */
+  /** Returns the peers for which this coordinator has a Raft address override. */
   static List<RaftPeer> withAddressOverrides(RaftConfig config) {
     return config.raftAddressOverrides().entrySet().stream()
         .map(e -> RaftPeer.newBuilder().setId(e.getKey()).setAddress(e.getValue()).build())

@@ -23,11 +23,12 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restricts the Raft port to the Raft protocol and to coordinators. Ratis also serves its client and admin services on this port. They would let anyone who can reach it write entries, change the membership, or delete the group and its files (Ratis pitfall 21). Baton uses neither service.
+ * Restricts the Raft port to the Raft protocol and to coordinators. Ratis also serves its client
+ * and admin services on this port. They would let anyone who can reach it write entries, change the
+ * membership, or delete the group and its files (Ratis pitfall 21). Baton uses neither service.
  */
 final class RaftPortFilter implements ServerInterceptor {
-  static final String COORDINATORS_ONLY =
-      "this port requires a coordinator certificate";
+  static final String COORDINATORS_ONLY = "this port requires a coordinator certificate";
 
   private static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
   private static final String APPEND_ENTRIES = RAFT_SERVICE + "/appendEntries";
@@ -44,9 +45,12 @@ final class RaftPortFilter implements ServerInterceptor {
 
   /**
    * Returns the Ratis parameters that install this filter, TLS and the connection limit.
+   *
    * @param limit the value of {@code limits.connections}
-   * @param isFollower whether this coordinator is a follower, in which case appending entries does not block
-   * @param onAppendStreamClosed called when an AppendEntries stream from a leader closes; runs on an event loop, so it must not block
+   * @param isFollower whether this coordinator is a follower, in which case appending entries does
+   *     not block
+   * @param onAppendStreamClosed called when an AppendEntries stream from a leader closes; runs on
+   *     an event loop, so it must not block
    */
   static Parameters parameters(
       TrustSettings trust, int limit, BooleanSupplier isFollower, Runnable onAppendStreamClosed) {
@@ -66,9 +70,12 @@ final class RaftPortFilter implements ServerInterceptor {
   }
 
   /**
-   * Lets a follower append entries on the thread that read them. Other calls run on a thread pool, because votes wait for the disk, and a candidate or leader must first wait until it has stepped down.
+   * Lets a follower append entries on the thread that read them. Other calls run on a thread pool,
+   * because votes wait for the disk, and a candidate or leader must first wait until it has stepped
+   * down.
    */
-  private record AppendExecutorSupplier(BooleanSupplier isFollower) implements ServerCallExecutorSupplier {
+  private record AppendExecutorSupplier(BooleanSupplier isFollower)
+      implements ServerCallExecutorSupplier {
     @Override
     public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
       return APPEND_ENTRIES.equals(call.getMethodDescriptor().getFullMethodName())
@@ -98,12 +105,14 @@ final class RaftPortFilter implements ServerInterceptor {
       return next.startCall(call, headers);
     }
     call.close(
-        Status.PERMISSION_DENIED.withDescription("this port serves only the Raft protocol"), new Metadata());
+        Status.PERMISSION_DENIED.withDescription("this port serves only the Raft protocol"),
+        new Metadata());
     return new ServerCall.Listener<>() {};
   }
 
   /**
-   * Returns the name in the session's verified peer certificate, or an empty string if there is none.
+   * Returns the name in the session's verified peer certificate, or an empty string if there is
+   * none.
    */
   static String name(@Nullable SSLSession session) {
     X509Certificate[] certificates = Keys.shown(session);

@@ -10,9 +10,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * Builds the Ratis properties, and documents the reason for each setting.
- */
+/** Builds the Ratis properties, and documents the reason for each setting. */
 final class RaftSettings {
   private RaftSettings() {}
 

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the Raft status from a Ratis division. Does not block, and may be called from any thread.
  */
 final class RaftStatusReader {
-  /**
-   * The status before Ratis has started, for example while waiting for peers to bootstrap.
-   */
+  /** The status before Ratis has started, for example while waiting for peers to bootstrap. */
   static final LogStatus NOT_STARTED =
       new LogStatus(LogStatus.RaftRole.UNKNOWN, 0, "", -1, -1, -1, List.of());
 
@@ -43,7 +41,8 @@ final class RaftStatusReader {
   }
 
   /**
-   * Returns the leader's commit index, if known. A follower learns it from the first entries or heartbeat that match its log.
+   * Returns the leader's commit index, if known. A follower learns it from the first entries or
+   * heartbeat that match its log.
    */
   static OptionalLong committedByLeader(RaftServer.Division division) {
     RaftPeerId leader = division.getInfo().getLeaderId();
@@ -89,7 +88,9 @@ final class RaftStatusReader {
   }
 
   /**
-   * Returns the leader's view of its followers, by id. Ratis returns match indices and ids as separate lists in the same order. If a membership change makes their lengths differ, the result is empty.
+   * Returns the leader's view of its followers, by id. Ratis returns match indices and ids as
+   * separate lists in the same order. If a membership change makes their lengths differ, the result
+   * is empty.
    */
   private static Map<String, Follower> followers(DivisionInfo info) {
     if (!info.isLeader()) {

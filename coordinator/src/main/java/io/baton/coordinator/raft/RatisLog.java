@@ -45,7 +45,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link ReplicatedLog} implementation based on Apache Ratis. The listener is called on the core thread, in log order, and the methods of that interface do not block. An instance can be started only once.
+ * The {@link ReplicatedLog} implementation based on Apache Ratis. The listener is called on the
+ * core thread, in log order, and the methods of that interface do not block. An instance can be
+ * started only once.
  */
 public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
@@ -63,7 +65,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final AtomicLong callIds = new AtomicLong();
 
   /**
-   * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued transfer is enough, so further ones are dropped.
+   * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued
+   * transfer is enough, so further ones are dropped.
    */
   private final ExecutorService transfers =
       new ThreadPoolExecutor(
@@ -78,9 +81,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private volatile @Nullable Running running;
   private volatile LongConsumer syncListener = nanos -> {};
 
-  /**
-   * The components that exist between start and close.
-   */
+  /** The components that exist between start and close. */
   private record Running(
       RaftGroupId group,
       RaftServer server,
@@ -94,6 +95,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   /**
    * Creates the log without starting it.
+   *
    * @param maxConnections the maximum number of connections to the Raft port per address
    * @param core a single-threaded executor with an unbounded queue, which must outlive the log
    */
@@ -116,19 +118,23 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Sets a listener for the duration of each log fsync, in nanoseconds. Must be called before {@link #start}.
+   * Sets a listener for the duration of each log fsync, in nanoseconds. Must be called before
+   * {@link #start}.
    */
   public void onSync(LongConsumer listener) {
     syncListener = listener;
   }
 
   /**
-   * Validates the Raft directory and starts Ratis. The store must already be open at the newest snapshot. Blocks for a few seconds.
+   * Validates the Raft directory and starts Ratis. The store must already be open at the newest
+   * snapshot. Blocks for a few seconds.
+   *
    * @param state supplies the applied state for a snapshot; called on the core thread
    * @param completedClientTasks the number of client messages that the core thread has handled
    * @throws IOException if startup fails; the message gives the reason
    */
-  public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier completedClientTasks)
+  public void start(
+      LogListener listener, Supplier<Stream<Entity>> state, LongSupplier completedClientTasks)
       throws IOException {
     RatisExitGuard.install();
     RaftProperties properties = RaftSettings.of(config);
@@ -182,7 +188,15 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     FastElection fastElection = new FastElection(config, server, division, peers);
     running =
         new Running(
-            group, server, division, machine, fetcher, proposer, monitor, removalDetector, fastElection);
+            group,
+            server,
+            division,
+            machine,
+            fetcher,
+            proposer,
+            monitor,
+            removalDetector,
+            fastElection);
     try {
       server.start();
     } catch (ExitUtils.ExitException e) {
@@ -195,7 +209,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Converts an exit exception from Ratis to a bind error. During startup, Ratis throws one only if it cannot open its port.
+   * Converts an exit exception from Ratis to a bind error. During startup, Ratis throws one only if
+   * it cannot open its port.
    */
   private IOException toBindException(ExitUtils.ExitException failure) {
     Throwable reason = failure;
@@ -204,7 +219,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
     IOException bindError =
         new BindException(
-            "cannot open the Raft port %s:%d: %s".formatted(config.bindHost(), config.bindPort(), reason.getMessage()));
+            "cannot open the Raft port %s:%d: %s"
+                .formatted(config.bindHost(), config.bindPort(), reason.getMessage()));
     bindError.initCause(failure);
     return bindError;
   }
@@ -226,7 +242,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    */
   public Testimony checkPeerDown(String peerId) {
     Running started = running;
-    return started == null ? Testimony.getDefaultInstance() : started.fastElection().checkPeerDown(peerId);
+    return started == null
+        ? Testimony.getDefaultInstance()
+        : started.fastElection().checkPeerDown(peerId);
   }
 
   @Override
@@ -237,13 +255,17 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   @Override
   public LogStatus status() {
     Running started = running;
-    return started == null ? RaftStatusReader.NOT_STARTED : RaftStatusReader.read(started.division());
+    return started == null
+        ? RaftStatusReader.NOT_STARTED
+        : RaftStatusReader.read(started.division());
   }
 
   @Override
   public OptionalLong committedByLeader() {
     Running started = running;
-    return started == null ? OptionalLong.empty() : RaftStatusReader.committedByLeader(started.division());
+    return started == null
+        ? OptionalLong.empty()
+        : RaftStatusReader.committedByLeader(started.division());
   }
 
   @Override
@@ -287,7 +309,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Lets Ratis purge the log entries that the newest snapshot covers. May be called from any thread.
+   * Lets Ratis purge the log entries that the newest snapshot covers. May be called from any
+   * thread.
    */
   CompletableFuture<RaftClientReply> purgeUpToSnapshot() {
     return callRatis(
@@ -298,7 +321,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /**
-   * Changes the voters to {@code next}, provided that they are exactly {@code current}. May be called from any thread.
+   * Changes the voters to {@code next}, provided that they are exactly {@code current}. May be
+   * called from any thread.
    */
   CompletableFuture<RaftClientReply> changeVoters(List<RaftPeer> current, List<RaftPeer> next) {
     // Ratis pitfall 23: use the builder, because the overload with two arrays confuses peers with
@@ -316,18 +340,15 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     client, self, group, callIds.incrementAndGet(), arguments)));
   }
 
-  /**
-   * Returns the current voters according to this coordinator.
-   */
+  /** Returns the current voters according to this coordinator. */
   List<RaftPeer> voters() {
     return List.copyOf(division().getRaftConf().getCurrentPeers());
   }
 
-  /**
-   * A Ratis call that may throw instead of returning a failed future.
-   */
+  /** A Ratis call that may throw instead of returning a failed future. */
   private interface RatisCall {
-    CompletableFuture<RaftClientReply> invoke(RaftServer server, RaftGroupId group) throws IOException;
+    CompletableFuture<RaftClientReply> invoke(RaftServer server, RaftGroupId group)
+        throws IOException;
   }
 
   private CompletableFuture<RaftClientReply> callRatis(RatisCall call) {
@@ -339,9 +360,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /**
-   * Returns the Ratis division. The log must be started.
-   */
+  /** Returns the Ratis division. The log must be started. */
   RaftServer.Division division() {
     return running().division();
   }

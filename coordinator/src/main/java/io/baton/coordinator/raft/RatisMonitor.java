@@ -14,15 +14,19 @@ import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Runs periodic checks, ten times per second, for things that Ratis does not report or handle itself:
+ * Runs periodic checks, ten times per second, for things that Ratis does not report or handle
+ * itself:
+ *
  * <ul>
- * <li>It halts the process if Ratis has closed after an error (Ratis pitfall 5).
- * <li>It resets peer connections while no leader is known (Ratis pitfall 8).
- * <li>It takes a snapshot when one is due (Ratis pitfall 18).
- * <li>It copies the vote file when it changes (Ratis pitfall 7), and saves the commit index.
- * <li>It makes the leader step down if the core thread is stuck.
+ *   <li>It halts the process if Ratis has closed after an error (Ratis pitfall 5).
+ *   <li>It resets peer connections while no leader is known (Ratis pitfall 8).
+ *   <li>It takes a snapshot when one is due (Ratis pitfall 18).
+ *   <li>It copies the vote file when it changes (Ratis pitfall 7), and saves the commit index.
+ *   <li>It makes the leader step down if the core thread is stuck.
  * </ul>
- * <p>Tasks that may block on the disk or on a peer have their own threads. A shared pool is avoided because its threads wake each other, which would be most of an idle cluster's CPU usage.
+ *
+ * <p>Tasks that may block on the disk or on a peer have their own threads. A shared pool is avoided
+ * because its threads wake each other, which would be most of an idle cluster's CPU usage.
  */
 final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
@@ -143,7 +147,8 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Reports that no leader is known, unless one has been elected in the meantime. The core thread is notified of a new leader separately.
+   * Reports that no leader is known, unless one has been elected in the meantime. The core thread
+   * is notified of a new leader separately.
    */
   private void reportNoLeader(long term) {
     if (division.getInfo().getLeaderId() == null) {
@@ -152,7 +157,8 @@ final class RatisMonitor implements AutoCloseable {
   }
 
   /**
-   * Resets all peer connections. Otherwise, gRPC's reconnect backoff can delay an election by up to 30 seconds.
+   * Resets all peer connections. Otherwise, gRPC's reconnect backoff can delay an election by up to
+   * 30 seconds.
    */
   private void resetConnections() {
     reconnector.reconnect(

@@ -38,35 +38,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adapts the coordinator to Ratis's state machine interface. Entries are decoded on Ratis's updater thread, passed to the core thread in order, and acknowledged once they are applied. Responses do not go through Ratis. Instead, {@link LogListener#applied} runs on every coordinator.
+ * Adapts the coordinator to Ratis's state machine interface. Entries are decoded on Ratis's updater
+ * thread, passed to the core thread in order, and acknowledged once they are applied. Responses do
+ * not go through Ratis. Instead, {@link LogListener#applied} runs on every coordinator.
+ *
  * <p>The applied index advances only on the core thread, so it is never ahead of the store.
  */
 final class RatisStateMachine extends BaseStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
 
   /**
-   * The interval between install reminders. A leader normally repeats its notification several times per second until the snapshot is loaded.
+   * The interval between install reminders. A leader normally repeats its notification several
+   * times per second until the snapshot is loaded.
    */
   private static final long REMINDER_INTERVAL_MILLIS = 1_000;
 
-  /**
-   * Runs each reminder on a new thread, because a reminder blocks while the snapshot is loaded.
-   */
+  /** Runs each reminder on a new thread, because a reminder blocks while the snapshot is loaded. */
   private static final Executor REMINDER_EXECUTOR =
       task -> DaemonThreads.named("raft-reminder").newThread(task).start();
 
-  /**
-   * The time allowed for Ratis's updater thread to resume after it has loaded a snapshot.
-   */
+  /** The time allowed for Ratis's updater thread to resume after it has loaded a snapshot. */
   private static final long SETTLE_MILLIS = 1_000;
 
   /**
-   * The number of applied bytes that count as one more unit of work, so that a large entry counts as several small ones.
+   * The number of applied bytes that count as one more unit of work, so that a large entry counts
+   * as several small ones.
    */
   private static final int BYTES_PER_WORK_UNIT = 4_096;
 
   /**
-   * The maximum number of entries that are queued for the core thread. The updater thread blocks at this limit.
+   * The maximum number of entries that are queued for the core thread. The updater thread blocks at
+   * this limit.
    */
   private static final int MAX_IN_FLIGHT = 64;
 
@@ -82,12 +84,11 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile CompletableFuture<?> reloaded = CompletableFuture.completedFuture(null);
   private volatile boolean closing;
 
-  /**
-   * Fetches snapshots that this coordinator needs in order to catch up.
-   */
+  /** Fetches snapshots that this coordinator needs in order to catch up. */
   interface SnapshotSource {
     /**
-     * Starts fetching the leader's newest snapshot, which must include the index {@code minIndex}. Does not block.
+     * Starts fetching the leader's newest snapshot, which must include the index {@code minIndex}.
+     * Does not block.
      */
     CompletableFuture<Position> fetch(RaftPeerProto leader, long minIndex);
   }
@@ -105,23 +106,17 @@ final class RatisStateMachine extends BaseStateMachine {
     this.faults = faults;
   }
 
-  /**
-   * Returns the total size of all entries that this process has applied.
-   */
+  /** Returns the total size of all entries that this process has applied. */
   long appliedBytes() {
     return appliedBytes.get();
   }
 
-  /**
-   * Returns a counter that grows with each applied entry, and by more for large entries.
-   */
+  /** Returns a counter that grows with each applied entry, and by more for large entries. */
   long work() {
     return getLastAppliedTermIndex().getIndex() + appliedBytes.get() / BYTES_PER_WORK_UNIT;
   }
 
-  /**
-   * Marks the coming close as intentional, so that it is not treated as a fatal error.
-   */
+  /** Marks the coming close as intentional, so that it is not treated as a fatal error. */
   void expectClose() {
     closing = true;
   }
@@ -142,7 +137,9 @@ final class RatisStateMachine extends BaseStateMachine {
   public void close() {
     if (!closing) {
       throw faults.fatal(
-          "raft: Ratis closed its division unexpectedly; this coordinator may have been removed from the cluster", null);
+          "raft: Ratis closed its division unexpectedly; this coordinator may have been removed"
+              + " from the cluster",
+          null);
     }
     getLifeCycle().checkStateAndClose();
   }
@@ -165,7 +162,8 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Advances the applied index for Ratis's own configuration and metadata entries. Otherwise, Ratis hangs after a log purge (Ratis pitfall 13).
+   * Advances the applied index for Ratis's own configuration and metadata entries. Otherwise, Ratis
+   * hangs after a log purge (Ratis pitfall 13).
    */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
@@ -199,7 +197,8 @@ final class RatisStateMachine extends BaseStateMachine {
   // ------------------------------------------------------------------ leadership
 
   /**
-   * Called on the updater thread, after all entries of earlier terms have been passed to the core thread.
+   * Called on the updater thread, after all entries of earlier terms have been passed to the core
+   * thread.
    */
   @Override
   public void notifyLeaderReady() {
@@ -212,17 +211,13 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
-  /**
-   * Called while Ratis holds its lock, so it must not block.
-   */
+  /** Called while Ratis holds its lock, so it must not block. */
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
     core.execute(listener::notLeader);
   }
 
-  /**
-   * Called while Ratis holds its lock, so it must not block.
-   */
+  /** Called while Ratis holds its lock, so it must not block. */
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
     long term = division().getInfo().getCurrentTerm();
@@ -241,14 +236,19 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!closing) {
-      throw faults.fatal("raft: Ratis shut down unexpectedly; this coordinator may have been removed from the cluster", null);
+      throw faults.fatal(
+          "raft: Ratis shut down unexpectedly; this coordinator may have been removed from the"
+              + " cluster",
+          null);
     }
   }
 
   // ------------------------------------------------------------------ snapshots
 
   /**
-   * Returns the index of the newest existing snapshot, up to which Ratis may purge the log. This runs on the updater thread, where slow work would delay every response, so {@link SnapshotTaker} takes the snapshot beforehand.
+   * Returns the index of the newest existing snapshot, up to which Ratis may purge the log. This
+   * runs on the updater thread, where slow work would delay every response, so {@link
+   * SnapshotTaker} takes the snapshot beforehand.
    */
   @Override
   public long takeSnapshot() {
@@ -258,8 +258,13 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Fetches a snapshot because the leader's log no longer has the entries that this coordinator needs. Ratis holds its lock during this call, so the fetch runs on another thread. It starts only after the previous snapshot has been loaded, because overlapping installations stall the follower (Ratis pitfall 29).
-   * @return a future for the position of a durable snapshot, or for null if the leader's log is complete and no snapshot is needed
+   * Fetches a snapshot because the leader's log no longer has the entries that this coordinator
+   * needs. Ratis holds its lock during this call, so the fetch runs on another thread. It starts
+   * only after the previous snapshot has been loaded, because overlapping installations stall the
+   * follower (Ratis pitfall 29).
+   *
+   * @return a future for the position of a durable snapshot, or for null if the leader's log is
+   *     complete and no snapshot is needed
    */
   @Override
   public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
@@ -278,7 +283,8 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Repeats the leader's install notification until the snapshot is loaded, because the leader may stop sending it (Ratis pitfall 30).
+   * Repeats the leader's install notification until the snapshot is loaded, because the leader may
+   * stop sending it (Ratis pitfall 30).
    */
   private void remindUnlessLoaded(TermIndex firstInLog) {
     long before = loads.get();
@@ -291,7 +297,8 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void remindUnlessLoaded(SnapshotInstallReminder reminder, long loadsBefore) {
-    CompletableFuture.delayedExecutor(REMINDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS, REMINDER_EXECUTOR)
+    CompletableFuture.delayedExecutor(
+            REMINDER_INTERVAL_MILLIS, TimeUnit.MILLISECONDS, REMINDER_EXECUTOR)
         .execute(
             () -> {
               if (closing || loads.get() != loadsBefore) {
@@ -307,7 +314,8 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Prepares for loading a snapshot. There is nothing to sync here, because the fetch has already made the snapshot durable (Ratis pitfall 14).
+   * Prepares for loading a snapshot. There is nothing to sync here, because the fetch has already
+   * made the snapshot durable (Ratis pitfall 14).
    */
   @Override
   public void pause() {
@@ -321,7 +329,9 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * Loads the newest snapshot. Called on the updater thread, which passes no further entries to the core thread in the meantime. The core thread keeps serving from the old state until the new one has been read.
+   * Loads the newest snapshot. Called on the updater thread, which passes no further entries to the
+   * core thread in the meantime. The core thread keeps serving from the old state until the new one
+   * has been read.
    */
   @Override
   public void reinitialize() throws IOException {
@@ -353,7 +363,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-      return snapshots.newest().map(p -> (SnapshotInfo) new SnapshotPosition(termIndex(p))).orElse(null);
+      return snapshots
+          .newest()
+          .map(p -> (SnapshotInfo) new SnapshotPosition(termIndex(p)))
+          .orElse(null);
     }
 
     @Override

@@ -22,20 +22,23 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A minimal replacement for Ratis's metrics library. It forwards the duration of log fsyncs, which only Ratis can measure. All other timers, of which there are dozens per entry, do nothing and never read the clock.
- * <p>Ratis loads one instance per process through {@code META-INF/services}, so the listeners are kept in a static map. Thread-safe.
+ * A minimal replacement for Ratis's metrics library. It forwards the duration of log fsyncs, which
+ * only Ratis can measure. All other timers, of which there are dozens per entry, do nothing and
+ * never read the clock.
+ *
+ * <p>Ratis loads one instance per process through {@code META-INF/services}, so the listeners are
+ * kept in a static map. Thread-safe.
  */
 public final class RatisTimers extends MetricRegistries {
   private static final Map<String, LongConsumer> SYNC_LISTENERS = new ConcurrentHashMap<>();
   private static final Timekeeper.Context UNTIMED = () -> 0;
 
-  /**
-   * Creates the registries. Called by Ratis's service loader.
-   */
+  /** Creates the registries. Called by Ratis's service loader. */
   public RatisTimers() {}
 
   /**
-   * Registers a listener for the fsync durations, in nanoseconds, of the next log that the given server opens.
+   * Registers a listener for the fsync durations, in nanoseconds, of the next log that the given
+   * server opens.
    */
   static void onSync(RaftPeerId server, RaftGroupId group, LongConsumer listener) {
     SYNC_LISTENERS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
@@ -46,9 +49,7 @@ public final class RatisTimers extends MetricRegistries {
     return new ComponentRegistry(info);
   }
 
-  /**
-   * The metrics registry for one component of a Ratis server.
-   */
+  /** The metrics registry for one component of a Ratis server. */
   private record ComponentRegistry(MetricRegistryInfo info) implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {

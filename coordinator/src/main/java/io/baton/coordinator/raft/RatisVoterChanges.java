@@ -30,21 +30,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds and removes coordinators, one change at a time, on a dedicated thread that waits for each step. An id is registered in the log with one directory before it becomes a voter, and is retired after it stops being one. Only the registered directory can therefore ever vote under that id. Every step is idempotent, so an interrupted change can be completed by repeating the request.
+ * Adds and removes coordinators, one change at a time, on a dedicated thread that waits for each
+ * step. An id is registered in the log with one directory before it becomes a voter, and is retired
+ * after it stops being one. Only the registered directory can therefore ever vote under that id.
+ * Every step is idempotent, so an interrupted change can be completed by repeating the request.
  */
 public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisVoterChanges.class);
   private static final int STEP_TIMEOUT_SECONDS = 60;
   private static final int MAX_QUEUED_CHANGES = 4;
 
-  /**
-   * Submits commands to the log. The future fails if the command was not accepted.
-   */
+  /** Submits commands to the log. The future fails if the command was not accepted. */
   @FunctionalInterface
   public interface CommandProposer {
-    /**
-     * Proposes a command. Does not block, and may be called from any thread.
-     */
+    /** Proposes a command. Does not block, and may be called from any thread. */
     CompletableFuture<Outcome> propose(Command command, Actor actor);
   }
 
@@ -62,9 +61,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           new ArrayBlockingQueue<>(MAX_QUEUED_CHANGES),
           DaemonThreads.named("raft-members"));
 
-  /**
-   * Creates an instance that manages the voters of the given log.
-   */
+  /** Creates an instance that manages the voters of the given log. */
   public RatisVoterChanges(
       RaftConfig config,
       DataDirectory directory,
@@ -90,7 +87,8 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> supportedLevels(
+      List<CoordinatorInfo> coordinators) {
     return new PeerCapabilityQuery(config.self(), peers).levels(coordinators);
   }
 
@@ -127,7 +125,8 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     List<RaftPeer> current = log.voters();
     if (contains(current, id)) {
       requireSafeRemoval(id, current.size(), allowShrink);
-      changeVoters(current, current.stream().filter(p -> !p.getId().toString().equals(id)).toList());
+      changeVoters(
+          current, current.stream().filter(p -> !p.getId().toString().equals(id)).toList());
     }
     propose(new ClusterCommand.RetireCoordinator(id), actor);
     LOG.info("coordinator={} removed", id);
@@ -136,13 +135,15 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private void requireSafeRemoval(String id, int voters, boolean allowShrink)
       throws MembershipException {
     if (voters == 1) {
-      throw rejection(Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
+      throw rejection(
+          Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
     }
     if (voters == 3 && !allowShrink) {
       throw rejection(
           Code.PRECONDITION,
           "allow_shrink",
-          "a cluster of two coordinators cannot tolerate any failure; add the new coordinator first, or allow the cluster to shrink");
+          "a cluster of two coordinators cannot tolerate any failure; add the new coordinator"
+              + " first, or allow the cluster to shrink");
     }
     if (id.equals(config.self())) {
       log.transferLeadership("this coordinator is being removed");
@@ -153,8 +154,8 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     }
   }
 
-  private String validateAndGetDirectoryId(CoordinatorInfo requested, int level, boolean accessEnforced)
-      throws MembershipException {
+  private String validateAndGetDirectoryId(
+      CoordinatorInfo requested, int level, boolean accessEnforced) throws MembershipException {
     Description description;
     try {
       description = peers.at(requested.id(), requested.apiAddress()).describe(requested.id());
@@ -162,14 +163,19 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw rejection(
           Code.PRECONDITION,
           "api_address",
-          "no coordinator responds at %s (%s); start it first, with an empty data directory".formatted(requested.apiAddress(), e.getMessage()));
+          "no coordinator responds at %s (%s); start it first, with an empty data directory"
+              .formatted(requested.apiAddress(), e.getMessage()));
     }
     if (!description.getClusterName().equals(config.clusterName())
         || !description.getCoordinator().equals(requested.id())) {
       throw rejection(
           Code.PRECONDITION,
           "api_address",
-          "%s is served by coordinator %s of cluster %s".formatted(requested.apiAddress(), description.getCoordinator(), description.getClusterName()));
+          "%s is served by coordinator %s of cluster %s"
+              .formatted(
+                  requested.apiAddress(),
+                  description.getCoordinator(),
+                  description.getClusterName()));
     }
     if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
         && !description.getGroup().equals(directory.marker().group())) {
@@ -180,13 +186,20 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw rejection(
           Code.PRECONDITION,
           "id",
-          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later".formatted(requested.id(), BootstrapPolicy.level(description), level, FeatureLevel.version(level)));
+          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later"
+              .formatted(
+                  requested.id(),
+                  BootstrapPolicy.level(description),
+                  level,
+                  FeatureLevel.version(level)));
     }
     if (accessEnforced && !description.getRequiresTls()) {
       throw rejection(
           Code.PRECONDITION,
           "id",
-          requested.id() + " accepts plaintext connections, but access control is enabled; start it with tls.mode set to require");
+          requested.id()
+              + " accepts plaintext connections, but access control is enabled; start it with"
+              + " tls.mode set to require");
     }
     requireAdvertised("api_address", requested.apiAddress(), description.getApiAddress());
     requireAdvertised("raft_address", requested.raftAddress(), description.getRaftAddress());
@@ -194,13 +207,16 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   }
 
   /**
-   * Checks that the requested address is the one that the coordinator advertises. Ratis does not verify which server responds at an address, so one disk could otherwise count as two voters.
+   * Checks that the requested address is the one that the coordinator advertises. Ratis does not
+   * verify which server responds at an address, so one disk could otherwise count as two voters.
    */
   private static void requireAdvertised(String field, String requested, String advertised)
       throws MembershipException {
     if (!requested.equals(advertised)) {
       throw rejection(
-          Code.PRECONDITION, field, "is %s, but the coordinator advertises %s".formatted(requested, advertised));
+          Code.PRECONDITION,
+          field,
+          "is %s, but the coordinator advertises %s".formatted(requested, advertised));
     }
   }
 
@@ -213,11 +229,13 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw rejection(
           Code.PRECONDITION,
           "api_address",
-          "coordinator %s is registered but did not accept its admission (%s); retry the request".formatted(registered.id(), e.getMessage()));
+          "coordinator %s is registered but did not accept its admission (%s); retry the request"
+              .formatted(registered.id(), e.getMessage()));
     }
   }
 
-  private void changeVoters(List<RaftPeer> current, List<RaftPeer> next) throws MembershipException {
+  private void changeVoters(List<RaftPeer> current, List<RaftPeer> next)
+      throws MembershipException {
     RaftClientReply reply = await(log.changeVoters(current, next));
     if (!reply.isSuccess()) {
       throw rejection(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
@@ -234,7 +252,9 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     LogStatus status = log.status();
     if (status.role() != LogStatus.RaftRole.LEADER) {
       throw rejection(
-          Code.PRECONDITION, "", "only the leader can add or remove coordinators; the leader is " + status.leaderId());
+          Code.PRECONDITION,
+          "",
+          "only the leader can add or remove coordinators; the leader is " + status.leaderId());
     }
   }
 
@@ -246,12 +266,15 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     try {
       return step.get(STEP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw rejection(Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
+      throw rejection(
+          Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
     } catch (TimeoutException e) {
       throw rejection(
           Code.CONFLICT,
           "",
-          "the change may or may not have been applied: timed out after " + STEP_TIMEOUT_SECONDS + " s");
+          "the change may or may not have been applied: timed out after "
+              + STEP_TIMEOUT_SECONDS
+              + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw rejection(Code.CONFLICT, "", "this coordinator is shutting down");
@@ -262,9 +285,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     return new MembershipException(new Outcome.Rejected(code, field, message));
   }
 
-  /**
-   * One membership change.
-   */
+  /** One membership change. */
   private interface Change {
     void execute() throws MembershipException;
   }
@@ -275,7 +296,10 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       thread.execute(() -> execute(change, done));
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(
-          rejection(Code.CONFLICT, "", "too many membership changes are pending, or this coordinator is shutting down"));
+          rejection(
+              Code.CONFLICT,
+              "",
+              "too many membership changes are pending, or this coordinator is shutting down"));
     }
     return done;
   }

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Halts a coordinator that was removed from the cluster while it was down. Its own log does not contain the removal and no peer contacts it, so it would otherwise wait for a leader forever. The detector polls the other coordinators while no leader is known.
+ * Halts a coordinator that was removed from the cluster while it was down. Its own log does not
+ * contain the removal and no peer contacts it, so it would otherwise wait for a leader forever. The
+ * detector polls the other coordinators while no leader is known.
  */
 final class RemovalDetector implements AutoCloseable {
   private static final long POLL_INTERVAL_MILLIS = 2_000;
@@ -36,13 +38,15 @@ final class RemovalDetector implements AutoCloseable {
 
   void start() {
     var unused =
-        thread.scheduleWithFixedDelay(this::tick, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            this::tick, POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {
     if (status.get().leaderId().isEmpty() && isRemoved() && !thread.isShutdown()) {
       throw faults.fatal(
-          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id".formatted(config.self()),
+          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id"
+              .formatted(config.self()),
           null);
     }
   }

@@ -22,7 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits rounds to Ratis on a dedicated thread, because the call blocks until the entry is queued (Ratis pitfall 16). A round fails immediately if the bounded queue is full. Any reply other than success is reported as a failed proposal, whose outcome is unknown (Ratis pitfalls 12 and 25).
+ * Submits rounds to Ratis on a dedicated thread, because the call blocks until the entry is queued
+ * (Ratis pitfall 16). A round fails immediately if the bounded queue is full. Any reply other than
+ * success is reported as a failed proposal, whose outcome is unknown (Ratis pitfalls 12 and 25).
  */
 final class RoundProposer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RoundProposer.class);
@@ -40,7 +42,9 @@ final class RoundProposer implements AutoCloseable {
 
   /**
    * Creates a proposer, which submits nothing until {@link #start} is called.
-   * @param division the division to call directly; going through the server would involve two more threads
+   *
+   * @param division the division to call directly; going through the server would involve two more
+   *     threads
    * @param onFailure receives the id of each failed round; may be called from any thread
    */
   RoundProposer(RaftServer.Division division, Consumer<RoundId> onFailure, FaultHandler faults) {
@@ -55,9 +59,7 @@ final class RoundProposer implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * Queues a round without blocking.
-   */
+  /** Queues a round without blocking. */
   void propose(Round round) {
     if (!queue.offer(round)) {
       onFailure.accept(round.id());

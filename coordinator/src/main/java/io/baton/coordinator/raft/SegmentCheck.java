@@ -21,12 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates the log segments before Ratis reads them, because Ratis cannot distinguish a torn write from corruption (Ratis pitfall 10). Two cases are repaired:
+ * Validates the log segments before Ratis reads them, because Ratis cannot distinguish a torn write
+ * from corruption (Ratis pitfall 10). Two cases are repaired:
+ *
  * <ul>
- * <li>The last record of the open segment is truncated if part of it never reached the disk and nothing follows it. Such a record was never acknowledged.
- * <li>The last segment is deleted if it contains only zeros. Ratis preallocated it and never wrote to it.
+ *   <li>The last record of the open segment is truncated if part of it never reached the disk and
+ *       nothing follows it. Such a record was never acknowledged.
+ *   <li>The last segment is deleted if it contains only zeros. Ratis preallocated it and never
+ *       wrote to it.
  * </ul>
- * <p>Any other damage, including an empty file, fails startup, because acknowledged entries may be lost.
+ *
+ * <p>Any other damage, including an empty file, fails startup, because acknowledged entries may be
+ * lost.
+ *
  * <p>A segment consists of a header, {@link SegmentRecords}, and zero padding.
  */
 final class SegmentCheck {
@@ -48,6 +55,7 @@ final class SegmentCheck {
 
   /**
    * Checks every segment in Ratis's directory.
+   *
    * @param snapshotIndex the last index of the newest snapshot, or -1 if there is none
    * @throws UnusableDirectoryException if a segment is corrupt; the message names the file
    */
@@ -75,7 +83,8 @@ final class SegmentCheck {
   }
 
   /**
-   * Returns the index of the first entry according to the segment file names, or empty if there are no segments.
+   * Returns the index of the first entry according to the segment file names, or empty if there are
+   * no segments.
    */
   static OptionalLong firstIndex(Path current) throws IOException {
     return files(current).stream()
@@ -126,11 +135,15 @@ final class SegmentCheck {
       channel.truncate(scan.end());
       channel.force(true);
     }
-    LOG.warn("truncated log segment {} at byte {} to remove a torn record, which was never acknowledged", file, scan.end());
+    LOG.warn(
+        "truncated log segment {} at byte {} to remove a torn record, which was never acknowledged",
+        file,
+        scan.end());
   }
 
   /**
    * The result of scanning a segment.
+   *
    * @param records the number of valid records at the start of the segment
    * @param end the offset after the last of these records
    * @param clean whether only zeros follow
@@ -155,7 +168,9 @@ final class SegmentCheck {
   }
 
   /**
-   * Returns whether the record is a torn write: part of it is missing, and no valid record follows. A corrupt length field can look the same while hiding acknowledged entries, so that case is ruled out too.
+   * Returns whether the record is a torn write: part of it is missing, and no valid record follows.
+   * A corrupt length field can look the same while hiding acknowledged entries, so that case is
+   * ruled out too.
    */
   private boolean isTorn(int start) {
     return isIncomplete(start)

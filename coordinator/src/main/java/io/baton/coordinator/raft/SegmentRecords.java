@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Parses the records of a Ratis log segment. Each record consists of a varint length, a log entry of that length, and a CRC32C of both. Does no I/O.
+ * Parses the records of a Ratis log segment. Each record consists of a varint length, a log entry
+ * of that length, and a CRC32C of both. Does no I/O.
  */
 final class SegmentRecords {
   static final int CHECKSUM_BYTES = 4;
@@ -21,14 +22,16 @@ final class SegmentRecords {
   private final byte[] bytes;
 
   /**
-   * Wraps the contents of a segment file. The array must not be modified while this object is in use.
+   * Wraps the contents of a segment file. The array must not be modified while this object is in
+   * use.
    */
   SegmentRecords(byte[] bytes) {
     this.bytes = bytes;
   }
 
   /**
-   * Returns the end offset of the record at {@code start} according to its length field, which may point beyond the file. Returns {@link Long#MAX_VALUE} if the length is not a valid varint.
+   * Returns the end offset of the record at {@code start} according to its length field, which may
+   * point beyond the file. Returns {@link Long#MAX_VALUE} if the length is not a valid varint.
    */
   long end(int start) {
     int entry = skipVarint(start, MAX_LENGTH_BYTES);
@@ -42,17 +45,13 @@ final class SegmentRecords {
     return entry + length + CHECKSUM_BYTES;
   }
 
-  /**
-   * Returns whether the record at {@code start} fits in the file and has a valid checksum.
-   */
+  /** Returns whether the record at {@code start} fits in the file and has a valid checksum. */
   boolean isValid(int start) {
     long end = end(start);
     return end <= bytes.length && checksumMatches(start, (int) end);
   }
 
-  /**
-   * Returns whether flipping one bit of its length field would make the record valid.
-   */
+  /** Returns whether flipping one bit of its length field would make the record valid. */
   boolean hasFlippedLengthBit(int start) {
     byte[] copy = bytes.clone();
     SegmentRecords flipped = new SegmentRecords(copy);
@@ -69,16 +68,12 @@ final class SegmentRecords {
     return false;
   }
 
-  /**
-   * Returns whether a valid record with a log entry begins anywhere after {@code start}.
-   */
+  /** Returns whether a valid record with a log entry begins anywhere after {@code start}. */
   boolean hasValidRecordAfter(int start) {
     return findNextValid(start) >= 0;
   }
 
-  /**
-   * Returns the offset of the first valid record after {@code start}, or -1 if there is none.
-   */
+  /** Returns the offset of the first valid record after {@code start}, or -1 if there is none. */
   int findNextValid(int start) {
     for (int i = start + 1; i < bytes.length; i++) {
       if (startsLikeEntry(i) && isValid(i)) {
@@ -98,7 +93,8 @@ final class SegmentRecords {
   }
 
   /**
-   * Returns whether the record starts like a log entry. This cheap test avoids computing a large checksum at most offsets.
+   * Returns whether the record starts like a log entry. This cheap test avoids computing a large
+   * checksum at most offsets.
    */
   private boolean startsLikeEntry(int start) {
     int entry = skipVarint(start, MAX_LENGTH_BYTES);
@@ -110,7 +106,8 @@ final class SegmentRecords {
   }
 
   /**
-   * Returns the offset after the varint at {@code start}, or -1 if it does not end within the given number of bytes or within the file.
+   * Returns the offset after the varint at {@code start}, or -1 if it does not end within the given
+   * number of bytes or within the file.
    */
   private int skipVarint(int start, int maxBytes) {
     for (int i = start; i < Math.min(start + maxBytes, bytes.length); i++) {

@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Downloads a snapshot from the leader through the peer service. A failed attempt is not fatal, because the leader repeats its install notification.
+ * Downloads a snapshot from the leader through the peer service. A failed attempt is not fatal,
+ * because the leader repeats its install notification.
  */
 final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
@@ -48,7 +49,12 @@ final class SnapshotFetcher implements RatisStateMachine.SnapshotSource, AutoClo
     Position position = peers.at(id, leader.getClientAddress()).fetchSnapshot(group, snapshots);
     if (position.index() < minIndex) {
       throw new IOException(
-          "the snapshot from " + id + " ends at index " + position.index() + ", but must include index " + minIndex);
+          "the snapshot from "
+              + id
+              + " ends at index "
+              + position.index()
+              + ", but must include index "
+              + minIndex);
     }
     LOG.info("snapshot={}/{} from={}", position.term(), position.index(), id);
     return position;

@@ -12,7 +12,11 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats the leader's install-snapshot notification locally, to work around Ratis pitfall 30. A follower loads a fetched snapshot only when it receives the notification again, and accepts no entries until then. But the leader stops sending the notification if, in the meantime, the follower has reported an index that the leader's log still contains. Each side would then wait for the other.
+ * Repeats the leader's install-snapshot notification locally, to work around Ratis pitfall 30. A
+ * follower loads a fetched snapshot only when it receives the notification again, and accepts no
+ * entries until then. But the leader stops sending the notification if, in the meantime, the
+ * follower has reported an index that the leader's log still contains. Each side would then wait
+ * for the other.
  */
 final class SnapshotInstallReminder {
   private final RaftServer.Division division;
@@ -21,6 +25,7 @@ final class SnapshotInstallReminder {
 
   /**
    * Creates a reminder for one snapshot.
+   *
    * @param firstInLog the first entry of the leader's log, as given in its notification
    */
   SnapshotInstallReminder(RaftServer.Division division, TermIndex firstInLog) {
@@ -28,13 +33,13 @@ final class SnapshotInstallReminder {
     this.firstInLog = firstInLog;
   }
 
-  /**
-   * The leader and term that this coordinator follows. The two are not read atomically.
-   */
+  /** The leader and term that this coordinator follows. The two are not read atomically. */
   private record LeaderTerm(RaftPeerId leader, long term) {}
 
   /**
-   * Sends the notification if the leader and term are unchanged since the previous call. A new term can briefly be seen together with the previous leader, and Ratis would accept that coordinator as the new term's leader. Blocks while the snapshot is loaded.
+   * Sends the notification if the leader and term are unchanged since the previous call. A new term
+   * can briefly be seen together with the previous leader, and Ratis would accept that coordinator
+   * as the new term's leader. Blocks while the snapshot is loaded.
    */
   void remind() throws IOException {
     DivisionInfo info = division.getInfo();

@@ -3,8 +3,12 @@ package io.baton.coordinator.raft;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when this coordinator takes a snapshot: after a number of entries, a time interval, or a number of log bytes. The last one limits how much a restart has to replay.
- * <p>The coordinators' schedules are staggered, so that the disks of a majority only have the log to write at any time. With three coordinators, for example, they are offset by a third of each interval. Not thread-safe.
+ * Decides when this coordinator takes a snapshot: after a number of entries, a time interval, or a
+ * number of log bytes. The last one limits how much a restart has to replay.
+ *
+ * <p>The coordinators' schedules are staggered, so that the disks of a majority only have the log
+ * to write at any time. With three coordinators, for example, they are offset by a third of each
+ * interval. Not thread-safe.
  */
 final class SnapshotPolicy {
   private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -30,21 +34,27 @@ final class SnapshotPolicy {
   }
 
   /**
-   * Returns whether a snapshot is due. Snapshots of a large state are expensive, so the byte threshold is at least the size of the state.
-   * @param snapshotIndex the last index in the newest snapshot, or a negative value if there is none
+   * Returns whether a snapshot is due. Snapshots of a large state are expensive, so the byte
+   * threshold is at least the size of the state.
+   *
+   * @param snapshotIndex the last index in the newest snapshot, or a negative value if there is
+   *     none
    * @param appliedIndex the last index that a new snapshot would include
    * @param appliedBytes the total size of the entries applied since this process started
    * @param stateBytes the size of the state in the newest snapshot
    */
-  boolean isDue(long snapshotIndex, long appliedIndex, long appliedBytes, long stateBytes, long nowNanos) {
+  boolean isDue(
+      long snapshotIndex, long appliedIndex, long appliedBytes, long stateBytes, long nowNanos) {
     return nowNanos - notBeforeNanos >= 0
         && (interval(appliedIndex) > interval(Math.max(0, snapshotIndex))
             || nowNanos - lastSnapshotNanos >= retention.snapshotInterval().toNanos()
-            || appliedBytes - bytesAtLastSnapshot >= Math.max(retention.snapshotLogBytes(), stateBytes));
+            || appliedBytes - bytesAtLastSnapshot
+                >= Math.max(retention.snapshotLogBytes(), stateBytes));
   }
 
   /**
-   * Delays the next attempt after a failure, such as a lack of disk space. A failed attempt costs as much as a successful one.
+   * Delays the next attempt after a failure, such as a lack of disk space. A failed attempt costs
+   * as much as a successful one.
    */
   void recordFailure(long nowNanos) {
     notBeforeNanos = nowNanos + RETRY_DELAY_NANOS;
@@ -56,7 +66,8 @@ final class SnapshotPolicy {
   }
 
   /**
-   * Returns the number of the snapshot interval that contains the index. It depends only on the index, so restarts do not shift the staggering.
+   * Returns the number of the snapshot interval that contains the index. It depends only on the
+   * index, so restarts do not shift the staggering.
    */
   private long interval(long index) {
     return (index + staggerOffset(retention.snapshotEntries())) / retention.snapshotEntries();

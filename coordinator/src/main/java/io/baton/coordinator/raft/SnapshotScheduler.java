@@ -6,7 +6,8 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftClientReply;
 
 /**
- * Takes a snapshot when one is due, and then lets Ratis purge the log up to it. Runs on a single thread, which blocks on disk I/O.
+ * Takes a snapshot when one is due, and then lets Ratis purge the log up to it. Runs on a single
+ * thread, which blocks on disk I/O.
  */
 final class SnapshotScheduler {
   private final RatisLog log;
@@ -18,6 +19,7 @@ final class SnapshotScheduler {
 
   /**
    * Creates a scheduler.
+   *
    * @param appliedBytes the total size of the log entries that this process has applied
    */
   SnapshotScheduler(
@@ -54,7 +56,8 @@ final class SnapshotScheduler {
   }
 
   /**
-   * Requests a log purge. Ratis rejects the request while it is loading a snapshot, in which case the next tick retries.
+   * Requests a log purge. Ratis rejects the request while it is loading a snapshot, in which case
+   * the next tick retries.
    */
   private void purgeLog(long upTo) {
     var unused =

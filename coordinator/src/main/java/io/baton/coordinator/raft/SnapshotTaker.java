@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Takes snapshots while the coordinator keeps applying entries and serving requests. The core thread only captures the state, which needs no disk I/O. The calling thread writes the snapshot.
+ * Takes snapshots while the coordinator keeps applying entries and serving requests. The core
+ * thread only captures the state, which needs no disk I/O. The calling thread writes the snapshot.
  */
 final class SnapshotTaker {
   private final SnapshotStore snapshots;
@@ -19,6 +20,7 @@ final class SnapshotTaker {
 
   /**
    * Creates a snapshot taker.
+   *
    * @param state supplies the applied state; called on the core thread
    */
   SnapshotTaker(SnapshotStore snapshots, Supplier<Stream<Entity>> state, Executor core) {
@@ -28,8 +30,11 @@ final class SnapshotTaker {
   }
 
   /**
-   * Takes a snapshot and blocks until it is durable. Must not be called on the core thread or on Ratis's updater thread.
-   * @return the snapshot's position, or empty if nothing has been applied yet, disk space is short, or another snapshot replaced the state in the meantime
+   * Takes a snapshot and blocks until it is durable. Must not be called on the core thread or on
+   * Ratis's updater thread.
+   *
+   * @return the snapshot's position, or empty if nothing has been applied yet, disk space is short,
+   *     or another snapshot replaced the state in the meantime
    */
   Optional<Position> take() {
     return CompletableFuture.supplyAsync(() -> snapshots.draft(state.get()), core)

@@ -16,15 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a backup copy of Ratis's {@code raft-meta} file, which stores the term and vote. A full disk can leave the original empty (Ratis pitfall 7). The copy is stored outside Ratis's directory.
- * <p>The copy may be slightly older than the lost original, so it is not restored as is. The restored file has a much higher term and a vote for this coordinator. Any vote that the copy missed was cast in a term just above the copy's, so the coordinator cannot vote twice in one term.
+ * Keeps a backup copy of Ratis's {@code raft-meta} file, which stores the term and vote. A full
+ * disk can leave the original empty (Ratis pitfall 7). The copy is stored outside Ratis's
+ * directory.
+ *
+ * <p>The copy may be slightly older than the lost original, so it is not restored as is. The
+ * restored file has a much higher term and a vote for this coordinator. Any vote that the copy
+ * missed was cast in a term just above the copy's, so the coordinator cannot vote twice in one
+ * term.
  */
 final class VoteFile {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
 
-  /**
-   * More elections than can take place between two copies.
-   */
+  /** More elections than can take place between two copies. */
   private static final long TERMS_SKIPPED = 1_000;
 
   private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
@@ -41,7 +45,9 @@ final class VoteFile {
   }
 
   /**
-   * Copies the original if it has changed. Must be called from a single thread. Does nothing on Windows, where Ratis could not replace the file while it is being read, and would then stop holding elections.
+   * Copies the original if it has changed. Must be called from a single thread. Does nothing on
+   * Windows, where Ratis could not replace the file while it is being read, and would then stop
+   * holding elections.
    */
   void copy() throws IOException {
     if (Directories.isOnWindows(original)) {
@@ -59,7 +65,9 @@ final class VoteFile {
 
   /**
    * Checks the original, and restores it if it is empty. Must be called before Ratis starts.
-   * @throws UnusableDirectoryException if the original is missing, or if it is empty and there is no usable copy
+   *
+   * @throws UnusableDirectoryException if the original is missing, or if it is empty and there is
+   *     no usable copy
    */
   void check() throws IOException {
     if (!Files.exists(original)) {
@@ -75,7 +83,10 @@ final class VoteFile {
   private void restore() throws IOException {
     if (!Files.exists(copy)) {
       throw new UnusableDirectoryException(
-          "the Raft vote file " + original + " is empty and has no backup copy. " + DataDirectory.rejoinAdvice());
+          "the Raft vote file "
+              + original
+              + " is empty and has no backup copy. "
+              + DataDirectory.rejoinAdvice());
     }
     long term =
         TERMS_SKIPPED
@@ -83,14 +94,18 @@ final class VoteFile {
                 .orElseThrow(
                     () ->
                         new UnusableDirectoryException(
-                            "the Raft vote file " + original + " is empty and its backup copy is corrupt. " + DataDirectory.rejoinAdvice()));
+                            "the Raft vote file "
+                                + original
+                                + " is empty and its backup copy is corrupt. "
+                                + DataDirectory.rejoinAdvice()));
     String restored = "term=" + term + "\nvotedFor=" + self + "\n";
     DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));
     LOG.warn("restored the empty Raft vote file {} with term {}", original, term);
   }
 
   /**
-   * Returns the term in the file, or empty if it has none. Guessing a term could lead to a double vote.
+   * Returns the term in the file, or empty if it has none. Guessing a term could lead to a double
+   * vote.
    */
   static OptionalLong parseTerm(byte[] file) {
     Matcher term = TERM.matcher(new String(file, StandardCharsets.ISO_8859_1));

@@ -1,6 +1,4 @@
-/**
- * The Raft adapter, based on Apache Ratis. Ratis types are not used outside this package.
- */
+/** The Raft adapter, based on Apache Ratis. Ratis types are not used outside this package. */
 @NullMarked
 package io.baton.coordinator.raft;
 

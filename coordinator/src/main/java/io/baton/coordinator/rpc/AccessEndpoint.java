@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Implements the gRPC access service. Admins use it to list and change accounts, and agents use it to fetch the access list for their own ports.
+ * Implements the gRPC access service. Admins use it to list and change accounts, and agents use it
+ * to fetch the access list for their own ports.
  */
 final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   private static final String PLAINTEXT =
-      "cannot enable access control while a Raft port accepts plaintext connections; first set tls.mode to require on every coordinator";
+      "cannot enable access control while a Raft port accepts plaintext connections; first set"
+          + " tls.mode to require on every coordinator";
 
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -102,10 +104,13 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   /**
    * The result of checking an access change against the current state.
+   *
    * @param rejectionReason the reason to reject the change, or empty if there is none
-   * @param coordinatorsToCheck the coordinators that must confirm that they require TLS before the change is submitted
+   * @param coordinatorsToCheck the coordinators that must confirm that they require TLS before the
+   *     change is submitted
    */
-  private record Precheck(Optional<String> rejectionReason, List<CoordinatorInfo> coordinatorsToCheck) {}
+  private record Precheck(
+      Optional<String> rejectionReason, List<CoordinatorInfo> coordinatorsToCheck) {}
 
   private Precheck precheck(StateView view, Caller caller, ChangeAccessRequest request) {
     AccessControl access = view.state().access();
@@ -130,7 +135,11 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
                   if (withoutTls.isEmpty()) {
                     submit(change, out);
                   } else {
-                    reject(PLAINTEXT + "; these coordinators do not require TLS or did not respond: " + String.join(", ", withoutTls), out);
+                    reject(
+                        PLAINTEXT
+                            + "; these coordinators do not require TLS or did not respond: "
+                            + String.join(", ", withoutTls),
+                        out);
                   }
                 },
                 core);
@@ -152,7 +161,9 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   }
 
   /**
-   * Returns the reason to reject the change, if there is one. Unauthenticated callers may not change accounts even while access control is off, because their accounts would remain valid after it is turned on.
+   * Returns the reason to reject the change, if there is one. Unauthenticated callers may not
+   * change accounts even while access control is off, because their accounts would remain valid
+   * after it is turned on.
    */
   private Optional<String> rejectionReason(
       AccessControl access, Caller caller, ChangeAccessRequest request) {
@@ -174,7 +185,9 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     return admin
         ? Optional.empty()
         : Optional.of(
-            "enabling access control would lock you out; first run: baton access grant " + caller.name() + " admin");
+            "enabling access control would lock you out; first run: baton access grant "
+                + caller.name()
+                + " admin");
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {

@@ -75,7 +75,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Implements the gRPC admin service. Each request is parsed on a gRPC thread and then processed on the core thread. No method blocks.
+ * Implements the gRPC admin service. Each request is parsed on a gRPC thread and then processed on
+ * the core thread. No method blocks.
  */
 final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final CoordinatorApi api;
@@ -248,7 +249,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
           CommandRequest requested = RequestCodec.switchover(request);
           // Below feature level 3, every switchover revokes the lease immediately, and the force
           // flag cannot be written to the Raft log.
-          CommandRequest withoutForce = RequestCodec.switchover(request.toBuilder().clearForce().build());
+          CommandRequest withoutForce =
+              RequestCodec.switchover(request.toBuilder().clearForce().build());
           enqueue(
               out,
               () ->
@@ -449,7 +451,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   // ------------------------------------------------------------------ shared steps
 
   /**
-   * Runs the parsing step of a call. An invalid request fails here, before it reaches the core thread.
+   * Runs the parsing step of a call. An invalid request fails here, before it reaches the core
+   * thread.
    */
   private static void parse(StreamObserver<?> out, Runnable call) {
     try {
@@ -475,7 +478,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   }
 
   /**
-   * Passes the group's current state to the consumer. Does nothing if the group has been deleted since the command was applied.
+   * Passes the group's current state to the consumer. Does nothing if the group has been deleted
+   * since the command was applied.
    */
   private void withGroup(String name, Consumer<Group> group) {
     LocalRead.of(api, view -> groups.find(view, name), Optional.<Group>empty()).ifPresent(group);

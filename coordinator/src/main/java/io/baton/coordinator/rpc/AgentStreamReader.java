@@ -22,7 +22,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the inbound side of one agent's session stream. The next message is requested from gRPC only after the core thread has processed the previous one and is ready for more. A stream therefore has at most one message in the core queue, and an agent that sends too fast is slowed by flow control. <p>gRPC makes one call at a time. The fields {@code connection}, {@code resumedSession} and {@code ended} are owned by the core thread.
+ * Reads the inbound side of one agent's session stream. The next message is requested from gRPC
+ * only after the core thread has processed the previous one and is ready for more. A stream
+ * therefore has at most one message in the core queue, and an agent that sends too fast is slowed
+ * by flow control.
+ *
+ * <p>gRPC makes one call at a time. The fields {@code connection}, {@code resumedSession} and
+ * {@code ended} are owned by the core thread.
  */
 final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final CoordinatorApi api;
@@ -73,9 +79,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     end();
   }
 
-  /**
-   * Closes the connection on the core thread. Called when either side has ended the stream.
-   */
+  /** Closes the connection on the core thread. Called when either side has ended the stream. */
   void end() {
     core.execute(
         () -> {
@@ -89,7 +93,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private Runnable openTask(AgentMessage message) {
     OpenRequest open = AgentMessageCodec.open(message);
-    long seenRevision = FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
+    long seenRevision =
+        FieldValidation.number("open.seen_revision", message.getOpen().getSeenRevision());
     return () ->
         authorizer.checkForRollback(
             open,
@@ -140,7 +145,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   }
 
   /**
-   * Passes a message to the connection. A join that is invalid or not authorized is rejected here, so that it is never stored in the Raft log.
+   * Passes a message to the connection. A join that is invalid or not authorized is rejected here,
+   * so that it is never stored in the Raft log.
    */
   private void forward(CoordinatorApi.AgentConnection target, FromAgent message) {
     if (message instanceof FromAgent.Join join) {

@@ -14,11 +14,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Writes the outbound side of one agent's session stream. If the agent stops reading, the stream is closed before the unread messages can exhaust memory. Group views can be large, so they never cause this: while the stream is not ready, only the newest view of each group is held back, and it is sent once the agent has caught up. <p>The core thread sends messages and owns {@code session}. Any thread may end the stream. All other fields are guarded by this object's monitor, which is held only while a message is handed to gRPC.
+ * Writes the outbound side of one agent's session stream. If the agent stops reading, the stream is
+ * closed before the unread messages can exhaust memory. Group views can be large, so they never
+ * cause this: while the stream is not ready, only the newest view of each group is held back, and
+ * it is sent once the agent has caught up.
+ *
+ * <p>The core thread sends messages and owns {@code session}. Any thread may end the stream. All
+ * other fields are guarded by this object's monitor, which is held only while a message is handed
+ * to gRPC.
  */
 final class AgentStreamWriter implements AgentStream {
   /**
-   * The maximum number of bytes queued for an agent beyond the connection's own buffer. It exceeds the largest burst that an agent is sent.
+   * The maximum number of bytes queued for an agent beyond the connection's own buffer. It exceeds
+   * the largest burst that an agent is sent.
    */
   static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -60,7 +68,8 @@ final class AgentStreamWriter implements AgentStream {
   }
 
   /**
-   * Returns the session id, or 0 if the welcome message has not been sent yet. Must be called on the core thread.
+   * Returns the session id, or 0 if the welcome message has not been sent yet. Must be called on
+   * the core thread.
    */
   long session() {
     return session;
@@ -86,15 +95,14 @@ final class AgentStreamWriter implements AgentStream {
 
   /**
    * Sends the rejection of a join. Must be called on the core thread.
+   *
    * @param revision the revision of the applied state
    */
   void rejectJoin(FromAgent.Join join, Outcome.Rejected why, long revision) {
     send(new ToAgent.JoinAnswer(session, revision, join.joinId(), join.group(), null, why));
   }
 
-  /**
-   * Fails the stream with the status for the given failure. Must be called on the core thread.
-   */
+  /** Fails the stream with the status for the given failure. Must be called on the core thread. */
   @Override
   public void close(RequestFailure why) {
     fail(codec.encode(why));

@@ -34,12 +34,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC server on the API port. It serves Baton's services, the standard health service and server reflection. A health check without a service name reports liveness; a check for a named service reports whether this coordinator is ready. <p>Thread-safe. {@link #close} blocks for at most one second.
+ * The gRPC server on the API port. It serves Baton's services, the standard health service and
+ * server reflection. A health check without a service name reports liveness; a check for a named
+ * service reports whether this coordinator is ready.
+ *
+ * <p>Thread-safe. {@link #close} blocks for at most one second.
  */
 public final class ApiServer implements AutoCloseable {
-  /**
-   * The maximum size of an inbound message, in bytes.
-   */
+  /** The maximum size of an inbound message, in bytes. */
   public static final int MAX_MESSAGE_BYTES = 256 * 1024;
 
   private static final int THREADS = 4;
@@ -63,11 +65,14 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Starts the server. Until {@link #startServing} is called, Baton's services reject every call with a "coordinator is starting" error.
+   * Starts the server. Until {@link #startServing} is called, Baton's services reject every call
+   * with a "coordinator is starting" error.
+   *
    * @param core the queue through which requests reach {@code api} on the core thread
    * @param wallMillis the wall clock, used only for timestamps that are shown to users
    * @param stateHash computes the SHA-256 hash of the canonical state, in hex
-   * @param startupServices services that are available immediately, because coordinators call them on each other during startup
+   * @param startupServices services that are available immediately, because coordinators call them
+   *     on each other during startup
    * @throws IOException if the port cannot be bound
    */
   public static ApiServer start(
@@ -115,7 +120,9 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Selects the executor for each call. The admin, session and watch services never block, so they run on the transport thread: a thread handoff would cost more than their work. All other services use the thread pool, since calls between coordinators may wait for disk I/O.
+   * Selects the executor for each call. The admin, session and watch services never block, so they
+   * run on the transport thread: a thread handoff would cost more than their work. All other
+   * services use the thread pool, since calls between coordinators may wait for disk I/O.
    */
   private record ExecutorSelector(Executor threads) implements ServerCallExecutorSupplier {
     private static final Set<String> NON_BLOCKING_SERVICES =
@@ -148,30 +155,22 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the port on which the server listens.
-   */
+  /** Returns the port on which the server listens. */
   public int port() {
     return server.getPort();
   }
 
-  /**
-   * Returns a client for calling the same services from within this process.
-   */
+  /** Returns a client for calling the same services from within this process. */
   public InProcessApi inProcess() {
     return new InProcessApi(auth, server.getServices());
   }
 
-  /**
-   * Starts accepting requests.
-   */
+  /** Starts accepting requests. */
   public void startServing() {
     startup.open();
   }
 
-  /**
-   * Sets the status that the health service reports for every named service.
-   */
+  /** Sets the status that the health service reports for every named service. */
   public void ready(boolean ready) {
     if (ready) {
       auth.caughtUp();
@@ -182,9 +181,7 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Notifies health watchers, cancels all calls and closes the port.
-   */
+  /** Notifies health watchers, cancels all calls and closes the port. */
   @Override
   public void close() {
     health.enterTerminalState();

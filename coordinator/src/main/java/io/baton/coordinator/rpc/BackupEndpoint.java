@@ -20,7 +20,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Implements the gRPC backup service. Each backup is streamed by its own thread, which blocks while the client is not reading. The number of concurrent backups is limited.
+ * Implements the gRPC backup service. Each backup is streamed by its own thread, which blocks while
+ * the client is not reading. The number of concurrent backups is limited.
  */
 final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   private static final int MAX_CONCURRENT_BACKUPS = 2;
@@ -103,7 +104,8 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
     public void write(byte[] bytes, int from, int length) throws IOException {
       try {
         while (!call.isReady()) {
-          if (call.isCancelled() || !readyOrCancelled.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+          if (call.isCancelled()
+              || !readyOrCancelled.tryAcquire(STALL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("the client cancelled the backup download or stopped reading it");
           }
         }

@@ -23,7 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests to add and remove coordinators. Each request begins with a linearizable read, which fails unless this coordinator is the leader.
+ * Handles requests to add and remove coordinators. Each request begins with a linearizable read,
+ * which fails unless this coordinator is the leader.
  */
 final class CoordinatorChanges {
   private final CoordinatorApi api;
@@ -44,7 +45,9 @@ final class CoordinatorChanges {
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
-        requirements -> voterChanges.add(coordinator, requirements.level(), requirements.accessEnforced(), actor),
+        requirements ->
+            voterChanges.add(
+                coordinator, requirements.level(), requirements.accessEnforced(), actor),
         all ->
             UnaryResponse.send(
                 out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
@@ -63,12 +66,15 @@ final class CoordinatorChanges {
 
   /**
    * The requirements that a new coordinator must meet.
+   *
    * @param level the cluster's feature level, which the coordinator must support
-   * @param accessEnforced whether access control is on, in which case the coordinator must require TLS
+   * @param accessEnforced whether access control is on, in which case the coordinator must require
+   *     TLS
    */
   private record Requirements(int level, boolean accessEnforced) {
     static Requirements of(StateView view) {
-      return new Requirements(view.state().cluster().featureLevel(), view.state().access().enforced());
+      return new Requirements(
+          view.state().cluster().featureLevel(), view.state().access().enforced());
     }
   }
 
@@ -79,7 +85,9 @@ final class CoordinatorChanges {
     Consumer<Requirements> onLeader =
         requirements -> {
           CompletableFuture<Void> unused =
-              change.apply(requirements).whenCompleteAsync((nothing, e) -> respond(out, e, onSuccess), core);
+              change
+                  .apply(requirements)
+                  .whenCompleteAsync((nothing, e) -> respond(out, e, onSuccess), core);
         };
     boolean queued =
         core.offer(() -> api.read(true, Requirements::of, UnaryResponse.then(out, onLeader)));
@@ -100,7 +108,8 @@ final class CoordinatorChanges {
   }
 
   /**
-   * Converts a failure to a gRPC error. Anything other than a rejection is reported as an unknown outcome, because the change may have taken effect.
+   * Converts a failure to a gRPC error. Anything other than a rejection is reported as an unknown
+   * outcome, because the change may have taken effect.
    */
   private static StatusRuntimeException error(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;

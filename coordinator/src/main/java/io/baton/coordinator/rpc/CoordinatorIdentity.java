@@ -2,8 +2,11 @@ package io.baton.coordinator.rpc;
 
 /**
  * The information that this coordinator reports about itself to clients.
- * @param safeTtlMillis the shortest TTL with which leases survive the loss of the coordinator leader
- * @param devCluster whether this is a development cluster whose state is lost when the process exits, so that agents may join the new cluster after a restart
+ *
+ * @param safeTtlMillis the shortest TTL with which leases survive the loss of the coordinator
+ *     leader
+ * @param devCluster whether this is a development cluster whose state is lost when the process
+ *     exits, so that agents may join the new cluster after a restart
  */
 public record CoordinatorIdentity(
     String clusterName,
@@ -11,9 +14,7 @@ public record CoordinatorIdentity(
     String version,
     long safeTtlMillis,
     boolean devCluster) {
-  /**
-   * Creates the identity of a coordinator that is not part of a development cluster.
-   */
+  /** Creates the identity of a coordinator that is not part of a development cluster. */
   public CoordinatorIdentity(
       String clusterName, String coordinatorId, String version, long safeTtlMillis) {
     this(clusterName, coordinatorId, version, safeTtlMillis, false);

@@ -21,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Implements the gRPC service behind {@code baton doctor}. It must work while the cluster is broken, so it needs neither the Raft log nor a leader, and waits only briefly for the core thread. A request cannot name an address or a file to probe.
+ * Implements the gRPC service behind {@code baton doctor}. It must work while the cluster is
+ * broken, so it needs neither the Raft log nor a leader, and waits only briefly for the core
+ * thread. A request cannot name an address or a file to probe.
  */
 public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBase {
   private static final long CORE_TIMEOUT_MILLIS = 500;
@@ -31,9 +33,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   private final CoreQueue core;
   private final Diagnostics diagnostics;
 
-  /**
-   * Creates the endpoint. No measurement runs until a request arrives.
-   */
+  /** Creates the endpoint. No measurement runs until a request arrives. */
   public DoctorEndpoint(
       CoordinatorIdentity identity, CoordinatorApi api, CoreQueue core, Diagnostics diagnostics) {
     this.identity = identity;
@@ -69,11 +69,13 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   }
 
   /**
-   * Probes the other coordinators. The result is empty if their list cannot be read from the state in time.
+   * Probes the other coordinators. The result is empty if their list cannot be read from the state
+   * in time.
    */
   private CompletableFuture<List<Diagnostics.PeerProbe>> peerProbes() {
     CompletableFuture<List<CoordinatorInfo>> known = new CompletableFuture<>();
-    if (!core.offer(() -> api.read(false, DoctorEndpoint::currentCoordinators, ResponseHandler.into(known)))) {
+    if (!core.offer(
+        () -> api.read(false, DoctorEndpoint::currentCoordinators, ResponseHandler.into(known)))) {
       return CompletableFuture.completedFuture(List.of());
     }
     return known
@@ -123,7 +125,8 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
     try {
       return ByteString.copyFrom(certificate.getEncoded());
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException("cannot encode a certificate that was parsed from its encoded form", e);
+      throw new IllegalStateException(
+          "cannot encode a certificate that was parsed from its encoded form", e);
     }
   }
 }

@@ -7,14 +7,10 @@ import io.baton.proto.v1.WatchResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 
-/**
- * The gRPC call of one event watch. Owned by the core thread.
- */
+/** The gRPC call of one event watch. Owned by the core thread. */
 final class EventWatchCall extends SubscribedCall<WatchResponse>
     implements CoordinatorApi.WatchSink {
-  /**
-   * Keeps each response far below the clients' maximum message size.
-   */
+  /** Keeps each response far below the clients' maximum message size. */
   static final int MAX_EVENTS_PER_MESSAGE = 200;
 
   private final EncodedEventCache eventCache;

@@ -20,7 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Raises the cluster's feature level after every coordinator has confirmed that it supports the new level. A coordinator without that support would exit at the first log entry of the new level.
+ * Raises the cluster's feature level after every coordinator has confirmed that it supports the new
+ * level. A coordinator without that support would exit at the first log entry of the new level.
  */
 final class FeatureLevelUpgrade {
   private final CoordinatorApi api;
@@ -36,7 +37,8 @@ final class FeatureLevelUpgrade {
   private record CurrentLevel(int level, List<CoordinatorInfo> coordinators) {}
 
   /**
-   * Handles the request. It begins with a linearizable read, which fails unless this coordinator is the leader.
+   * Handles the request. It begins with a linearizable read, which fails unless this coordinator is
+   * the leader.
    */
   void raise(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
     Actor actor = RequestCodec.actor(request.getActor());
@@ -47,7 +49,9 @@ final class FeatureLevelUpgrade {
                     true,
                     FeatureLevelUpgrade::current,
                     UnaryResponse.then(
-                        out, current -> querySupportedLevels(current, actor, request.getValidateOnly(), out))));
+                        out,
+                        current ->
+                            querySupportedLevels(current, actor, request.getValidateOnly(), out))));
     if (!queued) {
       out.onError(GrpcErrors.overloaded());
     }
@@ -60,7 +64,10 @@ final class FeatureLevelUpgrade {
   }
 
   private void querySupportedLevels(
-      CurrentLevel current, Actor actor, boolean validateOnly, StreamObserver<RaiseLevelResponse> out) {
+      CurrentLevel current,
+      Actor actor,
+      boolean validateOnly,
+      StreamObserver<RaiseLevelResponse> out) {
     CompletableFuture<Void> unused =
         voterChanges
             .supportedLevels(current.coordinators())
@@ -89,14 +96,17 @@ final class FeatureLevelUpgrade {
         new ClusterCommand.RaiseLevel(highestCommonLevel, FeatureLevel.version(highestCommonLevel));
     api.submit(
         new CommandRequest(null, actor, command),
-        UnaryResponse.applied(out, applied -> UnaryResponse.send(out, response(highestCommonLevel, supportedLevels))));
+        UnaryResponse.applied(
+            out,
+            applied -> UnaryResponse.send(out, response(highestCommonLevel, supportedLevels))));
   }
 
   private static int highestCommonLevel(SortedMap<String, Integer> supportedLevels) {
     return supportedLevels.values().stream().mapToInt(Integer::intValue).min().orElse(0);
   }
 
-  private static Outcome.Rejected unsupportedLevel(int level, SortedMap<String, Integer> supportedLevels) {
+  private static Outcome.Rejected unsupportedLevel(
+      int level, SortedMap<String, Integer> supportedLevels) {
     String blockers =
         supportedLevels.entrySet().stream()
             .filter(each -> each.getValue() <= level)
@@ -109,12 +119,16 @@ final class FeatureLevelUpgrade {
     return new Outcome.Rejected(
         Outcome.Code.PRECONDITION,
         "level",
-        "cannot raise the feature level above %d until every coordinator supports the next level: %s".formatted(level, blockers));
+        "cannot raise the feature level above %d until every coordinator supports the next level: %s"
+            .formatted(level, blockers));
   }
 
-  private static RaiseLevelResponse response(int level, SortedMap<String, Integer> supportedLevels) {
+  private static RaiseLevelResponse response(
+      int level, SortedMap<String, Integer> supportedLevels) {
     RaiseLevelResponse.Builder response =
-        RaiseLevelResponse.newBuilder().setLevel(level).setPossible(highestCommonLevel(supportedLevels));
+        RaiseLevelResponse.newBuilder()
+            .setLevel(level)
+            .setPossible(highestCommonLevel(supportedLevels));
     supportedLevels.forEach(
         (id, highest) ->
             response.addCoordinators(

@@ -28,11 +28,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a request that creates or updates many groups. All groups are checked in one read, and their commands are submitted together so that they share as few rounds as possible. A group that already has the requested spec needs no command, so a retry skips whatever the first attempt completed. <p>Owned by the core thread after construction.
+ * Handles a request that creates or updates many groups. All groups are checked in one read, and
+ * their commands are submitted together so that they share as few rounds as possible. A group that
+ * already has the requested spec needs no command, so a retry skips whatever the first attempt
+ * completed.
+ *
+ * <p>Owned by the core thread after construction.
  */
 final class GroupBatchUpdate {
   /**
-   * The maximum number of groups per request. A larger read would delay other work on the core thread.
+   * The maximum number of groups per request. A larger read would delay other work on the core
+   * thread.
    */
   private static final int MAX_GROUPS = 500;
 
@@ -50,7 +56,9 @@ final class GroupBatchUpdate {
   private boolean ended;
 
   /**
-   * Validates the request as a whole. An error in a single group is reported later, in that group's result.
+   * Validates the request as a whole. An error in a single group is reported later, in that group's
+   * result.
+   *
    * @throws InvalidRequestException if the request is invalid
    */
   GroupBatchUpdate(
@@ -79,6 +87,7 @@ final class GroupBatchUpdate {
 
   /**
    * The plan for one group.
+   *
    * @param result the group's result as far as it is known before the command runs
    * @param command the command to submit, or null if none is needed
    */
@@ -98,7 +107,8 @@ final class GroupBatchUpdate {
     }
     try {
       GroupSpec after = decode(requested, before);
-      List<String> warnings = SpecWarnings.of(view.state(), requested.getName(), after, safeTtlMillis);
+      List<String> warnings =
+          SpecWarnings.of(view.state(), requested.getName(), after, safeTtlMillis);
       GroupCommand command = command(requested, before, after);
       Outcome.Rejected refused = view.state().rejectionOf(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
@@ -123,7 +133,8 @@ final class GroupBatchUpdate {
     return SpecCodec.decode(requested.getSpec(), base);
   }
 
-  private GroupCommand command(GroupToApply requested, @Nullable GroupInfo before, GroupSpec after) {
+  private GroupCommand command(
+      GroupToApply requested, @Nullable GroupInfo before, GroupSpec after) {
     long given = FieldValidation.number("if_revision", requested.getIfRevision());
     boolean isFree = before == null || before.deleting();
     boolean creates = request.getValidateOnly() ? isFree : given == 0;
@@ -134,7 +145,8 @@ final class GroupBatchUpdate {
   }
 
   /**
-   * Returns whether an earlier attempt of this same request could have caused the rejection. If so, the command is still submitted, and the cluster returns the stored response of that attempt.
+   * Returns whether an earlier attempt of this same request could have caused the rejection. If so,
+   * the command is still submitted, and the cluster returns the stored response of that attempt.
    */
   private static boolean mayBeCausedByEarlierAttempt(Outcome.Rejected refused) {
     return refused.code() == Outcome.Code.CONFLICT || refused.code() == Outcome.Code.ALREADY_EXISTS;
@@ -164,7 +176,8 @@ final class GroupBatchUpdate {
       if (command != null) {
         pendingResponses++;
         submitted++;
-        limit.submit(new CommandRequest(requestIdFor(i), actor, command), new GroupResponseHandler(i));
+        limit.submit(
+            new CommandRequest(requestIdFor(i), actor, command), new GroupResponseHandler(i));
       }
       if (ended) {
         return;
@@ -186,9 +199,7 @@ final class GroupBatchUpdate {
     }
   }
 
-  /**
-   * Records the outcome of one group's command.
-   */
+  /** Records the outcome of one group's command. */
   private final class GroupResponseHandler implements ResponseHandler<Outcome> {
     private final int group;
 
@@ -209,7 +220,9 @@ final class GroupBatchUpdate {
     }
 
     /**
-     * Fails the whole request. The client can retry it safely, because completed changes are not applied twice. If more than one command was submitted, the outcome is reported as unknown, since the others may have been applied.
+     * Fails the whole request. The client can retry it safely, because completed changes are not
+     * applied twice. If more than one command was submitted, the outcome is reported as unknown,
+     * since the others may have been applied.
      */
     @Override
     public void onFailure(RequestFailure why) {

@@ -17,7 +17,8 @@ final class GroupDryRun {
   private GroupDryRun() {}
 
   /**
-   * Completes the call with the group as it would be stored, or fails it with the rejection. Must be called on the core thread.
+   * Completes the call with the group as it would be stored, or fails it with the rejection. Must
+   * be called on the core thread.
    */
   static <R> void run(
       CoordinatorApi api,

@@ -21,11 +21,24 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
 /**
- * Handles one request to update a group's spec. In the gRPC API, an unset field keeps its value or takes its default, but the command replaces the whole spec. The request is therefore merged with the spec that this coordinator has applied, and the result is stored only if that spec is still current. <p>If a concurrent update wins, a client that specified a revision gets a CONFLICT error. Otherwise the update is retried until it succeeds or the client cancels. Every retry means that another update was stored, so the system as a whole makes progress. <p>The command is submitted even if the group does not exist. The state machine then returns NOT_FOUND or, for a retried request, the original response. <p>Owned by the core thread after construction.
+ * Handles one request to update a group's spec. In the gRPC API, an unset field keeps its value or
+ * takes its default, but the command replaces the whole spec. The request is therefore merged with
+ * the spec that this coordinator has applied, and the result is stored only if that spec is still
+ * current.
+ *
+ * <p>If a concurrent update wins, a client that specified a revision gets a CONFLICT error.
+ * Otherwise the update is retried until it succeeds or the client cancels. Every retry means that
+ * another update was stored, so the system as a whole makes progress.
+ *
+ * <p>The command is submitted even if the group does not exist. The state machine then returns
+ * NOT_FOUND or, for a retried request, the original response.
+ *
+ * <p>Owned by the core thread after construction.
  */
 final class GroupUpdate {
   /**
-   * A revision that no spec has. It makes the update conflict if the group is created concurrently, since that group's spec has not been read.
+   * A revision that no spec has. It makes the update conflict if the group is created concurrently,
+   * since that group's spec has not been read.
    */
   private static final long NO_REVISION = Long.MAX_VALUE;
 
@@ -36,7 +49,9 @@ final class GroupUpdate {
 
   /**
    * Validates the request.
-   * @throws InvalidRequestException if the request is invalid regardless of the group's current spec
+   *
+   * @throws InvalidRequestException if the request is invalid regardless of the group's current
+   *     spec
    */
   GroupUpdate(
       CoordinatorApi api,
@@ -52,7 +67,8 @@ final class GroupUpdate {
   }
 
   /**
-   * Removes the spec fields that this version does not recognize. They may match fields that the group has stored, so they are validated later, in {@link #store}.
+   * Removes the spec fields that this version does not recognize. They may match fields that the
+   * group has stored, so they are validated later, in {@link #store}.
    */
   private static UpdateGroupRequest withoutUnknownFields(UpdateGroupRequest request) {
     UnknownFieldSet none = UnknownFieldSet.getDefaultInstance();
@@ -85,7 +101,10 @@ final class GroupUpdate {
     CommandRequest update;
     try {
       update =
-          RequestCodec.update(request, current.spec(), requestedRevision == 0 ? current.revision() : requestedRevision);
+          RequestCodec.update(
+              request,
+              current.spec(),
+              requestedRevision == 0 ? current.revision() : requestedRevision);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
       return;
@@ -133,9 +152,7 @@ final class GroupUpdate {
     return response.build();
   }
 
-  /**
-   * Returns the spec revision that a create or update stored, regardless of later changes.
-   */
+  /** Returns the spec revision that a create or update stored, regardless of later changes. */
   static long specRevision(Outcome.Applied applied) {
     return applied.result() instanceof Outcome.GroupStored stored ? stored.specRevision() : 0;
   }

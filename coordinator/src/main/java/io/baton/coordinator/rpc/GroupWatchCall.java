@@ -8,9 +8,7 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 
-/**
- * The gRPC call of one group watch. Owned by the core thread.
- */
+/** The gRPC call of one group watch. Owned by the core thread. */
 final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
     implements CoordinatorApi.GroupSink {
   private final String group;
@@ -52,7 +50,9 @@ final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
                 GrpcErrors.detail(
                     ErrorCode.ERROR_CODE_WRONG_CLUSTER,
                     "cluster_id",
-                    "wrong cluster: this coordinator belongs to cluster " + other.clusterId() + "; check the endpoints"))
+                    "wrong cluster: this coordinator belongs to cluster "
+                        + other.clusterId()
+                        + "; check the endpoints"))
             : GrpcErrors.of(why));
   }
 }

@@ -14,19 +14,19 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 
 /**
- * Converts Baton's errors to gRPC errors. Each error code maps to one gRPC status code, and the {@link ErrorDetail} is sent in a trailer.
+ * Converts Baton's errors to gRPC errors. Each error code maps to one gRPC status code, and the
+ * {@link ErrorDetail} is sent in a trailer.
  */
 public final class GrpcErrors {
-  /**
-   * The key of the {@code baton-error-bin} trailer.
-   */
+  /** The key of the {@code baton-error-bin} trailer. */
   public static final Metadata.Key<ErrorDetail> DETAIL =
       Metadata.Key.of(
           "baton-error" + Metadata.BINARY_HEADER_SUFFIX,
           ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
   /**
-   * Limits the message so that the Base64-encoded detail and the status description together fit into the 8 KB of headers that a client accepts.
+   * Limits the message so that the Base64-encoded detail and the status description together fit
+   * into the 8 KB of headers that a client accepts.
    */
   private static final int MAX_MESSAGE_BYTES = 3_600;
 
@@ -34,9 +34,7 @@ public final class GrpcErrors {
 
   private GrpcErrors() {}
 
-  /**
-   * Returns the gRPC status code for an error code, as documented in types.proto.
-   */
+  /** Returns the gRPC status code for an error code, as documented in types.proto. */
   public static Status.Code status(ErrorCode code) {
     return switch (code) {
       case ERROR_CODE_INVALID -> Status.Code.INVALID_ARGUMENT;
@@ -100,7 +98,10 @@ public final class GrpcErrors {
         detail(
             ErrorCode.ERROR_CODE_PRECONDITION,
             "open.seen_revision",
-            "the agent has seen revision " + seenRevision + ", which the cluster has not reached, so the cluster is running on an older copy of its data; see baton recover --help"));
+            "the agent has seen revision "
+                + seenRevision
+                + ", which the cluster has not reached, so the cluster is running on an older copy"
+                + " of its data; see baton recover --help"));
   }
 
   static StatusRuntimeException overloaded() {
@@ -112,7 +113,9 @@ public final class GrpcErrors {
         detail(
             ErrorCode.ERROR_CODE_COMPACTED,
             field,
-            "events up to revision " + compactedRevision + " have been compacted; read the current state, then watch from its revision"));
+            "events up to revision "
+                + compactedRevision
+                + " have been compacted; read the current state, then watch from its revision"));
   }
 
   public static ErrorCode code(Outcome.Code code) {
@@ -149,7 +152,8 @@ public final class GrpcErrors {
       return detail(
           ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
           "",
-          "the outcome is unknown: the request may have been applied, or may be applied later; retry with the same request id");
+          "the outcome is unknown: the request may have been applied, or may be applied later;"
+              + " retry with the same request id");
     }
     return streamFailureDetail(failure);
   }
@@ -159,7 +163,9 @@ public final class GrpcErrors {
       return detail(
           ErrorCode.ERROR_CODE_WRONG_CLUSTER,
           "open.cluster_id",
-          "wrong cluster: this coordinator belongs to cluster " + other.clusterId() + "; check the endpoints");
+          "wrong cluster: this coordinator belongs to cluster "
+              + other.clusterId()
+              + "; check the endpoints");
     } else if (failure instanceof RequestFailure.Replaced replaced) {
       return detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.reason());
     }
@@ -170,7 +176,11 @@ public final class GrpcErrors {
     String message =
         hint.apiAddress().isEmpty()
             ? "no coordinator leader is currently known, so the request was not executed; try again"
-            : "this coordinator is not the leader and did not execute the request; send it to coordinator " + hint.leaderId() + " at " + hint.apiAddress();
+            : "this coordinator is not the leader and did not execute the request; send it to"
+                  + " coordinator "
+                + hint.leaderId()
+                + " at "
+                + hint.apiAddress();
     return detail(ErrorCode.ERROR_CODE_NOT_LEADER, "", message).toBuilder()
         .setLeader(leader(hint))
         .build();

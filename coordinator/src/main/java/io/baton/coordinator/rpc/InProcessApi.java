@@ -27,7 +27,12 @@ import java.util.function.BiConsumer;
 import javax.net.ssl.SSLSession;
 
 /**
- * Calls the gRPC services in-process on behalf of clients that connected to another port, such as the status page. These calls pass through the same {@link AuthInterceptor} as remote calls, so they are authenticated, counted against quotas, authorized, audited and stamped with the caller's name. Calls fail with gRPC statuses, and their futures may complete on the core thread. <p>Thread-safe. No method blocks.
+ * Calls the gRPC services in-process on behalf of clients that connected to another port, such as
+ * the status page. These calls pass through the same {@link AuthInterceptor} as remote calls, so
+ * they are authenticated, counted against quotas, authorized, audited and stamped with the caller's
+ * name. Calls fail with gRPC statuses, and their futures may complete on the core thread.
+ *
+ * <p>Thread-safe. No method blocks.
  */
 public final class InProcessApi {
   private final AuthInterceptor auth;
@@ -35,6 +40,7 @@ public final class InProcessApi {
 
   /**
    * A client's connection details and credentials, before authentication.
+   *
    * @param authorization the value of the Authorization header, or an empty string if there is none
    */
   public record Client(String address, Optional<SSLSession> tls, String authorization) {
@@ -49,17 +55,12 @@ public final class InProcessApi {
     this.services = services;
   }
 
-  /**
-   * Calls a method on behalf of a client.
-   */
-  public <Q, A> CompletableFuture<A> call(
-      Client client, MethodDescriptor<Q, A> method, Q request) {
+  /** Calls a method on behalf of a client. */
+  public <Q, A> CompletableFuture<A> call(Client client, MethodDescriptor<Q, A> method, Q request) {
     return callThroughAuth(client, method, request, handler(method));
   }
 
-  /**
-   * Calls a method as this coordinator itself, without authentication or authorization.
-   */
+  /** Calls a method as this coordinator itself, without authentication or authorization. */
   public <Q, A> CompletableFuture<A> callAsCoordinator(MethodDescriptor<Q, A> method, Q request) {
     return new InProcessCall<>(method, Attributes.EMPTY)
         .start(handler(method), new Metadata(), request);
@@ -67,6 +68,7 @@ public final class InProcessApi {
 
   /**
    * Authorizes a client's call without executing it.
+   *
    * @return the request as the service would receive it, with the authenticated actor filled in
    */
   public <Q, A> CompletableFuture<Q> authorize(
@@ -84,13 +86,15 @@ public final class InProcessApi {
   }
 
   /**
-   * Authorizes a client to read all groups. The future fails unless the client may watch all events.
+   * Authorizes a client to read all groups. The future fails unless the client may watch all
+   * events.
    */
   public CompletableFuture<ViewerPermit> authorizeViewer(Client client) {
     CompletableFuture<ViewerPermit> permit = new CompletableFuture<>();
     CompletableFuture<Status> ended = new CompletableFuture<>();
     BiConsumer<ServerCall<WatchRequest, WatchResponse>, WatchRequest> onRequest =
-        (call, admitted) -> permit.complete(new ViewerPermit(call, AuthInterceptor.caller(), ended));
+        (call, admitted) ->
+            permit.complete(new ViewerPermit(call, AuthInterceptor.caller(), ended));
     var unused =
         callThroughAuth(
                 client,
@@ -106,7 +110,8 @@ public final class InProcessApi {
   }
 
   /**
-   * A client's permission to read all groups. Until it is closed, the interceptor counts it as an open watch.
+   * A client's permission to read all groups. Until it is closed, the interceptor counts it as an
+   * open watch.
    */
   public final class ViewerPermit implements AutoCloseable {
     private final ServerCall<WatchRequest, WatchResponse> call;
@@ -124,6 +129,7 @@ public final class InProcessApi {
 
     /**
      * Checks the permission against the current accounts.
+     *
      * @return the status with which the permission was revoked, or empty if it is still valid
      */
     public Optional<Status> checkRevoked() {
@@ -132,15 +138,14 @@ public final class InProcessApi {
     }
 
     /**
-     * Returns the client's name as it appears in the history, or an empty string if the client is not authenticated.
+     * Returns the client's name as it appears in the history, or an empty string if the client is
+     * not authenticated.
      */
     public String displayName() {
       return caller.displayName();
     }
 
-    /**
-     * Returns whether the client is authenticated and may request a switchover.
-     */
+    /** Returns whether the client is authenticated and may request a switchover. */
     public boolean canOperate() {
       String method = AdminServiceGrpc.getSwitchoverMethod().getFullMethodName();
       return Permissions.checkCall(
@@ -179,7 +184,8 @@ public final class InProcessApi {
   /**
    * Returns a handler that stands in for the service and passes the request to the given callback.
    */
-  private static <Q, A> ServerCallHandler<Q, A> capturingHandler(BiConsumer<ServerCall<Q, A>, Q> onRequest) {
+  private static <Q, A> ServerCallHandler<Q, A> capturingHandler(
+      BiConsumer<ServerCall<Q, A>, Q> onRequest) {
     return (call, headers) ->
         new ServerCall.Listener<>() {
           @Override

@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server call without a network connection. It carries one request, and its response is the last message that the service sends. Any thread may complete it.
+ * A server call without a network connection. It carries one request, and its response is the last
+ * message that the service sends. Any thread may complete it.
  */
 final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   private final MethodDescriptor<Q, A> method;
@@ -24,7 +25,8 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   }
 
   /**
-   * Runs the call as gRPC would: delivers the request to the handler, and notifies the handler when the call completes.
+   * Runs the call as gRPC would: delivers the request to the handler, and notifies the handler when
+   * the call completes.
    */
   CompletableFuture<A> start(ServerCallHandler<Q, A> handler, Metadata headers, Q request) {
     Listener<Q> listener = handler.startCall(this, headers);

@@ -7,7 +7,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams leader hints to one client. A slow client receives only the latest hint. Owned by the core thread.
+ * Streams leader hints to one client. A slow client receives only the latest hint. Owned by the
+ * core thread.
  */
 final class LeaderWatchCall {
   private final ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call;
@@ -27,7 +28,8 @@ final class LeaderWatchCall {
   }
 
   /**
-   * Starts the watch. Must be called on the gRPC thread before the service method returns, because gRPC does not allow the handlers to be set later.
+   * Starts the watch. Must be called on the gRPC thread before the service method returns, because
+   * gRPC does not allow the handlers to be set later.
    */
   void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));

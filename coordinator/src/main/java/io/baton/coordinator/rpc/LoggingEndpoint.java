@@ -16,7 +16,8 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 
 /**
- * Implements the gRPC service that gets and sets this coordinator's log levels. It needs neither the core thread nor a leader.
+ * Implements the gRPC service that gets and sets this coordinator's log levels. It needs neither
+ * the core thread nor a leader.
  */
 public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImplBase {
   private static final Duration MAX_DURATION = Duration.ofDays(365);
@@ -25,9 +26,7 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
   private final AuthInterceptor auth;
   private final LogLevelController levels;
 
-  /**
-   * Creates the endpoint for the coordinator with the given id.
-   */
+  /** Creates the endpoint for the coordinator with the given id. */
   public LoggingEndpoint(String id, AuthInterceptor auth, LogLevelController levels) {
     this.id = id;
     this.auth = auth;
@@ -47,7 +46,8 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
       return;
     }
     try {
-      LogLevelController.EffectiveLevels current = levels.set(parseLevels(request), duration(request));
+      LogLevelController.EffectiveLevels current =
+          levels.set(parseLevels(request), duration(request));
       auth.auditAllowed(caller, "set the log levels to " + current.levels().text());
       respond(current, out);
     } catch (InvalidRequestException invalid) {
@@ -73,7 +73,8 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
     return duration;
   }
 
-  private void respond(LogLevelController.EffectiveLevels current, StreamObserver<LogLevelsResponse> out) {
+  private void respond(
+      LogLevelController.EffectiveLevels current, StreamObserver<LogLevelsResponse> out) {
     out.onNext(
         LogLevelsResponse.newBuilder()
             .setCoordinatorId(id)

@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Allows an operation at most once per interval. It protects the core thread from expensive requests. Thread-safe.
+ * Allows an operation at most once per interval. It protects the core thread from expensive
+ * requests. Thread-safe.
  */
 final class MinIntervalLimiter {
   private final long intervalNanos;

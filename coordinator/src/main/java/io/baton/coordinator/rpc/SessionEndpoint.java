@@ -13,7 +13,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 /**
- * Implements the gRPC session service for agents. Its methods may run on any thread, and hand their work to the core thread.
+ * Implements the gRPC session service for agents. Its methods may run on any thread, and hand their
+ * work to the core thread.
  */
 final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final CoordinatorApi api;

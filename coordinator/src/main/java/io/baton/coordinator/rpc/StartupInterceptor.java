@@ -11,7 +11,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 
 /**
- * Rejects calls until the coordinator has started. This is needed because the API port opens before the Raft log does.
+ * Rejects calls until the coordinator has started. This is needed because the API port opens before
+ * the Raft log does.
  */
 final class StartupInterceptor implements ServerInterceptor {
   private volatile boolean open;
@@ -35,7 +36,8 @@ final class StartupInterceptor implements ServerInterceptor {
             GrpcErrors.detail(
                 ErrorCode.ERROR_CODE_NOT_LEADER,
                 "",
-                "this coordinator is starting and did not execute the request; retry, or try another coordinator"));
+                "this coordinator is starting and did not execute the request; retry, or try"
+                    + " another coordinator"));
     GrpcErrors.close(call, starting);
     return new ServerCall.Listener<>() {};
   }

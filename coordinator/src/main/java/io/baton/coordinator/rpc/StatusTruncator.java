@@ -13,11 +13,14 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Truncates long status descriptions. A description that echoes a long request, as those of gRPC's health service do, can exceed the client's header size limit. The client would then close its connection and fail every call on it.
+ * Truncates long status descriptions. A description that echoes a long request, as those of gRPC's
+ * health service do, can exceed the client's header size limit. The client would then close its
+ * connection and fail every call on it.
  */
 final class StatusTruncator implements ServerInterceptor {
   /**
-   * Clients accept 8 KB of headers, and percent-encoding can triple the size of the description. The remaining space is reserved for the trailer from {@link GrpcErrors}.
+   * Clients accept 8 KB of headers, and percent-encoding can triple the size of the description.
+   * The remaining space is reserved for the trailer from {@link GrpcErrors}.
    */
   private static final int MAX_DESCRIPTION_BYTES = 600;
 
@@ -40,7 +43,8 @@ final class StatusTruncator implements ServerInterceptor {
   }
 
   /**
-   * Truncates the text at a character boundary to at most the given number of UTF-8 bytes, and appends "..." if anything was removed.
+   * Truncates the text at a character boundary to at most the given number of UTF-8 bytes, and
+   * appends "..." if anything was removed.
    */
   static String truncate(String text, int maxBytes) {
     CharBuffer rest = CharBuffer.wrap(text);

@@ -6,7 +6,9 @@ import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of streaming watch calls. A slow client does not block other work: delivery to it pauses, and resumes at the same position when the client is ready again. Owned by the core thread.
+ * The base class of streaming watch calls. A slow client does not block other work: delivery to it
+ * pauses, and resumes at the same position when the client is ready again. Owned by the core
+ * thread.
  */
 abstract class SubscribedCall<T> {
   private final ServerCallStreamObserver<T> call;
@@ -19,13 +21,12 @@ abstract class SubscribedCall<T> {
     this.core = core;
   }
 
-  /**
-   * Creates the subscription. Called on the core thread.
-   */
+  /** Creates the subscription. Called on the core thread. */
   abstract CoordinatorApi.Subscription subscribe(CoordinatorApi api);
 
   /**
-   * Starts the watch. Must be called on the gRPC thread before the service method returns, because gRPC does not allow the handlers to be set later.
+   * Starts the watch. Must be called on the gRPC thread before the service method returns, because
+   * gRPC does not allow the handlers to be set later.
    */
   final void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));
@@ -59,25 +60,19 @@ abstract class SubscribedCall<T> {
     }
   }
 
-  /**
-   * Returns whether the client can accept another message.
-   */
+  /** Returns whether the client can accept another message. */
   public final boolean isReady() {
     return !ended && call.isReady();
   }
 
-  /**
-   * Sends a message, unless the call has ended.
-   */
+  /** Sends a message, unless the call has ended. */
   final void send(T message) {
     if (!ended) {
       call.onNext(message);
     }
   }
 
-  /**
-   * Fails the call with an error, unless it has already ended.
-   */
+  /** Fails the call with an error, unless it has already ended. */
   final void fail(StatusRuntimeException error) {
     if (!ended) {
       end();

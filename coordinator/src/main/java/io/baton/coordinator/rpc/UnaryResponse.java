@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A response handler for a unary gRPC call. It passes a successful result to a callback, and converts a {@link RequestFailure} to a gRPC error.
+ * A response handler for a unary gRPC call. It passes a successful result to a callback, and
+ * converts a {@link RequestFailure} to a gRPC error.
  */
 public final class UnaryResponse<T> implements ResponseHandler<T> {
   private final StreamObserver<?> out;
@@ -20,21 +21,21 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
   }
 
   /**
-   * Returns a handler that passes the result to a callback, which must complete the call or start the next step.
+   * Returns a handler that passes the result to a callback, which must complete the call or start
+   * the next step.
    */
   static <T> ResponseHandler<T> then(StreamObserver<?> out, Consumer<T> callback) {
     return new UnaryResponse<>(out, callback);
   }
 
-  /**
-   * Returns a handler that sends the result as the response.
-   */
+  /** Returns a handler that sends the result as the response. */
   static <R> ResponseHandler<R> to(StreamObserver<R> out) {
     return then(out, response -> send(out, response));
   }
 
   /**
-   * Returns a handler that sends the result as the response, or fails the call with NOT_FOUND if the result is empty.
+   * Returns a handler that sends the result as the response, or fails the call with NOT_FOUND if
+   * the result is empty.
    */
   static <R> ResponseHandler<Optional<R>> found(StreamObserver<R> out, String field, String group) {
     return then(
@@ -45,9 +46,11 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
   }
 
   /**
-   * Returns a handler that passes the outcome of an applied command to a callback, and fails the call if the command was rejected.
+   * Returns a handler that passes the outcome of an applied command to a callback, and fails the
+   * call if the command was rejected.
    */
-  static ResponseHandler<Outcome> applied(StreamObserver<?> out, Consumer<Outcome.Applied> onApplied) {
+  static ResponseHandler<Outcome> applied(
+      StreamObserver<?> out, Consumer<Outcome.Applied> onApplied) {
     return then(
         out,
         outcome -> {

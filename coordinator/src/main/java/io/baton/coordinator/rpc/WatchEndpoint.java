@@ -13,9 +13,7 @@ import io.baton.proto.v1.WatchServiceGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/**
- * Implements the gRPC watch service. Followers serve watches as well as the leader.
- */
+/** Implements the gRPC watch service. Followers serve watches as well as the leader. */
 final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -31,7 +29,8 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
     try {
       long from = FieldValidation.number("from_revision", request.getFromRevision());
       String group = FieldValidation.nameOrEmpty("group", request.getGroup());
-      new EventWatchCall((ServerCallStreamObserver<WatchResponse>) out, core, eventCache, from, group)
+      new EventWatchCall(
+              (ServerCallStreamObserver<WatchResponse>) out, core, eventCache, from, group)
           .start(api);
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));

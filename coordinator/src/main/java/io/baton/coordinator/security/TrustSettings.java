@@ -6,12 +6,11 @@ import java.util.List;
 
 /**
  * Defines how a coordinator authenticates clients and other coordinators.
+ *
  * @param coordinatorNames the patterns that the names in coordinator certificates must match
  */
 public record TrustSettings(Credentials credentials, TlsMode mode, List<String> coordinatorNames) {
-  /**
-   * The settings without TLS, which trust every client.
-   */
+  /** The settings without TLS, which trust every client. */
   public static final TrustSettings NONE =
       new TrustSettings(Credentials.NONE, TlsMode.ACCEPT, List.of());
 
@@ -19,23 +18,17 @@ public record TrustSettings(Credentials credentials, TlsMode mode, List<String> 
     coordinatorNames = List.copyOf(coordinatorNames);
   }
 
-  /**
-   * Returns whether unauthenticated clients are rejected.
-   */
+  /** Returns whether unauthenticated clients are rejected. */
   public boolean requiresAuthentication() {
     return mode == TlsMode.REQUIRE;
   }
 
-  /**
-   * Returns whether a certificate with this name belongs to a coordinator.
-   */
+  /** Returns whether a certificate with this name belongs to a coordinator. */
   public boolean isCoordinator(String name) {
     return NamePattern.anyMatches(coordinatorNames, name);
   }
 
-  /**
-   * Returns the credentials for connecting to other coordinators.
-   */
+  /** Returns the credentials for connecting to other coordinators. */
   public Credentials outboundCredentials() {
     return mode == TlsMode.ACCEPT ? Credentials.NONE : credentials;
   }

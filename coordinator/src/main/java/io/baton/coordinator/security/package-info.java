@@ -1,5 +1,6 @@
 /**
- * The security settings that all ports of a coordinator share: trust, client limits and the audit log.
+ * The security settings that all ports of a coordinator share: trust, client limits and the audit
+ * log.
  */
 @NullMarked
 package io.baton.coordinator.security;

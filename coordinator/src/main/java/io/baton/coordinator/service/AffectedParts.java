@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots and members of a group that a batch of events touched. The events only identify what changed; the values are read from the current state. An instance is used for one call, on the core thread.
+ * The slots and members of a group that a batch of events touched. The events only identify what
+ * changed; the values are read from the current state. An instance is used for one call, on the
+ * core thread.
  */
 final class AffectedParts {
   private final ClusterState state;
@@ -49,7 +51,9 @@ final class AffectedParts {
   }
 
   /**
-   * Returns the current values of everything that was touched, split into chunks. The list is empty if nothing was touched.
+   * Returns the current values of everything that was touched, split into chunks. The list is empty
+   * if nothing was touched.
+   *
    * @param more whether more updates must follow these before the watcher's view is complete
    */
   List<GroupViewUpdate.Update> toUpdates(boolean more) {
@@ -76,7 +80,8 @@ final class AffectedParts {
   }
 
   /**
-   * Returns the update for a deleted group. It lists no slots or members, because its leases and memberships have already ended.
+   * Returns the update for a deleted group. It lists no slots or members, because its leases and
+   * memberships have already ended.
    */
   private GroupViewUpdate.Update deleted(boolean more) {
     return new GroupViewUpdate.Update(
@@ -118,7 +123,8 @@ final class AffectedParts {
       } else {
         budget.take(member);
         present.add(
-            new GroupViewUpdate.MemberEntry(member, PlacementExplanation.isDrained(state, from, member)));
+            new GroupViewUpdate.MemberEntry(
+                member, PlacementExplanation.isDrained(state, from, member)));
       }
     }
 

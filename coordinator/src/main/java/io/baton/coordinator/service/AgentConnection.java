@@ -28,27 +28,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of one agent's stream. It turns the agent's messages into commands and renewals, and sends the results back. A {@link RequestFailure} closes the stream, and the agent then reconnects, possibly to another coordinator. Owned by the core thread.
+ * The leader's side of one agent's stream. It turns the agent's messages into commands and
+ * renewals, and sends the results back. A {@link RequestFailure} closes the stream, and the agent
+ * then reconnects, possibly to another coordinator. Owned by the core thread.
  */
 final class AgentConnection implements CoordinatorApi.AgentConnection {
   /**
-   * The number of outstanding commands at which the stream stops reading messages until one of them completes.
+   * The number of outstanding commands at which the stream stops reading messages until one of them
+   * completes.
    */
   static final int MAX_UNANSWERED = 64;
 
   /**
-   * The maximum number of this stream's commands in the queue that all streams share. If one message produces more, the rest wait in {@code backlog}.
+   * The maximum number of this stream's commands in the queue that all streams share. If one
+   * message produces more, the rest wait in {@code backlog}.
    */
   static final int MAX_QUEUED = RoundBatcher.MAX_OPERATIONS;
 
   /**
-   * The number of slots of a group that is created automatically for a member with a shard listener.
+   * The number of slots of a group that is created automatically for a member with a shard
+   * listener.
    */
   private static final int DEFAULT_SHARDS = 16;
 
   private static final Outcome.Rejected LOCKS_NOT_ENABLED =
       new Outcome.Rejected(
-          Outcome.Code.PRECONDITION, "", "locks require feature level 2; run baton cluster raise-level");
+          Outcome.Code.PRECONDITION,
+          "",
+          "locks require feature level 2; run baton cluster raise-level");
 
   private final String agentId;
   private final long streamNumber;
@@ -57,9 +64,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final PendingTakeovers takeovers;
   private final Consumer<AgentConnection> onEnded;
 
-  /**
-   * The join revision of the last assignment that was sent to the agent, by group.
-   */
+  /** The join revision of the last assignment that was sent to the agent, by group. */
   private final Map<String, Long> sentJoinRevisions = new HashMap<>();
 
   private final ArrayDeque<CommandRequest> backlog = new ArrayDeque<>();
@@ -71,6 +76,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
 
   /**
    * Creates the connection for a newly opened stream.
+   *
    * @param onEnded called once, when either side has ended the stream
    */
   AgentConnection(
@@ -97,7 +103,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Returns the session id. If the agent did not resume a session, this is 0 until the welcome message is sent.
+   * Returns the session id. If the agent did not resume a session, this is 0 until the welcome
+   * message is sent.
    */
   long session() {
     return session;
@@ -108,7 +115,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Activates the stream. The welcome message and the complete set of assignments are sent before any other message (protocol rule 13).
+   * Activates the stream. The welcome message and the complete set of assignments are sent before
+   * any other message (protocol rule 13).
    */
   void welcome(Session welcomed) {
     session = welcomed.id();
@@ -127,9 +135,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     welcomed.memberships().keySet().forEach(this::sendView);
   }
 
-  /**
-   * Sends the current view of a group's active members.
-   */
+  /** Sends the current view of a group's active members. */
   void sendView(String group) {
     stream.send(core.view(session, group));
   }
@@ -150,17 +156,21 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
       return;
     }
     if (message instanceof FromAgent.KeepAlive keepAlive) {
-      core.renew(new Renewal(session, keepAlive.number(), filterToMemberships(keepAlive.progress())));
+      core.renew(
+          new Renewal(session, keepAlive.number(), filterToMemberships(keepAlive.progress())));
     } else if (message instanceof FromAgent.Join join) {
       join(join);
     } else if (message instanceof FromAgent.Leave leave) {
-      enqueueCommands(List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
+      enqueueCommands(
+          List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
     } else if (message instanceof FromAgent.Report report) {
       enqueueCommands(ReportedCommands.of(core.state(), session, report));
     } else if (message instanceof FromAgent.Acquire acquire) {
-      proposeLockCommand(new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
+      proposeLockCommand(
+          new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
     } else if (message instanceof FromAgent.Release release) {
-      proposeLockCommand(new ClaimRef(session, release.group(), release.number()), release.command(session));
+      proposeLockCommand(
+          new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.Close) {
       enqueueCommands(List.of(new AgentCommand.CloseSession(session)));
     }
@@ -192,7 +202,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Returns whether the stream's session exists and was opened by this agent. Messages are accepted before the welcome message only under this condition.
+   * Returns whether the stream's session exists and was opened by this agent. Messages are accepted
+   * before the welcome message only under this condition.
    */
   private boolean ownsSession() {
     Session current = core.state().session(session);
@@ -200,9 +211,11 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Drops the progress reported for groups that the session is not a member of. It would have no effect, so it is kept out of the Raft log.
+   * Drops the progress reported for groups that the session is not a member of. It would have no
+   * effect, so it is kept out of the Raft log.
    */
-  private Map<String, ReplicationProgress> filterToMemberships(Map<String, ReplicationProgress> reported) {
+  private Map<String, ReplicationProgress> filterToMemberships(
+      Map<String, ReplicationProgress> reported) {
     Session current = core.state().session(session);
     if (current == null || reported.isEmpty()) {
       return Map.of();
@@ -230,7 +243,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Proposes a lock command. It is rejected here if the cluster's feature level is too low, because an older coordinator would exit on reading it from the log.
+   * Proposes a lock command. It is rejected here if the cluster's feature level is too low, because
+   * an older coordinator would exit on reading it from the log.
    */
   private void proposeLockCommand(ClaimRef ref, LockCommand command) {
     if (command.neededLevel() > core.state().cluster().featureLevel()) {
@@ -242,9 +256,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     core.propose(List.of(CommandRequest.of(command)), List.of(reply));
   }
 
-  /**
-   * Sends the state of a lock claim as of the end of the round.
-   */
+  /** Sends the state of a lock claim as of the end of the round. */
   void sendClaimState(ClaimRef ref, Outcome.@Nullable Rejected refused) {
     if (!closed) {
       LockClaimState claim = core.state().claim(ref);
@@ -253,7 +265,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   private void join(FromAgent.Join join) {
-    AgentCommand.Join command = join.command(session, core.state().cluster().supportsGracefulReleases());
+    AgentCommand.Join command =
+        join.command(session, core.state().cluster().supportsGracefulReleases());
     takeovers.proposeOrHold(
         command, core.state(), takeover -> proposeJoin(join.joinId(), command, takeover));
   }
@@ -304,7 +317,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Returns the coverage of the membership that a join created, or null if the join was rejected or the membership ended later in the same round.
+   * Returns the coverage of the membership that a join created, or null if the join was rejected or
+   * the membership ended later in the same round.
    */
   private ToAgent.@Nullable Coverage covered(AgentCommand.Join join, Outcome outcome) {
     if (outcome instanceof Outcome.Applied applied
@@ -323,12 +337,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
         : new Outcome.Rejected(
             Outcome.Code.NOT_FOUND,
             "group",
-            "the membership in group " + join.group() + " ended in the same round in which it was created");
+            "the membership in group "
+                + join.group()
+                + " ended in the same round in which it was created");
   }
 
-  /**
-   * Sends the agent's current assignment for a group.
-   */
+  /** Sends the agent's current assignment for a group. */
   void sendAssignment(String group) {
     long sentJoinRevision = sentJoinRevisions.getOrDefault(group, 0L);
     ToAgent.Assignment assignment =
@@ -347,17 +361,13 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     onEnded.accept(this);
   }
 
-  /**
-   * Closes a stream that was never registered.
-   */
+  /** Closes a stream that was never registered. */
   void reject(RequestFailure why) {
     closed = true;
     stream.close(why);
   }
 
-  /**
-   * Notifies the agent that its session has ended, and closes the stream.
-   */
+  /** Notifies the agent that its session has ended, and closes the stream. */
   void closeWithSessionGone(Cause cause) {
     if (!closed) {
       stream.send(new ToAgent.SessionGone(session, core.state().revision(), cause));
@@ -365,9 +375,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
-  /**
-   * Closes the stream with the given failure.
-   */
+  /** Closes the stream with the given failure. */
   void close(RequestFailure why) {
     if (!closed) {
       closed();
@@ -376,7 +384,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Returns a handler for one outstanding command. An outcome is passed to the callback. A failure closes the stream, so that the agent reconnects.
+   * Returns a handler for one outstanding command. An outcome is passed to the callback. A failure
+   * closes the stream, so that the agent reconnects.
    */
   ResponseHandler<Outcome> reply(Consumer<Outcome> answer) {
     unanswered++;

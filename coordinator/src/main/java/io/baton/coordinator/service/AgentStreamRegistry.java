@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks the agent streams that are connected to the leader. Only the newest stream of a session is valid, and it receives all assignments and acknowledgements. An assignment is always sent before any acknowledgement or join response of the same or a later round (protocol rule 13).
+ * Tracks the agent streams that are connected to the leader. Only the newest stream of a session is
+ * valid, and it receives all assignments and acknowledgements. An assignment is always sent before
+ * any acknowledgement or join response of the same or a later round (protocol rule 13).
  */
 final class AgentStreamRegistry {
   private final Core core;
@@ -31,15 +33,14 @@ final class AgentStreamRegistry {
   private final Map<Long, AgentConnection> bySession = new LinkedHashMap<>();
 
   /**
-   * The highest stream number seen from each agent. An entry is kept as long as the agent's session exists.
+   * The highest stream number seen from each agent. An entry is kept as long as the agent's session
+   * exists.
    */
   private final Map<String, Long> highestStreamNumbers = new HashMap<>();
 
   private final Map<Long, String> agentBySession = new HashMap<>();
 
-  /**
-   * The operations that streams need from the coordinator core.
-   */
+  /** The operations that streams need from the coordinator core. */
   interface Core {
     ClusterState state();
 
@@ -50,21 +51,15 @@ final class AgentStreamRegistry {
     /** See {@link CoreSettings#createsGroups}. */
     boolean createsGroups();
 
-    /**
-     * Submits the commands together and in order, for the next round.
-     */
+    /** Submits the commands together and in order, for the next round. */
     void propose(List<CommandRequest> requests, List<ResponseHandler<Outcome>> replies);
 
     void renew(Renewal renewal);
 
-    /**
-     * Records that a session has lost its stream or has a new one.
-     */
+    /** Records that a session has lost its stream or has a new one. */
     void connected(long session, boolean connected);
 
-    /**
-     * Returns the view of a group's active members, addressed to the given session.
-     */
+    /** Returns the view of a group's active members, addressed to the given session. */
     ToAgent.GroupView view(long session, String group);
 
     void readInRound(Runnable answer, Consumer<RequestFailure> refuse);
@@ -77,10 +72,12 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Accepts a new stream. The welcome message is sent after a round has opened or confirmed its session.
+   * Accepts a new stream. The welcome message is sent after a round has opened or confirmed its
+   * session.
    */
   CoordinatorApi.AgentConnection open(OpenRequest open, AgentStream stream) {
-    AgentConnection connection = new AgentConnection(open, stream, core, takeovers, this::onStreamEnded);
+    AgentConnection connection =
+        new AgentConnection(open, stream, core, takeovers, this::onStreamEnded);
     long highest = highestStreamNumbers.getOrDefault(open.agentId(), 0L);
     if (open.streamNumber() <= highest) {
       connection.reject(
@@ -112,7 +109,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Resumes a session after a linearizable read. A local read is not enough to report that the session has ended, because this coordinator may have lost leadership without having noticed.
+   * Resumes a session after a linearizable read. A local read is not enough to report that the
+   * session has ended, because this coordinator may have lost leadership without having noticed.
    */
   private void resume(AgentConnection connection) {
     core.readInRound(
@@ -136,7 +134,9 @@ final class AgentStreamRegistry {
     }
     AgentConnection before = bySession.put(sessionId, connection);
     if (before != null && before != connection) {
-      before.close(new RequestFailure.Replaced("the stream was replaced by a newer stream of the same session"));
+      before.close(
+          new RequestFailure.Replaced(
+              "the stream was replaced by a newer stream of the same session"));
     }
     agentBySession.put(sessionId, connection.agentId());
     core.connected(sessionId, true);
@@ -144,7 +144,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Sends the assignments, claim states and views that a round changed. Must be called before anything from that round is acknowledged.
+   * Sends the assignments, claim states and views that a round changed. Must be called before
+   * anything from that round is acknowledged.
    */
   void sendAssignments(RoundResult result, long nowNanos) {
     for (MembershipRef ref : result.orders()) {
@@ -164,7 +165,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Sends the views of groups whose active members have changed, subject to the rate limit of {@link GroupViewPublisher}.
+   * Sends the views of groups whose active members have changed, subject to the rate limit of
+   * {@link GroupViewPublisher}.
    */
   void sendViews(long nowNanos) {
     for (String name : views.due(nowNanos)) {
@@ -183,7 +185,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Acknowledges the renewals of a round. Sessions that ended in the round are skipped; {@link #closeEndedSessions} notifies their agents and includes the cause.
+   * Acknowledges the renewals of a round. Sessions that ended in the round are skipped; {@link
+   * #closeEndedSessions} notifies their agents and includes the cause.
    */
   void acknowledge(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
@@ -196,7 +199,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Closes the streams of sessions that ended or were superseded in a round, and removes their entries.
+   * Closes the streams of sessions that ended or were superseded in a round, and removes their
+   * entries.
    */
   void closeEndedSessions(RoundResult result) {
     for (HistoryEvent event : result.events()) {
@@ -232,7 +236,8 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Closes all streams after the loss of leadership, so that the agents reconnect to the new leader.
+   * Closes all streams after the loss of leadership, so that the agents reconnect to the new
+   * leader.
    */
   void closeAll(RequestFailure why) {
     List<AgentConnection> all = new ArrayList<>(bySession.values());

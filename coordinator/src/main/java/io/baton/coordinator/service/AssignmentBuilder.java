@@ -20,13 +20,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the messages that describe a session's state to its agent. All methods are pure functions of the cluster state.
+ * Builds the messages that describe a session's state to its agent. All methods are pure functions
+ * of the cluster state.
  */
 final class AssignmentBuilder {
   private AssignmentBuilder() {}
 
   /**
-   * Returns the assignments and lock claims for all of a session's groups. This includes ended memberships that still hold a lease that must be stopped.
+   * Returns the assignments and lock claims for all of a session's groups. This includes ended
+   * memberships that still hold a lease that must be stopped.
    */
   static ToAgent.CompleteSet completeSet(ClusterState state, Session session) {
     List<ToAgent.Assignment> all = new ArrayList<>();
@@ -42,8 +44,11 @@ final class AssignmentBuilder {
   }
 
   /**
-   * Returns the current assignment of one membership. If the membership has ended, the assignment includes the cause.
-   * @param sentJoinRevision the join revision that was last sent to the agent; it identifies the membership if the state no longer has it
+   * Returns the current assignment of one membership. If the membership has ended, the assignment
+   * includes the cause.
+   *
+   * @param sentJoinRevision the join revision that was last sent to the agent; it identifies the
+   *     membership if the state no longer has it
    */
   static ToAgent.Assignment assignment(
       ClusterState state, long sessionId, String groupName, long sentJoinRevision) {
@@ -111,7 +116,8 @@ final class AssignmentBuilder {
   }
 
   /**
-   * Returns the order for one lease. A release that the holder started itself is included only once the lease is revoked and the holder must stop early.
+   * Returns the order for one lease. A release that the holder started itself is included only once
+   * the lease is revoked and the holder must stop early.
    */
   private static ToAgent.Order order(Lease lease) {
     Lease.Revocation revocation = lease.revocation();
@@ -128,7 +134,9 @@ final class AssignmentBuilder {
   }
 
   /**
-   * Returns the memberships that an acknowledgement renews, each with its group's current TTL. The agent computes its deadline from that TTL and the time at which it sent the keepalive (protocol rules 8 and 11).
+   * Returns the memberships that an acknowledgement renews, each with its group's current TTL. The
+   * agent computes its deadline from that TTL and the time at which it sent the keepalive (protocol
+   * rules 8 and 11).
    */
   static List<ToAgent.Coverage> coverage(ClusterState state, Session session) {
     List<ToAgent.Coverage> covered = new ArrayList<>(session.memberships().size());
@@ -153,9 +161,7 @@ final class AssignmentBuilder {
             PlacementExplanation.isDrained(state, group, member));
   }
 
-  /**
-   * Returns the view of a group's active members.
-   */
+  /** Returns the view of a group's active members. */
   static ToAgent.GroupView view(ClusterState state, long session, String groupName) {
     List<ToAgent.Active> active = new ArrayList<>();
     Group group = state.group(groupName);

@@ -21,7 +21,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The core of a coordinator. It applies committed rounds to the state, responds to the requests that waited for them, notifies agents and watches of changes, and runs the leader tasks. <p>This class performs no I/O of its own. Its inputs are time, messages and committed rounds, and its outputs are messages and proposals, so the simulation can drive the same class. It is owned by the core thread: every method except {@link #access} must be called there, and none blocks.
+ * The core of a coordinator. It applies committed rounds to the state, responds to the requests
+ * that waited for them, notifies agents and watches of changes, and runs the leader tasks.
+ *
+ * <p>This class performs no I/O of its own. Its inputs are time, messages and committed rounds, and
+ * its outputs are messages and proposals, so the simulation can drive the same class. It is owned
+ * by the core thread: every method except {@link #access} must be called there, and none blocks.
  */
 public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final CoreSettings settings;
@@ -52,8 +57,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
 
   /**
    * The external dependencies of the core.
+   *
    * @param proposer an id that is unique to this start of the process
-   * @param bootstrapCommands supplies the commands that bootstrap a new cluster, which all go into one round; called only on the cluster's first leader
+   * @param bootstrapCommands supplies the commands that bootstrap a new cluster, which all go into
+   *     one round; called only on the cluster's first leader
    * @param readOnly returns whether free disk space is below the watermark
    */
   public record Ports(
@@ -66,9 +73,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       BooleanSupplier readOnly,
       EventJournal journal) {}
 
-  /**
-   * Creates a core with the state that was loaded from the store.
-   */
+  /** Creates a core with the state that was loaded from the store. */
   public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
     this.settings = settings;
     this.ports = ports;
@@ -94,7 +99,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             new HistoryRetentionScanner(ports.wallMillis()),
             lockHoldTimes,
             (command, reply) -> rounds.submit(CommandRequest.of(command), reply),
-            () -> ports.log().transferLeadership("the leader lost contact with most of its sessions at once"),
+            () ->
+                ports
+                    .log()
+                    .transferLeadership(
+                        "the leader lost contact with most of its sessions at once"),
             ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.watches = new WatchRegistry(ports.store());
@@ -105,7 +114,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   // ------------------------------------------------------------------ time
 
   /**
-   * Runs all time-driven work. Must be called every few milliseconds, and no later than {@link #nextTickNanos}.
+   * Runs all time-driven work. Must be called every few milliseconds, and no later than {@link
+   * #nextTickNanos}.
    */
   public void tick() {
     long now = ports.ticker().nanos();
@@ -122,9 +132,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     watches.pump(state, now);
   }
 
-  /**
-   * Returns the ticker time by which {@link #tick} must next be called.
-   */
+  /** Returns the ticker time by which {@link #tick} must next be called. */
   public long nextTickNanos() {
     long now = ports.ticker().nanos();
     long idle = now + LeaseClock.TICK_NANOS;
@@ -140,7 +148,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that are due, releases held joins, and proposes the next rounds.
+   * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that
+   * are due, releases held joins, and proposes the next rounds.
    */
   private void runLeaderStep(long now) {
     if (state.cluster().id().isEmpty() && !bootstrapping && allVotersHaveEntries()) {
@@ -154,7 +163,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Returns whether every voter has at least one log entry. Ratis ignores the vote of a peer with an empty log if the candidate's log is not empty (Ratis pitfall 28). A cluster that was bootstrapped any earlier might therefore not survive the loss of a coordinator that has entries.
+   * Returns whether every voter has at least one log entry. Ratis ignores the vote of a peer with
+   * an empty log if the candidate's log is not empty (Ratis pitfall 28). A cluster that was
+   * bootstrapped any earlier might therefore not survive the loss of a coordinator that has
+   * entries.
    */
   private boolean allVotersHaveEntries() {
     String peersWithEmptyLog =
@@ -164,13 +176,18 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             .collect(Collectors.joining(", "));
     if (!peersWithEmptyLog.isEmpty() && !peersWithEmptyLog.equals(awaitedPeers)) {
       awaitedPeers = peersWithEmptyLog;
-      ports.journal().logMessage("Waiting for these coordinators to respond before bootstrapping the cluster: " + peersWithEmptyLog);
+      ports
+          .journal()
+          .logMessage(
+              "Waiting for these coordinators to respond before bootstrapping the cluster: "
+                  + peersWithEmptyLog);
     }
     return peersWithEmptyLog.isEmpty();
   }
 
   /**
-   * Submits the bootstrap commands. If they do not take effect, the next leader step submits them again.
+   * Submits the bootstrap commands. If they do not take effect, the next leader step submits them
+   * again.
    */
   private void bootstrap() {
     bootstrapping = true;
@@ -186,7 +203,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             bootstrapping = false;
           }
         };
-    ports.bootstrapCommands().get().forEach(command -> rounds.submit(CommandRequest.of(command), onCompletion));
+    ports
+        .bootstrapCommands()
+        .get()
+        .forEach(command -> rounds.submit(CommandRequest.of(command), onCompletion));
   }
 
   private void checkStepDown(long now) {
@@ -206,7 +226,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Returns whether this coordinator may serve requests: it is the leader, it has applied all entries of earlier terms, it is not shutting down, and the cluster is bootstrapped.
+   * Returns whether this coordinator may serve requests: it is the leader, it has applied all
+   * entries of earlier terms, it is not shutting down, and the cluster is bootstrapped.
    */
   private boolean isServing() {
     return isLeader() && !draining && !state.cluster().id().isEmpty();
@@ -253,7 +274,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Sends everything that results from an applied round. Assignments must be sent before the round's acknowledgements and command responses (protocol rule 13).
+   * Sends everything that results from an applied round. Assignments must be sent before the
+   * round's acknowledgements and command responses (protocol rule 13).
    */
   private void answer(RoundResult result, long now) {
     RoundBatcher.AppliedRound responses = rounds.applied(result);
@@ -287,7 +309,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     long suspected = state.cluster().suspectedTerm();
     leaderTasks.begin(term, suspected != 0 && suspected >= term - 2);
     journalPublisher.detectReplayEnd();
-    ports.journal().logMessage("This coordinator now leads: term=" + term + " revision=" + state.revision());
+    ports
+        .journal()
+        .logMessage("This coordinator now leads: term=" + term + " revision=" + state.revision());
     runLeaderStep(ports.ticker().nanos());
   }
 
@@ -362,7 +386,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Submits a command if the cluster's feature level supports it, and rejects it otherwise. An older coordinator would exit on reading such a command from the log.
+   * Submits a command if the cluster's feature level supports it, and rejects it otherwise. An
+   * older coordinator would exit on reading such a command from the log.
    */
   private void submitIfSupported(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command().neededLevel() <= state.cluster().featureLevel()) {
@@ -377,7 +402,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             : new Outcome.Rejected(
                 Outcome.Code.PRECONDITION,
                 "",
-                "this request requires feature level " + request.command().neededLevel() + "; run baton cluster raise-level"));
+                "this request requires feature level "
+                    + request.command().neededLevel()
+                    + "; run baton cluster raise-level"));
   }
 
   @Override
@@ -394,7 +421,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Returns the access control settings of the applied state. This is the only method that any thread may call.
+   * Returns the access control settings of the applied state. This is the only method that any
+   * thread may call.
    */
   public AccessControl access() {
     return access;
@@ -413,7 +441,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Returns the failure for a request that cannot be served. During shutdown it carries no leader hint, so that clients are not redirected back to this coordinator.
+   * Returns the failure for a request that cannot be served. During shutdown it carries no leader
+   * hint, so that clients are not redirected back to this coordinator.
    */
   private RequestFailure notServing() {
     return new RequestFailure.NotLeader(draining ? LeaderHint.NONE : leadership.hint());

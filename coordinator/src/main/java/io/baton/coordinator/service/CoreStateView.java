@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The {@link StateView} of a {@link CoordinatorCore}. It is valid only while one query runs, on the core thread.
+ * The {@link StateView} of a {@link CoordinatorCore}. It is valid only while one query runs, on the
+ * core thread.
  */
 record CoreStateView(
     ClusterState state,
@@ -41,11 +42,14 @@ record CoreStateView(
   public long remainingMillis(PendingDelay wait) {
     long now = clock.nanos();
     return Math.max(
-        0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - renewalTimes.delayStartNanos(wait, now)));
+        0,
+        wait.millis()
+            - TimeUnit.NANOSECONDS.toMillis(now - renewalTimes.delayStartNanos(wait, now)));
   }
 
   /**
-   * Returns the time of the last applied round. A snapshot does not record that time, so the time of the newest event is used until another round is applied.
+   * Returns the time of the last applied round. A snapshot does not record that time, so the time
+   * of the newest event is used until another round is applied.
    */
   @Override
   public long knownAtMillis() {

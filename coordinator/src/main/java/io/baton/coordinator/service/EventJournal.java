@@ -4,22 +4,17 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.function.Consumer;
 
 /**
- * Receives a coordinator's state changes and status messages, and logs one line for each. Called on the core thread.
+ * Receives a coordinator's state changes and status messages, and logs one line for each. Called on
+ * the core thread.
  */
 public interface EventJournal {
-  /**
-   * Logs a change that was applied to the state.
-   */
+  /** Logs a change that was applied to the state. */
   void logChange(HistoryEvent event);
 
-  /**
-   * Logs a message about this coordinator itself, such as a change of leadership.
-   */
+  /** Logs a message about this coordinator itself, such as a change of leadership. */
   void logMessage(String line);
 
-  /**
-   * Returns a journal that writes to this one, and also passes each change to the listener.
-   */
+  /** Returns a journal that writes to this one, and also passes each change to the listener. */
   default EventJournal withListener(Consumer<HistoryEvent> listener) {
     EventJournal first = this;
     return new EventJournal() {
@@ -36,9 +31,7 @@ public interface EventJournal {
     };
   }
 
-  /**
-   * A journal that discards everything.
-   */
+  /** A journal that discards everything. */
   EventJournal SILENT =
       new EventJournal() {
         @Override

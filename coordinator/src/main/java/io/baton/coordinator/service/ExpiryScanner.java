@@ -18,15 +18,18 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the deadlines that have passed according to the leader's own {@link RenewalTimes}. These include sessions that were not renewed (protocol rule 7), revoked leases whose holder did not stop (protocol rule 16), and TTL reductions whose old TTL has elapsed (protocol rule 8). <p>Each finding becomes a command. The state machine can still reject it, for example if a later renewal is applied first.
+ * Finds the deadlines that have passed according to the leader's own {@link RenewalTimes}. These
+ * include sessions that were not renewed (protocol rule 7), revoked leases whose holder did not
+ * stop (protocol rule 16), and TTL reductions whose old TTL has elapsed (protocol rule 8).
+ *
+ * <p>Each finding becomes a command. The state machine can still reject it, for example if a later
+ * renewal is applied first.
  */
 final class ExpiryScanner {
   private final LeaseTiming timing;
   private final RenewalTimes renewalTimes;
 
-  /**
-   * Supplies the shortest TTL by which any session can expire.
-   */
+  /** Supplies the shortest TTL by which any session can expire. */
   private final LongSupplier shortestTtlMillis;
 
   ExpiryScanner(LeaseTiming timing, RenewalTimes renewalTimes, LongSupplier shortestTtlMillis) {
@@ -37,6 +40,7 @@ final class ExpiryScanner {
 
   /**
    * Returns a command for every deadline that has passed.
+   *
    * @param leaseNanos the leader's current lease time
    * @param readyNanos the lease time at which this leader became ready
    */
@@ -67,7 +71,8 @@ final class ExpiryScanner {
   }
 
   /**
-   * Adds commands for sessions that have been disconnected for too long. A broken connection ends a lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
+   * Adds commands for sessions that have been disconnected for too long. A broken connection ends a
+   * lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
    */
   private void addDisconnects(ClusterState state, long leaseNanos, List<Command> due) {
     renewalTimes
@@ -104,7 +109,8 @@ final class ExpiryScanner {
     }
   }
 
-  private void addExpiries(ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
+  private void addExpiries(
+      ClusterState state, long leaseNanos, long readyNanos, List<Command> due) {
     long shortest = timing.expiryNanos(shortestTtlMillis.getAsLong());
     for (Iterator<RenewalTimes.LastRenewal> i = renewalTimes.oldestRenewalsFirst(); i.hasNext(); ) {
       RenewalTimes.LastRenewal entry = i.next();
@@ -156,7 +162,9 @@ final class ExpiryScanner {
   }
 
   /**
-   * Returns the lease time at which a session expires: its last applied renewal plus the TTL and the drift bound. After a leader change, the deadline is never earlier than the end of the grace period in which agents reconnect (protocol rule 9).
+   * Returns the lease time at which a session expires: its last applied renewal plus the TTL and
+   * the drift bound. After a leader change, the deadline is never earlier than the end of the grace
+   * period in which agents reconnect (protocol rule 9).
    */
   private long deadline(long renewedNanos, GroupSpec spec, boolean holdsLeases, long readyNanos) {
     return Math.max(
@@ -165,7 +173,9 @@ final class ExpiryScanner {
   }
 
   /**
-   * Returns the sessions that are likely to expire soon. These are the sessions that have not renewed for more than half of their shortest TTL, and the disconnected sessions in a group that sets {@code disconnect-grace}.
+   * Returns the sessions that are likely to expire soon. These are the sessions that have not
+   * renewed for more than half of their shortest TTL, and the disconnected sessions in a group that
+   * sets {@code disconnect-grace}.
    */
   Set<Long> atRiskSessions(ClusterState state, long leaseNanos) {
     Set<Long> atRiskSessions = new TreeSet<>();
@@ -244,7 +254,8 @@ final class ExpiryScanner {
   }
 
   /**
-   * Returns whether the old TTL of every TTL reduction has elapsed. No lease may expire before then, because an agent may still be using the old TTL (protocol rule 8).
+   * Returns whether the old TTL of every TTL reduction has elapsed. No lease may expire before
+   * then, because an agent may still be using the old TTL (protocol rule 8).
    */
   private boolean haveOldTtlsElapsed(GroupInfo info, long leaseNanos) {
     for (GroupInfo.Hold hold : info.holds()) {

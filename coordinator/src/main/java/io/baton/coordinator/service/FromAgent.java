@@ -10,19 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A parsed and validated message from an agent's stream. The first message of a stream is an {@link OpenRequest} instead.
+ * A parsed and validated message from an agent's stream. The first message of a stream is an {@link
+ * OpenRequest} instead.
  */
 public sealed interface FromAgent {
   /**
    * Renews the session. Each coordinator records when it applied the renewal (protocol rule 5).
+   *
    * @param number a sequence number that is never reset during the agent's lifetime
-   * @param progress the replication progress of the agent's members, by group; a missing group is unchanged
+   * @param progress the replication progress of the agent's members, by group; a missing group is
+   *     unchanged
    */
   record KeepAlive(long number, Map<String, ReplicationProgress> progress) implements FromAgent {}
 
-  /**
-   * Requests membership in a group. The response echoes {@code joinId}.
-   */
+  /** Requests membership in a group. The response echoes {@code joinId}. */
   record Join(
       long joinId,
       String group,
@@ -40,9 +41,7 @@ public sealed interface FromAgent {
       boolean handlesReleaseRequests)
       implements FromAgent {
 
-    /**
-     * Creates the join of an agent that predates feature level 3.
-     */
+    /** Creates the join of an agent that predates feature level 3. */
     public Join(
         long joinId,
         String group,
@@ -74,15 +73,14 @@ public sealed interface FromAgent {
           false);
     }
 
-    /**
-     * Returns the join command for a session, in the form that every feature level can log.
-     */
+    /** Returns the join command for a session, in the form that every feature level can log. */
     public AgentCommand.Join command(long session) {
       return command(session, false);
     }
 
     /**
-     * Returns the join command for a session. It includes the fields of feature level 3 if {@code hasReleases} is true.
+     * Returns the join command for a session. It includes the fields of feature level 3 if {@code
+     * hasReleases} is true.
      */
     AgentCommand.Join command(long session, boolean hasReleases) {
       return new AgentCommand.Join(
@@ -107,9 +105,12 @@ public sealed interface FromAgent {
   record Leave(String group, long joinRevision) implements FromAgent {}
 
   /**
-   * The state of one membership as the agent sees it. Every report contains the full state, not only the changes.
+   * The state of one membership as the agent sees it. Every report contains the full state, not
+   * only the changes.
+   *
    * @param peersRevision the revision of the peer list that the agent uses, or 0 if it has none
-   * @param stoppedEpoch the epoch up to which all of this process's leases have stopped, or 0 if not reported
+   * @param stoppedEpoch the epoch up to which all of this process's leases have stopped, or 0 if
+   *     not reported
    * @param returns whether the agent is shutting down and is expected to return
    * @param releases the state of its graceful releases
    */
@@ -126,9 +127,7 @@ public sealed interface FromAgent {
       boolean returns,
       Releases releases)
       implements FromAgent {
-    /**
-     * Creates the report of an agent that predates feature level 3.
-     */
+    /** Creates the report of an agent that predates feature level 3. */
     public Report(
         String group,
         long joinRevision,
@@ -163,15 +162,11 @@ public sealed interface FromAgent {
    * @param forced the reason for each stop that was forced
    */
   record Releases(boolean handlesRequests, List<Lapse> releasing, Map<SlotEpoch, String> forced) {
-    /**
-     * The value for an agent that predates feature level 3.
-     */
+    /** The value for an agent that predates feature level 3. */
     public static final Releases NONE = new Releases(false, List.of(), Map.of());
   }
 
-  /**
-   * Requests a lock; see {@link LockCommand.Acquire}.
-   */
+  /** Requests a lock; see {@link LockCommand.Acquire}. */
   record Acquire(
       String group,
       long joinRevision,
@@ -187,9 +182,7 @@ public sealed interface FromAgent {
     }
   }
 
-  /**
-   * Releases a lock, or stops waiting for it.
-   */
+  /** Releases a lock, or stops waiting for it. */
   record Release(String group, long number, long restMillis) implements FromAgent {
     LockCommand command(long session) {
       return new LockCommand.Release(session, group, number, restMillis);
@@ -199,13 +192,9 @@ public sealed interface FromAgent {
   /** Ends the session. */
   record Close() implements FromAgent {}
 
-  /**
-   * Identifies one lease by its slot and epoch.
-   */
+  /** Identifies one lease by its slot and epoch. */
   record SlotEpoch(int slot, long epoch) {}
 
-  /**
-   * A lease that the agent ended, or is ending, on its own initiative.
-   */
+  /** A lease that the agent ended, or is ending, on its own initiative. */
   record Lapse(int slot, long epoch, Cause cause, String detail) {}
 }

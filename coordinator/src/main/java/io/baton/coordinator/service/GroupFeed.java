@@ -8,7 +8,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * Delivers a group's view to one watch, followed by the changes to it. <p>The feed buffers nothing for a slow reader. It stores only a position in the history and, while it delivers a snapshot, a position in the state. The events after its position identify the slots and members that changed, and their values are read from the current state. Changes that a slow reader missed are therefore merged into one update.
+ * Delivers a group's view to one watch, followed by the changes to it.
+ *
+ * <p>The feed buffers nothing for a slow reader. It stores only a position in the history and,
+ * while it delivers a snapshot, a position in the state. The events after its position identify the
+ * slots and members that changed, and their values are read from the current state. Changes that a
+ * slow reader missed are therefore merged into one update.
  */
 final class GroupFeed implements WatchRegistry.Cursor {
   /**
@@ -26,14 +31,10 @@ final class GroupFeed implements WatchRegistry.Cursor {
   private boolean sendingSnapshot;
   private boolean snapshotStarted;
 
-  /**
-   * Whether the updates delivered so far do not yet form a complete view.
-   */
+  /** Whether the updates delivered so far do not yet form a complete view. */
   private boolean incomplete;
 
-  /**
-   * The revision of the first event that has not been processed.
-   */
+  /** The revision of the first event that has not been processed. */
   private long nextRevision;
 
   private long lastDeliveryNanos;
@@ -41,8 +42,10 @@ final class GroupFeed implements WatchRegistry.Cursor {
 
   /**
    * Creates a feed.
+   *
    * @param from the revision of the first change to deliver, or 0 to start with a snapshot
-   * @param historyFrom returns a batch of events in order, starting at a revision; an empty batch means that there are no more events yet
+   * @param historyFrom returns a batch of events in order, starting at a revision; an empty batch
+   *     means that there are no more events yet
    */
   GroupFeed(
       String group,
@@ -88,14 +91,16 @@ final class GroupFeed implements WatchRegistry.Cursor {
   }
 
   /**
-   * Returns whether there is anything to deliver. A snapshot is not delivered until the cluster is bootstrapped.
+   * Returns whether there is anything to deliver. A snapshot is not delivered until the cluster is
+   * bootstrapped.
    */
   private boolean isBehind(ClusterState state) {
     return sendingSnapshot ? !state.cluster().id().isEmpty() : nextRevision <= state.revision();
   }
 
   private boolean isCompacted(ClusterState state) {
-    return (snapshotStarted || !sendingSnapshot) && nextRevision <= state.cluster().compactedRevision();
+    return (snapshotStarted || !sendingSnapshot)
+        && nextRevision <= state.cluster().compactedRevision();
   }
 
   private void deliverSnapshotChunk(ClusterState state, long nowNanos) {

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Iterates over a group's view in chunks. The cursor stores only its position, so the state may change between two chunks. The caller makes up for that by processing the events that were applied after the first chunk.
+ * Iterates over a group's view in chunks. The cursor stores only its position, so the state may
+ * change between two chunks. The caller makes up for that by processing the events that were
+ * applied after the first chunk.
  */
 final class GroupViewCursor {
   private final String groupName;
@@ -27,7 +29,8 @@ final class GroupViewCursor {
   }
 
   /**
-   * Returns the next chunk. The chunks contain the group's outline, then its held slots in order, and then its members in order.
+   * Returns the next chunk. The chunks contain the group's outline, then its held slots in order,
+   * and then its members in order.
    */
   GroupViewUpdate.Contents next(ClusterState state) {
     Group group = state.group(groupName);

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides when to send a group's view of active members to its agents. The first change is sent immediately, and later changes at most once per tick. Intermediate views can be skipped, because each view covers every slot. Owned by the core thread.
+ * Decides when to send a group's view of active members to its agents. The first change is sent
+ * immediately, and later changes at most once per tick. Intermediate views can be skipped, because
+ * each view covers every slot. Owned by the core thread.
  */
 final class GroupViewPublisher {
   private final Set<String> changed = new LinkedHashSet<>();
@@ -18,16 +20,12 @@ final class GroupViewPublisher {
   private final Map<String, ToAgent.GroupView> cachedViews = new HashMap<>();
   private long cachedRevision = -1;
 
-  /**
-   * Marks groups whose active members have changed or started.
-   */
+  /** Marks groups whose active members have changed or started. */
   void changed(Collection<String> groups) {
     changed.addAll(groups);
   }
 
-  /**
-   * Returns the groups whose view should be sent now, and records them as sent.
-   */
+  /** Returns the groups whose view should be sent now, and records them as sent. */
   List<String> due(long nowNanos) {
     sentNanos.values().removeIf(at -> nowNanos - at >= LeaseClock.TICK_NANOS);
     List<String> due = new ArrayList<>(changed);
@@ -38,7 +36,8 @@ final class GroupViewPublisher {
   }
 
   /**
-   * Returns a group's view for one session. The part that all sessions share is built once per revision.
+   * Returns a group's view for one session. The part that all sessions share is built once per
+   * revision.
    */
   ToAgent.GroupView view(ClusterState state, long session, String group) {
     if (state.revision() != cachedRevision) {
@@ -50,9 +49,7 @@ final class GroupViewPublisher {
         .forSession(session);
   }
 
-  /**
-   * Discards all state. Called when leadership is lost.
-   */
+  /** Discards all state. Called when leadership is lost. */
   void clear() {
     changed.clear();
     sentNanos.clear();

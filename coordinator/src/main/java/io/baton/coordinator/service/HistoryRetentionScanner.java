@@ -13,7 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds retained events that are older than their group's retention period. The state machine has no clock, so the leader checks its own wall clock once a minute and proposes commands that delete them.
+ * Finds retained events that are older than their group's retention period. The state machine has
+ * no clock, so the leader checks its own wall clock once a minute and proposes commands that delete
+ * them.
  */
 final class HistoryRetentionScanner {
   private static final long SCAN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +28,8 @@ final class HistoryRetentionScanner {
   }
 
   /**
-   * Returns a command to delete the oldest page of each group in which even that page's newest event is past the retention period.
+   * Returns a command to delete the oldest page of each group in which even that page's newest
+   * event is past the retention period.
    */
   List<Command> due(ClusterState state, long leaseNanos) {
     if (leaseNanos - lastScanNanos < SCAN_INTERVAL_NANOS) {
@@ -45,7 +48,8 @@ final class HistoryRetentionScanner {
   }
 
   /**
-   * Returns the retention period. The default applies to the cluster's own history and to deleted groups.
+   * Returns the retention period. The default applies to the cluster's own history and to deleted
+   * groups.
    */
   private static long retentionMillis(@Nullable Group group) {
     return group == null

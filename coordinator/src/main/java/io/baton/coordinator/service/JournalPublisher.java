@@ -4,7 +4,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
 /**
- * Writes applied events to the journal, except those that are only replayed during startup. An entry counts as replayed if it existed before this coordinator first had contact with a leader. Replayed events are counted, and the total is logged once. Owned by the core thread.
+ * Writes applied events to the journal, except those that are only replayed during startup. An
+ * entry counts as replayed if it existed before this coordinator first had contact with a leader.
+ * Replayed events are counted, and the total is logged once. Owned by the core thread.
  */
 final class JournalPublisher {
   private final ReplicatedLog log;
@@ -35,9 +37,7 @@ final class JournalPublisher {
     }
   }
 
-  /**
-   * Logs the events of an applied entry if they are new, and counts them if they are replayed.
-   */
+  /** Logs the events of an applied entry if they are new, and counts them if they are replayed. */
   void applied(long term, long index, List<HistoryEvent> events) {
     detectReplayEnd();
     if (replayEndKnown && term >= firstTerm && index > replayEndIndex) {
@@ -57,7 +57,11 @@ final class JournalPublisher {
 
   private void logReplaySummary() {
     if (replayed > 0) {
-      journal.logMessage("Caught up with the Raft log: replayed events=" + replayed + " up to revision=" + revision);
+      journal.logMessage(
+          "Caught up with the Raft log: replayed events="
+              + replayed
+              + " up to revision="
+              + revision);
       replayed = 0;
     }
   }

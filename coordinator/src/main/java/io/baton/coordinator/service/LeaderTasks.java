@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline that has passed, with at most one copy of each command in flight. If most sessions are about to expire at once, it tries to transfer leadership first.
+ * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline
+ * that has passed, with at most one copy of each command in flight. If most sessions are about to
+ * expire at once, it tries to transfer leadership first.
  */
 final class LeaderTasks {
-  /**
-   * The maximum number of these commands in flight. More would crowd out client requests.
-   */
+  /** The maximum number of these commands in flight. More would crowd out client requests. */
   private static final int MAX_PENDING = 1_000;
 
   private final CoreSettings settings;
@@ -53,7 +53,9 @@ final class LeaderTasks {
 
   /**
    * Resets the tasks for a new term as leader.
-   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it lost most of its sessions
+   *
+   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it
+   *     lost most of its sessions
    */
   void begin(long newTerm, boolean afterMassExpiryTransfer) {
     term = newTerm;
@@ -61,16 +63,12 @@ final class LeaderTasks {
     massExpiryDetector.begin(afterMassExpiryTransfer);
   }
 
-  /**
-   * Discards the pending commands when leadership ends.
-   */
+  /** Discards the pending commands when leadership ends. */
   void end() {
     pending.clear();
   }
 
-  /**
-   * Updates the mass expiry detector with an applied round.
-   */
+  /** Updates the mass expiry detector with an applied round. */
   void observe(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
       if (!renewal.isSessionGone()) {
@@ -84,9 +82,7 @@ final class LeaderTasks {
     }
   }
 
-  /**
-   * Proposes the commands that are due.
-   */
+  /** Proposes the commands that are due. */
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
     due.addAll(retentionScanner.due(state, leaseNanos));
@@ -109,12 +105,16 @@ final class LeaderTasks {
   }
 
   /**
-   * Returns whether sessions may be expired now, or the leader should suspect a fault of its own first (protocol rule 10). The check counts all sessions that have stopped renewing, not only those that are due. Otherwise half of them would expire one by one before the mass expiry was detected.
+   * Returns whether sessions may be expired now, or the leader should suspect a fault of its own
+   * first (protocol rule 10). The check counts all sessions that have stopped renewing, not only
+   * those that are due. Otherwise half of them would expire one by one before the mass expiry was
+   * detected.
    */
   private boolean mayExpire(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     Set<Long> atRisk = expiryScanner.atRiskSessions(state, leaseNanos);
     long ttlNanos = state.cluster().defaultTtlMillis() * 1_000_000;
-    return switch (massExpiryDetector.evaluate(atRisk, nowNanos, ttlNanos, leaseNanos - readyNanos)) {
+    return switch (massExpiryDetector.evaluate(
+        atRisk, nowNanos, ttlNanos, leaseNanos - readyNanos)) {
       case EXPIRE -> true;
       case WAIT -> false;
       case SUSPECT -> {
@@ -126,10 +126,18 @@ final class LeaderTasks {
 
   private void suspectSelf() {
     journal.logMessage(
-        "Lost contact with " + massExpiryDetector.lost() + " of " + massExpiryDetector.renewed() + " sessions at once; transferring leadership before expiring them, in case this coordinator is at fault");
+        "Lost contact with "
+            + massExpiryDetector.lost()
+            + " of "
+            + massExpiryDetector.renewed()
+            + " sessions at once; transferring leadership before expiring them, in case this"
+            + " coordinator is at fault");
     Command command =
         new LeaderCommand.SuspectSelf(
-            settings.coordinatorId(), term, massExpiryDetector.lost(), massExpiryDetector.renewed());
+            settings.coordinatorId(),
+            term,
+            massExpiryDetector.lost(),
+            massExpiryDetector.renewed());
     submit.accept(
         command,
         new ResponseHandler<>() {
@@ -150,18 +158,19 @@ final class LeaderTasks {
   }
 
   /**
-   * Removes the elapsed time from a command, so that the same deadline yields an equal command in a later scan.
+   * Removes the elapsed time from a command, so that the same deadline yields an equal command in a
+   * later scan.
    */
   private static Command withoutElapsedTime(Command command) {
     if (command instanceof LeaderCommand.Expire expire) {
       return expire.withoutSilentMillis();
     }
-    return command instanceof LeaderCommand.Disconnected disconnected ? disconnected.withoutSilentMillis() : command;
+    return command instanceof LeaderCommand.Disconnected disconnected
+        ? disconnected.withoutSilentMillis()
+        : command;
   }
 
-  /**
-   * Allows a command to be proposed again once it has completed or failed.
-   */
+  /** Allows a command to be proposed again once it has completed or failed. */
   private final class PendingCommandHandler implements ResponseHandler<Outcome> {
     private final Command command;
 

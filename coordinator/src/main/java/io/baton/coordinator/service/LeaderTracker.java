@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tracks the current leader as this coordinator knows it, and notifies listeners when the leader or the set of coordinators changes. The latter lets an agent keep working after all coordinators in its configuration have been replaced. A hint names the leader only once the state contains the leader's address. Owned by the core thread.
+ * Tracks the current leader as this coordinator knows it, and notifies listeners when the leader or
+ * the set of coordinators changes. The latter lets an agent keep working after all coordinators in
+ * its configuration have been replaced. A hint names the leader only once the state contains the
+ * leader's address. Owned by the core thread.
  */
 final class LeaderTracker {
   private final Set<Consumer<LeaderHint>> listeners = new LinkedHashSet<>();
@@ -23,6 +26,7 @@ final class LeaderTracker {
 
   /**
    * Records the leader that the Raft log reports. Reports for an older term are ignored.
+   *
    * @param newLeaderId the leader's id, or an empty string if no leader is known
    */
   void changed(long newTerm, String newLeaderId, ClusterState state) {
@@ -33,9 +37,7 @@ final class LeaderTracker {
     }
   }
 
-  /**
-   * Records that this coordinator has lost leadership and that the new leader is not known yet.
-   */
+  /** Records that this coordinator has lost leadership and that the new leader is not known yet. */
   void leadershipLost(String self, ClusterState state) {
     if (leaderId.equals(self)) {
       leaderId = "";
@@ -44,7 +46,8 @@ final class LeaderTracker {
   }
 
   /**
-   * Recomputes the hint after a state change, which may have changed the coordinators or their addresses.
+   * Recomputes the hint after a state change, which may have changed the coordinators or their
+   * addresses.
    */
   void refresh(ClusterState state) {
     CoordinatorInfo leader = state.coordinators().get(leaderId);
@@ -59,9 +62,7 @@ final class LeaderTracker {
     }
   }
 
-  /**
-   * Passes the hint to the listener, immediately and after every change.
-   */
+  /** Passes the hint to the listener, immediately and after every change. */
   CoordinatorApi.Subscription subscribe(Consumer<LeaderHint> listener) {
     listeners.add(listener);
     listener.accept(hint);

@@ -3,17 +3,18 @@ package io.baton.coordinator.service;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures lease time, which is this coordinator's monotonic time minus the time it lost to stalls (protocol rule 6). A process pause, a stalled disk or a lost quorum makes lease time run slower than real time, never faster. Leases can therefore only expire late, which is safe.
+ * Measures lease time, which is this coordinator's monotonic time minus the time it lost to stalls
+ * (protocol rule 6). A process pause, a stalled disk or a lost quorum makes lease time run slower
+ * than real time, never faster. Leases can therefore only expire late, which is safe.
  */
 final class LeaseClock {
   /**
-   * The expected interval between two readings. A gap of more than two ticks advances the clock by only two ticks.
+   * The expected interval between two readings. A gap of more than two ticks advances the clock by
+   * only two ticks.
    */
   static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /**
-   * The leader's clock is paused while its oldest round in flight is older than this.
-   */
+  /** The leader's clock is paused while its oldest round in flight is older than this. */
   static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private long leaseNanos;
@@ -25,7 +26,9 @@ final class LeaseClock {
 
   /**
    * Advances the clock and returns the lease time. Lost time is never made up.
-   * @param stalled whether this coordinator is the leader and its oldest round in flight is older than {@link #STALL_NANOS}
+   *
+   * @param stalled whether this coordinator is the leader and its oldest round in flight is older
+   *     than {@link #STALL_NANOS}
    */
   long advance(long nowNanos, boolean stalled) {
     long elapsed = Math.max(0, nowNanos - lastNanos);
@@ -36,9 +39,7 @@ final class LeaseClock {
     return leaseNanos;
   }
 
-  /**
-   * Returns the lease time as of the last call to {@link #advance}.
-   */
+  /** Returns the lease time as of the last call to {@link #advance}. */
   long nanos() {
     return leaseNanos;
   }

@@ -3,9 +3,7 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Computes the durations that are derived from a TTL. All results are in nanoseconds.
- */
+/** Computes the durations that are derived from a TTL. All results are in nanoseconds. */
 final class LeaseTiming {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long GRACE_SLACK_MILLIS = 500;
@@ -17,14 +15,16 @@ final class LeaseTiming {
   }
 
   /**
-   * Returns the TTL plus the drift bound. After this much time on the coordinator's clock, the TTL has also elapsed on the agent's clock.
+   * Returns the TTL plus the drift bound. After this much time on the coordinator's clock, the TTL
+   * has also elapsed on the agent's clock.
    */
   long expiryNanos(long ttlMillis) {
     return TimeUnit.MICROSECONDS.toNanos(ttlMillis * (1000 + driftPermille));
   }
 
   /**
-   * Returns the keepalive interval of a lease holder: the value from the spec if it has one, and otherwise a fifth of the TTL, up to two seconds.
+   * Returns the keepalive interval of a lease holder: the value from the spec if it has one, and
+   * otherwise a fifth of the TTL, up to two seconds.
    */
   static long keepaliveNanos(GroupSpec spec) {
     return TimeUnit.MILLISECONDS.toNanos(
@@ -34,15 +34,18 @@ final class LeaseTiming {
   }
 
   /**
-   * Returns the longest keepalive interval that a member may be using. A member without a lease renews only every third of the TTL, and an older agent may ignore the interval in the spec.
+   * Returns the longest keepalive interval that a member may be using. A member without a lease
+   * renews only every third of the TTL, and an older agent may ignore the interval in the spec.
    */
   static long maxKeepaliveNanos(GroupSpec spec, boolean holdsLeases) {
-    long agentDefaultMillis = Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
+    long agentDefaultMillis =
+        Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
     return Math.max(keepaliveNanos(spec), TimeUnit.MILLISECONDS.toNanos(agentDefaultMillis));
   }
 
   /**
-   * Returns how long a new leader waits for agents to reconnect before it expires their sessions (protocol rule 9).
+   * Returns how long a new leader waits for agents to reconnect before it expires their sessions
+   * (protocol rule 9).
    */
   static long reconnectGraceNanos(GroupSpec spec, boolean holdsLeases) {
     long keepaliveNanos = holdsLeases ? keepaliveNanos(spec) : maxKeepaliveNanos(spec, false);
@@ -51,7 +54,8 @@ final class LeaseTiming {
   }
 
   /**
-   * Returns how long renewals may wait to be batched if nothing else is queued (protocol rule 1). The delay is at most one tick, after which a round is proposed anyway (protocol rule 3).
+   * Returns how long renewals may wait to be batched if nothing else is queued (protocol rule 1).
+   * The delay is at most one tick, after which a round is proposed anyway (protocol rule 3).
    */
   static long batchDelayNanos(long ttlMillis) {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 25), LeaseClock.TICK_NANOS);

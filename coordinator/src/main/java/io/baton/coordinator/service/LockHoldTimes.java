@@ -16,7 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease time. The time is counted from when this coordinator applied the end of the claim. Like {@link RenewalTimes}, this state is local and not replicated. <p>A coordinator restart would start every hold time again, which could make a daily job miss its run. A hold time therefore also ends once it is a minute overdue by the wall clock. This is safe even if the wall clock is wrong: no member holds the lock during that time, so ending it early cannot create two holders.
+ * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease
+ * time. The time is counted from when this coordinator applied the end of the claim. Like {@link
+ * RenewalTimes}, this state is local and not replicated.
+ *
+ * <p>A coordinator restart would start every hold time again, which could make a daily job miss its
+ * run. A hold time therefore also ends once it is a minute overdue by the wall clock. This is safe
+ * even if the wall clock is wrong: no member holds the lock during that time, so ending it early
+ * cannot create two holders.
  */
 final class LockHoldTimes {
   private record HoldTime(long untilNanos, long epoch) {}
@@ -26,15 +33,14 @@ final class LockHoldTimes {
   private final LongSupplier wallMillis;
   private final Map<Long, HoldTime> byEpoch = new HashMap<>();
   private final TreeSet<HoldTime> byEnd =
-      new TreeSet<>(Comparator.comparingLong(HoldTime::untilNanos).thenComparingLong(HoldTime::epoch));
+      new TreeSet<>(
+          Comparator.comparingLong(HoldTime::untilNanos).thenComparingLong(HoldTime::epoch));
 
   LockHoldTimes(LongSupplier wallMillis) {
     this.wallMillis = wallMillis;
   }
 
-  /**
-   * Records the claims that an applied round has changed.
-   */
+  /** Records the claims that an applied round has changed. */
   void observe(Map<Entity.Key, Optional<Entity>> touched, long leaseNanos) {
     touched.forEach(
         (key, value) -> {
@@ -47,7 +53,8 @@ final class LockHoldTimes {
   }
 
   /**
-   * Synchronizes with a state that was loaded or installed from a snapshot. Hold times that are already tracked keep their deadlines.
+   * Synchronizes with a state that was loaded or installed from a snapshot. Hold times that are
+   * already tracked keep their deadlines.
    */
   void adopt(ClusterState state, long leaseNanos) {
     List.copyOf(byEpoch.keySet()).stream()
@@ -58,8 +65,10 @@ final class LockHoldTimes {
 
   private void track(LockClaimState claim, long leaseNanos) {
     if (claim.phase() == LockClaimState.Phase.RESTING && !byEpoch.containsKey(claim.epoch())) {
-      long remainingWallMillis = Math.max(0, claim.restEndMillis() + SKEW_MILLIS - wallMillis.getAsLong());
-      long remainingNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(claim.restMillis(), remainingWallMillis));
+      long remainingWallMillis =
+          Math.max(0, claim.restEndMillis() + SKEW_MILLIS - wallMillis.getAsLong());
+      long remainingNanos =
+          TimeUnit.MILLISECONDS.toNanos(Math.min(claim.restMillis(), remainingWallMillis));
       HoldTime holdTime = new HoldTime(leaseNanos + remainingNanos, claim.epoch());
       byEpoch.put(claim.epoch(), holdTime);
       byEnd.add(holdTime);
@@ -73,9 +82,7 @@ final class LockHoldTimes {
     }
   }
 
-  /**
-   * Returns the commands that end the elapsed hold times, oldest first, up to the given number.
-   */
+  /** Returns the commands that end the elapsed hold times, oldest first, up to the given number. */
   List<Command> due(long leaseNanos, int limit) {
     List<Command> due = new ArrayList<>();
     for (HoldTime holdTime : byEnd) {

@@ -4,10 +4,12 @@ import java.util.List;
 
 /**
  * The status of the local Raft log and, on the leader, of its peers.
+ *
  * @param leaderId the leader's id, or an empty string if no leader is known
  * @param committedIndex the last entry known to be committed, including by the leader's report
  * @param flushedIndex the last entry on this coordinator's own disk
- * @param peers the other coordinators in the Raft configuration; on a follower, this information is normally incomplete
+ * @param peers the other coordinators in the Raft configuration; on a follower, this information is
+ *     normally incomplete
  */
 public record LogStatus(
     RaftRole role,
@@ -21,9 +23,7 @@ public record LogStatus(
     peers = List.copyOf(peers);
   }
 
-  /**
-   * The roles of a Raft server.
-   */
+  /** The roles of a Raft server. */
   public enum RaftRole {
     LEADER,
     FOLLOWER,
@@ -34,8 +34,11 @@ public record LogStatus(
 
   /**
    * The replication status of another coordinator.
-   * @param matchIndex the last entry known to be on its disk, or -1 if this coordinator is not the leader
-   * @param silentMillis the time since it last responded to the leader, or -1 if this coordinator is not the leader
+   *
+   * @param matchIndex the last entry known to be on its disk, or -1 if this coordinator is not the
+   *     leader
+   * @param silentMillis the time since it last responded to the leader, or -1 if this coordinator
+   *     is not the leader
    */
   public record PeerStatus(
       String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {}

@@ -6,7 +6,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects when so many sessions stop renewing that the leader is more likely at fault than the agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten sessions and more than half of those that renewed with it in this term. <p>The leader then tries to transfer leadership before it expires the sessions, but only once per incident. It does expire them if the transfer has not succeeded within an election timeout, or if it became leader through such a transfer itself.
+ * Detects when so many sessions stop renewing that the leader is more likely at fault than the
+ * agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten
+ * sessions and more than half of those that renewed with it in this term.
+ *
+ * <p>The leader then tries to transfer leadership before it expires the sessions, but only once per
+ * incident. It does expire them if the transfer has not succeeded within an election timeout, or if
+ * it became leader through such a transfer itself.
  */
 final class MassExpiryDetector {
   private static final int MIN_LOST_SESSIONS = 10;
@@ -19,21 +25,13 @@ final class MassExpiryDetector {
   private boolean suspecting;
   private long suspectingSinceNanos;
 
-  /**
-   * The action to take on the expiry commands that are due.
-   */
+  /** The action to take on the expiry commands that are due. */
   enum Advice {
-    /**
-     * Propose the expiry commands.
-     */
+    /** Propose the expiry commands. */
     EXPIRE,
-    /**
-     * Record that this leader suspects a fault of its own, and then transfer leadership.
-     */
+    /** Record that this leader suspects a fault of its own, and then transfer leadership. */
     SUSPECT,
-    /**
-     * Wait for the leadership transfer to complete.
-     */
+    /** Wait for the leadership transfer to complete. */
     WAIT
   }
 
@@ -43,7 +41,9 @@ final class MassExpiryDetector {
 
   /**
    * Resets the detector for a new term.
-   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it lost most of its sessions
+   *
+   * @param afterMassExpiryTransfer whether the previous leader transferred leadership because it
+   *     lost most of its sessions
    */
   void begin(boolean afterMassExpiryTransfer) {
     renewed.clear();
@@ -53,17 +53,13 @@ final class MassExpiryDetector {
     inheritedIncident = afterMassExpiryTransfer;
   }
 
-  /**
-   * Records that a session has renewed with this leader.
-   */
+  /** Records that a session has renewed with this leader. */
   void renewed(long session) {
     renewed.add(session);
     lost.remove(session);
   }
 
-  /**
-   * Records that a session has ended. A session that expired still counts as lost.
-   */
+  /** Records that a session has ended. A session that expired still counts as lost. */
   void ended(long session, boolean expired) {
     if (!expired) {
       renewed.remove(session);
@@ -73,9 +69,11 @@ final class MassExpiryDetector {
 
   /**
    * Decides what to do about sessions that have stopped renewing.
+   *
    * @param atRisk the sessions that are due to expire, or soon will be
    * @param ttlNanos the window within which losses belong to one incident
-   * @param leaderForNanos the time since this leader became ready; an incident that it inherited ends within the reconnect grace period plus one TTL
+   * @param leaderForNanos the time since this leader became ready; an incident that it inherited
+   *     ends within the reconnect grace period plus one TTL
    */
   Advice evaluate(Set<Long> atRisk, long nowNanos, long ttlNanos, long leaderForNanos) {
     removeOldLosses(nowNanos, ttlNanos);

@@ -12,23 +12,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the replication progress that rounds in flight are carrying. An agent reports each progress value only once per stream. If a round fails, its values are therefore attached to the session's next renewal, unless newer values have been reported since. The failed renewal itself is never repeated, because its agent may have died in the meantime.
+ * Tracks the replication progress that rounds in flight are carrying. An agent reports each
+ * progress value only once per stream. If a round fails, its values are therefore attached to the
+ * session's next renewal, unless newer values have been reported since. The failed renewal itself
+ * is never repeated, because its agent may have died in the meantime.
  */
 final class PendingProgress {
   private final Map<RoundId, Map<Long, Map<String, ReplicationProgress>>> inFlight =
       new HashMap<>();
   private final Map<Long, Map<String, ReplicationProgress>> lost = new HashMap<>();
 
-  /**
-   * Returns the renewal with any progress added that was lost for its session.
-   */
+  /** Returns the renewal with any progress added that was lost for its session. */
   Renewal withLostProgress(Renewal renewal) {
     Map<String, ReplicationProgress> before = lost.remove(renewal.session());
     return before == null ? renewal : merge(before, renewal);
   }
 
   /**
-   * Returns the later renewal, extended by the earlier progress of the groups that it does not mention.
+   * Returns the later renewal, extended by the earlier progress of the groups that it does not
+   * mention.
    */
   static Renewal merge(Map<String, ReplicationProgress> before, Renewal after) {
     if (before.isEmpty()) {
@@ -40,13 +42,16 @@ final class PendingProgress {
   }
 
   /**
-   * Records the progress that a proposed round carries. It supersedes the values for the same groups in earlier rounds.
+   * Records the progress that a proposed round carries. It supersedes the values for the same
+   * groups in earlier rounds.
    */
   void sent(RoundId round, List<Renewal> renewals) {
     Map<Long, Map<String, ReplicationProgress>> carried = new HashMap<>();
     for (Renewal renewal : renewals) {
       if (!renewal.progress().isEmpty()) {
-        inFlight.values().forEach(earlier -> removeSuperseded(earlier.get(renewal.session()), renewal));
+        inFlight
+            .values()
+            .forEach(earlier -> removeSuperseded(earlier.get(renewal.session()), renewal));
         carried.put(renewal.session(), new TreeMap<>(renewal.progress()));
       }
     }
@@ -55,7 +60,8 @@ final class PendingProgress {
     }
   }
 
-  private static void removeSuperseded(@Nullable Map<String, ReplicationProgress> values, Renewal newer) {
+  private static void removeSuperseded(
+      @Nullable Map<String, ReplicationProgress> values, Renewal newer) {
     if (values != null) {
       values.keySet().removeAll(newer.progress().keySet());
     }
@@ -75,9 +81,7 @@ final class PendingProgress {
     }
   }
 
-  /**
-   * Marks a round's progress as lost, because the round failed or its outcome is unknown.
-   */
+  /** Marks a round's progress as lost, because the round failed or its outcome is unknown. */
   void failed(RoundId round) {
     Map<Long, Map<String, ReplicationProgress>> carried = inFlight.remove(round);
     if (carried != null) {
@@ -87,7 +91,8 @@ final class PendingProgress {
   }
 
   /**
-   * Discards everything when leadership is lost. The agents report their progress again to the new leader.
+   * Discards everything when leadership is lost. The agents report their progress again to the new
+   * leader.
    */
   void clear() {
     inFlight.clear();

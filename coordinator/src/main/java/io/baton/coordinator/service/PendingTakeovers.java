@@ -13,20 +13,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the join of a restarted member until it is clear whether the old session is still alive (protocol rule 18). If the old session renews, two processes are using the same member id. If it does not renew for two keepalive intervals, the new incarnation takes its place. That time is counted from the last renewal that this leader applied, or from when the leader became ready, whichever is later.
+ * Holds back the join of a restarted member until it is clear whether the old session is still
+ * alive (protocol rule 18). If the old session renews, two processes are using the same member id.
+ * If it does not renew for two keepalive intervals, the new incarnation takes its place. That time
+ * is counted from the last renewal that this leader applied, or from when the leader became ready,
+ * whichever is later.
  */
 final class PendingTakeovers {
   private final RenewalTimes renewalTimes;
   private final LinkedHashMap<MembershipRef, HeldJoin> held = new LinkedHashMap<>();
 
-  /**
-   * A join that is being held back, and the callback that proposes it.
-   */
-  private record HeldJoin(AgentCommand.Join join, long oldSession, long renewalNumber, JoinProposer proposer) {}
+  /** A join that is being held back, and the callback that proposes it. */
+  private record HeldJoin(
+      AgentCommand.Join join, long oldSession, long renewalNumber, JoinProposer proposer) {}
 
-  /**
-   * Proposes a join once it no longer has to wait.
-   */
+  /** Proposes a join once it no longer has to wait. */
   @FunctionalInterface
   interface JoinProposer {
     /**
@@ -40,14 +41,16 @@ final class PendingTakeovers {
   }
 
   /**
-   * Proposes the join immediately, or holds it back if another session that may be alive has the same member id.
+   * Proposes the join immediately, or holds it back if another session that may be alive has the
+   * same member id.
    */
   void proposeOrHold(AgentCommand.Join join, ClusterState state, JoinProposer proposer) {
     MembershipRef ref = new MembershipRef(join.session(), join.group());
     held.remove(ref);
     Group group = state.group(join.group());
     Member registered = group == null ? null : group.member(join.member());
-    RenewalTimes.LastRenewal old = registered == null ? null : renewalTimes.renewed(registered.session());
+    RenewalTimes.LastRenewal old =
+        registered == null ? null : renewalTimes.renewed(registered.session());
     if (registered == null
         || old == null
         || registered.session() == join.session()
@@ -58,9 +61,7 @@ final class PendingTakeovers {
     held.put(ref, new HeldJoin(join, old.session, old.renewalNumber, proposer));
   }
 
-  /**
-   * Proposes the held joins that no longer have to wait.
-   */
+  /** Proposes the held joins that no longer have to wait. */
   void tick(ClusterState state, long leaseNanos, long readyNanos) {
     if (held.isEmpty()) {
       return;
@@ -79,17 +80,20 @@ final class PendingTakeovers {
     ready.forEach(Runnable::run);
   }
 
-  private @Nullable Runnable nextAction(HeldJoin heldJoin, ClusterState state, long leaseNanos, long readyNanos) {
+  private @Nullable Runnable nextAction(
+      HeldJoin heldJoin, ClusterState state, long leaseNanos, long readyNanos) {
     RenewalTimes.LastRenewal old = renewalTimes.renewed(heldJoin.oldSession);
     Group group = state.group(heldJoin.join.group());
     if (old == null || group == null || old.renewalNumber != heldJoin.renewalNumber) {
       return () -> heldJoin.proposer.propose(null);
     }
     long silentNanos = leaseNanos - Math.max(old.atNanos, readyNanos);
-    if (silentNanos < 2 * LeaseTiming.maxKeepaliveNanos(group.info().spec(), holdsLease(heldJoin, state))) {
+    if (silentNanos
+        < 2 * LeaseTiming.maxKeepaliveNanos(group.info().spec(), holdsLease(heldJoin, state))) {
       return null;
     }
-    LeaderCommand.Takeover takeover = new LeaderCommand.Takeover(heldJoin.oldSession, heldJoin.renewalNumber);
+    LeaderCommand.Takeover takeover =
+        new LeaderCommand.Takeover(heldJoin.oldSession, heldJoin.renewalNumber);
     return () -> heldJoin.proposer.propose(takeover);
   }
 
@@ -98,16 +102,12 @@ final class PendingTakeovers {
     return old != null && !old.slotsIn(heldJoin.join.group()).isEmpty();
   }
 
-  /**
-   * Drops the held joins of a session whose stream has closed. Its agent will send them again.
-   */
+  /** Drops the held joins of a session whose stream has closed. Its agent will send them again. */
   void dropSession(long session) {
     held.keySet().removeIf(ref -> ref.session() == session);
   }
 
-  /**
-   * Drops all held joins. Called when leadership is lost.
-   */
+  /** Drops all held joins. Called when leadership is lost. */
   void clear() {
     held.clear();
   }

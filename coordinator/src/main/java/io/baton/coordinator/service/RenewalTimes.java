@@ -22,12 +22,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when this coordinator applied each session's last renewal, each revocation, each TTL reduction and each pending delay, in its own lease time (protocol rule 5). This state is not replicated: every coordinator keeps its own, and a new leader computes deadlines from its own records.
+ * Records when this coordinator applied each session's last renewal, each revocation, each TTL
+ * reduction and each pending delay, in its own lease time (protocol rule 5). This state is not
+ * replicated: every coordinator keeps its own, and a new leader computes deadlines from its own
+ * records.
  */
 final class RenewalTimes {
-  /**
-   * The last renewal of a session.
-   */
+  /** The last renewal of a session. */
   static final class LastRenewal {
     final long session;
     long renewalNumber;
@@ -40,21 +41,18 @@ final class RenewalTimes {
     }
   }
 
-  /**
-   * A revoked lease, identified by its epoch, and the time at which the revocation was applied.
-   */
+  /** A revoked lease, identified by its epoch, and the time at which the revocation was applied. */
   record Revocation(String group, int slot, long epoch, long atNanos) {}
 
   private record HoldKey(String group, long specRevision) {}
 
   /**
-   * The start of a pending delay. The revision distinguishes it from other delays with the same key.
+   * The start of a pending delay. The revision distinguishes it from other delays with the same
+   * key.
    */
   private record DelayStart(long revision, long atNanos) {}
 
-  /**
-   * The last renewal of each session, oldest first.
-   */
+  /** The last renewal of each session, oldest first. */
   private final LinkedHashMap<Long, LastRenewal> renewed = new LinkedHashMap<>();
 
   private final LinkedHashMap<Long, Revocation> revoked = new LinkedHashMap<>();
@@ -62,9 +60,7 @@ final class RenewalTimes {
   private final Map<Entity.Key, DelayStart> waits = new HashMap<>();
   private final Map<Long, Long> disconnected = new HashMap<>();
 
-  /**
-   * Records the changes of a round that has just been applied.
-   */
+  /** Records the changes of a round that has just been applied. */
   void observe(RoundResult result, ClusterState state, long leaseNanos) {
     for (RenewalResult renewal : result.renewals()) {
       if (!renewal.isSessionGone()) {
@@ -100,7 +96,8 @@ final class RenewalTimes {
       }
       case LEASE_REVOKED ->
           revoked.put(
-              event.epoch(), new Revocation(event.group(), event.slot(), event.epoch(), leaseNanos));
+              event.epoch(),
+              new Revocation(event.group(), event.slot(), event.epoch(), leaseNanos));
       case LEASE_ENDED -> revoked.remove(event.epoch());
       case GROUP_CHANGED, TTL_SETTLED, GROUP_REMOVED ->
           trackTtlReductions(event.group(), state.group(event.group()), leaseNanos);
@@ -146,7 +143,9 @@ final class RenewalTimes {
   }
 
   /**
-   * Synchronizes with a state that was loaded or installed from a snapshot. Entries that are unchanged in that state keep their recorded times, and all others get the current time (protocol rule 5).
+   * Synchronizes with a state that was loaded or installed from a snapshot. Entries that are
+   * unchanged in that state keep their recorded times, and all others get the current time
+   * (protocol rule 5).
    */
   void adopt(ClusterState state, long leaseNanos) {
     renewed.keySet().removeIf(id -> state.session(id) == null);
@@ -177,43 +176,37 @@ final class RenewalTimes {
     }
   }
 
-  /**
-   * Returns the last renewal of each session, oldest first.
-   */
+  /** Returns the last renewal of each session, oldest first. */
   Iterator<LastRenewal> oldestRenewalsFirst() {
     return renewed.values().iterator();
   }
 
-  /**
-   * Returns the last renewal of a session, or null if the session is unknown.
-   */
+  /** Returns the last renewal of a session, or null if the session is unknown. */
   @Nullable LastRenewal renewed(long session) {
     return renewed.get(session);
   }
 
-  /**
-   * Returns the revoked leases, oldest revocation first.
-   */
+  /** Returns the revoked leases, oldest revocation first. */
   Iterable<Revocation> revocations() {
     return revoked.values();
   }
 
   /**
-   * Returns the lease time at which this coordinator applied a TTL reduction, or the fallback value if it has no record of it.
+   * Returns the lease time at which this coordinator applied a TTL reduction, or the fallback value
+   * if it has no record of it.
    */
   long hold(String group, long specRevision, long fallback) {
     return holds.getOrDefault(new HoldKey(group, specRevision), fallback);
   }
 
-  /**
-   * Returns whether any TTL reduction is still waiting for the old TTL to elapse.
-   */
+  /** Returns whether any TTL reduction is still waiting for the old TTL to elapse. */
   boolean hasPendingTtlReduction() {
     return !holds.isEmpty();
   }
 
   /**
-   * Returns the lease time at which this coordinator applied the start of a delay, or the fallback value if it has no record of it.
+   * Returns the lease time at which this coordinator applied the start of a delay, or the fallback
+   * value if it has no record of it.
    */
   long delayStartNanos(PendingDelay wait, long fallback) {
     DelayStart start = waits.get(wait.key());
@@ -221,7 +214,8 @@ final class RenewalTimes {
   }
 
   /**
-   * Records that a session has lost its stream or has a new one. Only the leader has this information.
+   * Records that a session has lost its stream or has a new one. Only the leader has this
+   * information.
    */
   void connected(long session, boolean connected, long leaseNanos) {
     if (connected) {
@@ -231,16 +225,12 @@ final class RenewalTimes {
     }
   }
 
-  /**
-   * Discards the disconnection times. Called when leadership is lost.
-   */
+  /** Discards the disconnection times. Called when leadership is lost. */
   void forgetConnections() {
     disconnected.clear();
   }
 
-  /**
-   * Returns the sessions without a stream, each with the lease time at which its stream ended.
-   */
+  /** Returns the sessions without a stream, each with the lease time at which its stream ended. */
   Map<Long, Long> disconnected() {
     return disconnected;
   }

@@ -4,21 +4,23 @@ import io.baton.coordinator.state.command.Round;
 import java.util.OptionalLong;
 
 /**
- * The consensus log, as the service layer uses it. Every method returns immediately, and results are reported to a {@link LogListener}.
+ * The consensus log, as the service layer uses it. Every method returns immediately, and results
+ * are reported to a {@link LogListener}.
  */
 public interface ReplicatedLog {
   /**
-   * Proposes a round. The result is reported through {@link LogListener#applied} or {@link LogListener#proposalFailed}. After a leader change, a round that was reported as failed may still be applied later.
+   * Proposes a round. The result is reported through {@link LogListener#applied} or {@link
+   * LogListener#proposalFailed}. After a leader change, a round that was reported as failed may
+   * still be applied later.
    */
   void propose(Round round);
 
-  /**
-   * Returns the current status of the log and its peers. This call is cheap.
-   */
+  /** Returns the current status of the log and its peers. This call is cheap. */
   LogStatus status();
 
   /**
-   * Returns the commit index that the leader has reported, or empty if there has been no contact with a leader yet.
+   * Returns the commit index that the leader has reported, or empty if there has been no contact
+   * with a leader yet.
    */
   default OptionalLong committedByLeader() {
     LogStatus status = status();
@@ -27,9 +29,7 @@ public interface ReplicatedLog {
         : OptionalLong.of(status.committedIndex());
   }
 
-  /**
-   * Gives up leadership without choosing a successor.
-   */
+  /** Gives up leadership without choosing a successor. */
   void stepDown(String reason);
 
   /**

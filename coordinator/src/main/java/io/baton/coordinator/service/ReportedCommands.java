@@ -17,7 +17,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts an agent's report to commands. A report always contains the membership's full state, so that a lost message is made up for by the next one (protocol rule 14). Entries that the state already reflects, or that refer to a lease that the session no longer holds, therefore produce no command.
+ * Converts an agent's report to commands. A report always contains the membership's full state, so
+ * that a lost message is made up for by the next one (protocol rule 14). Entries that the state
+ * already reflects, or that refer to a lease that the session no longer holds, therefore produce no
+ * command.
  */
 final class ReportedCommands {
   private final @Nullable Group group;
@@ -42,7 +45,9 @@ final class ReportedCommands {
   }
 
   /**
-   * Returns the commands for a report. Their order matters. Lapses come before the readiness, so that a lease ends with the cause that the agent reported. The readiness comes before the stops, so that a member that cannot continue is not a candidate for the slots that it frees.
+   * Returns the commands for a report. Their order matters. Lapses come before the readiness, so
+   * that a lease ends with the cause that the agent reported. The readiness comes before the stops,
+   * so that a member that cannot continue is not a candidate for the slots that it frees.
    */
   static List<Command> of(ClusterState state, long session, FromAgent.Report report) {
     return new ReportedCommands(state, session, report.group()).of(report);
@@ -116,7 +121,8 @@ final class ReportedCommands {
   }
 
   /**
-   * Returns whether the announcement that a member will return affects this group and has not been recorded yet.
+   * Returns whether the announcement that a member will return affects this group and has not been
+   * recorded yet.
    */
   private boolean isNewReturn(String name) {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND
@@ -126,7 +132,8 @@ final class ReportedCommands {
   }
 
   /**
-   * Returns whether the report confirms the stop of a member that may have kept working under hold-if-peers-agree after its lease ended.
+   * Returns whether the report confirms the stop of a member that may have kept working under
+   * hold-if-peers-agree after its lease ended.
    */
   private boolean hasStopped(long stoppedEpoch) {
     return agreement != null
@@ -145,7 +152,8 @@ final class ReportedCommands {
   }
 
   /**
-   * Returns the slot's lease if this session holds it with the given epoch, and null otherwise. The membership may already have ended.
+   * Returns the slot's lease if this session holds it with the given epoch, and null otherwise. The
+   * membership may already have ended.
    */
   private @Nullable Lease heldLease(int slot, long epoch) {
     Lease lease = group == null ? null : group.lease(slot);

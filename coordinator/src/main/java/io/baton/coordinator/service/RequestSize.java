@@ -11,7 +11,8 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.spec.GroupSpec;
 
 /**
- * Estimates the encoded size of commands and renewals in a round. The estimate is an upper bound, except for unusual text.
+ * Estimates the encoded size of commands and renewals in a round. The estimate is an upper bound,
+ * except for unusual text.
  */
 final class RequestSize {
   private static final int COMMAND_OVERHEAD_BYTES = 256;
@@ -27,7 +28,9 @@ final class RequestSize {
 
   static int of(Renewal renewal) {
     int progress =
-        renewal.progress().keySet().stream().mapToInt(g -> g.length() + PROGRESS_OVERHEAD_BYTES).sum();
+        renewal.progress().keySet().stream()
+            .mapToInt(g -> g.length() + PROGRESS_OVERHEAD_BYTES)
+            .sum();
     return RENEWAL_OVERHEAD_BYTES + progress;
   }
 

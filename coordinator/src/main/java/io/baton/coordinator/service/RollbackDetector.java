@@ -7,13 +7,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Detects that the cluster is running on a rolled-back copy of its data. Must be used on the core thread.
+ * Detects that the cluster is running on a rolled-back copy of its data. Must be used on the core
+ * thread.
  */
 public final class RollbackDetector {
   private RollbackDetector() {}
 
   /**
-   * Checks whether a client or peer has seen a later revision than the cluster has reached. If so, submits the command that stops further grants, and responds with true. <p>If the local state has reached the revision, the response is immediate. Otherwise a linearizable read is needed, because this coordinator may only be lagging.
+   * Checks whether a client or peer has seen a later revision than the cluster has reached. If so,
+   * submits the command that stops further grants, and responds with true.
+   *
+   * <p>If the local state has reached the revision, the response is immediate. Otherwise a
+   * linearizable read is needed, because this coordinator may only be lagging.
    */
   public static void check(
       CoordinatorApi api,

@@ -16,7 +16,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches commands, renewals and linearizable reads into rounds, proposes the rounds, and responds only after a round has been applied (protocol rules 1 to 3). <p>While the {@link InFlightLimit} is reached, new work accumulates for the next round, so load makes rounds larger instead of more frequent. A command or a read starts a round immediately. Renewals on their own wait briefly, so that they can be batched.
+ * Batches commands, renewals and linearizable reads into rounds, proposes the rounds, and responds
+ * only after a round has been applied (protocol rules 1 to 3).
+ *
+ * <p>While the {@link InFlightLimit} is reached, new work accumulates for the next round, so load
+ * makes rounds larger instead of more frequent. A command or a read starts a round immediately.
+ * Renewals on their own wait briefly, so that they can be batched.
  */
 final class RoundBatcher {
   private static final long NEVER = Long.MAX_VALUE;
@@ -48,6 +53,7 @@ final class RoundBatcher {
 
   /**
    * Creates an empty batcher.
+   *
    * @param featureLevel supplies the cluster's feature level
    */
   RoundBatcher(
@@ -63,9 +69,7 @@ final class RoundBatcher {
     this.limit = limit;
   }
 
-  /**
-   * Adds a command to the next round.
-   */
+  /** Adds a command to the next round. */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (isFull()) {
       reply.onFailure(new RequestFailure.Overloaded());
@@ -74,9 +78,7 @@ final class RoundBatcher {
     requests.add(new Waiting(request, reply));
   }
 
-  /**
-   * Runs {@code answer} after a round that was proposed after this call has been applied.
-   */
+  /** Runs {@code answer} after a round that was proposed after this call has been applied. */
   void read(Runnable answer, Consumer<RequestFailure> refuse) {
     if (isFull()) {
       refuse.accept(new RequestFailure.Overloaded());
@@ -90,7 +92,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Adds a renewal to the next round. It replaces a queued renewal of the same session, but keeps any progress that only the earlier renewal reported.
+   * Adds a renewal to the next round. It replaces a queued renewal of the same session, but keeps
+   * any progress that only the earlier renewal reported.
    */
   void renew(Renewal renewal, long nowNanos) {
     if (renewals.isEmpty()) {
@@ -104,6 +107,7 @@ final class RoundBatcher {
 
   /**
    * Proposes the queued work, as far as the in-flight limit allows.
+   *
    * @param batchDelayNanos how long renewals may wait if nothing else is queued
    */
   void propose(long nowNanos, long batchDelayNanos) {
@@ -113,17 +117,22 @@ final class RoundBatcher {
   }
 
   /**
-   * Returns the earliest time at which the in-flight limit allows another round, or {@code NEVER} if a round must complete first.
+   * Returns the earliest time at which the in-flight limit allows another round, or {@code NEVER}
+   * if a round must complete first.
    */
   private long earliestNanos(long nowNanos) {
     if (inFlight.isEmpty()) {
       return nowNanos;
     }
-    return inFlight.size() < limit.maxRounds() ? lastProposedNanos + limit.minIntervalNanos() : NEVER;
+    return inFlight.size() < limit.maxRounds()
+        ? lastProposedNanos + limit.minIntervalNanos()
+        : NEVER;
   }
 
   /**
-   * Proposes a round, even an empty one, if none is in flight and none has been proposed for {@code idleNanos}. A healthy leader thus commits regularly, and a gap indicates a fault (protocol rule 3).
+   * Proposes a round, even an empty one, if none is in flight and none has been proposed for {@code
+   * idleNanos}. A healthy leader thus commits regularly, and a gap indicates a fault (protocol rule
+   * 3).
    */
   void proposeIfIdle(long nowNanos, long idleNanos) {
     if (inFlight.isEmpty() && nowNanos - lastProposedNanos >= idleNanos) {
@@ -157,7 +166,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Returns the budget to reserve for the queued renewals, which is at most half of a round. Without it, a flood of commands could make sessions expire.
+   * Returns the budget to reserve for the queued renewals, which is at most half of a round.
+   * Without it, a flood of commands could make sessions expire.
    */
   private RoundBudget renewalReserve() {
     RoundBudget half = new RoundBudget(MAX_OPERATIONS / 2, MAX_BYTES / 2);
@@ -173,7 +183,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Removes and returns the queued commands that fit into the budget. The first command is always taken, regardless of its size.
+   * Removes and returns the queued commands that fit into the budget. The first command is always
+   * taken, regardless of its size.
    */
   private List<Waiting> takeCommands(RoundBudget budget) {
     int count = 0;
@@ -192,7 +203,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Removes and returns the queued renewals that fit into the budget. The remaining renewals keep their waiting time, so they are not delayed for batching again.
+   * Removes and returns the queued renewals that fit into the budget. The remaining renewals keep
+   * their waiting time, so they are not delayed for batching again.
    */
   private List<Renewal> takeRenewals(RoundBudget budget) {
     List<Renewal> packed = new ArrayList<>();
@@ -211,7 +223,9 @@ final class RoundBatcher {
   }
 
   /**
-   * Completes an applied round. The caller sends the responses in two steps, because assignments must be sent between them.
+   * Completes an applied round. The caller sends the responses in two steps, because assignments
+   * must be sent between them.
+   *
    * @return the pending responses, or null if this batcher has no such round in flight
    */
   @Nullable AppliedRound applied(RoundResult result) {
@@ -223,9 +237,7 @@ final class RoundBatcher {
     return flight == null ? null : new AppliedRound(flight, result);
   }
 
-  /**
-   * The pending responses of one applied round.
-   */
+  /** The pending responses of one applied round. */
   static final class AppliedRound {
     private final InFlight flight;
     private final RoundResult result;
@@ -247,7 +259,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Fails the requests of a round that was rejected or whose outcome is unknown. Reads have no side effects, so they fail with a retryable error.
+   * Fails the requests of a round that was rejected or whose outcome is unknown. Reads have no side
+   * effects, so they fail with a retryable error.
    */
   void failed(RoundId id, LeaderHint hint) {
     InFlight flight = inFlight.remove(id);
@@ -259,7 +272,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Fails all requests after the loss of leadership. Commands in flight fail with an unknown outcome, since they may still be applied. Queued commands and all reads fail as not executed.
+   * Fails all requests after the loss of leadership. Commands in flight fail with an unknown
+   * outcome, since they may still be applied. Queued commands and all reads fail as not executed.
    */
   void abandon(LeaderHint hint) {
     List<InFlight> flights = List.copyOf(inFlight.values());
@@ -283,7 +297,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Returns the age of the oldest round that has not been applied, or 0 if there is none. This includes rounds in flight, and failed rounds if no round has been applied since.
+   * Returns the age of the oldest round that has not been applied, or 0 if there is none. This
+   * includes rounds in flight, and failed rounds if no round has been applied since.
    */
   long oldestUnappliedNanos(long nowNanos) {
     long since = inFlight.isEmpty() ? NEVER : inFlight.values().iterator().next().proposedNanos();
@@ -292,7 +307,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Returns when {@link #propose} should next be called. Returns {@code NEVER} if nothing is queued, or if a round in flight must be applied first.
+   * Returns when {@link #propose} should next be called. Returns {@code NEVER} if nothing is
+   * queued, or if a round in flight must be applied first.
    */
   long nextProposeNanos(long nowNanos, long batchDelayNanos) {
     long earliest = earliestNanos(nowNanos);

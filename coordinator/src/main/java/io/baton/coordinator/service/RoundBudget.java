@@ -1,8 +1,6 @@
 package io.baton.coordinator.service;
 
-/**
- * The remaining capacity of a round, in operations and estimated bytes.
- */
+/** The remaining capacity of a round, in operations and estimated bytes. */
 final class RoundBudget {
   private int operations;
   private int bytes;

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the shortest TTL by which any session can expire. Any round may change it and there may be thousands of groups, so it is updated incrementally instead of being recomputed. Owned by the core thread.
+ * Maintains the shortest TTL by which any session can expire. Any round may change it and there may
+ * be thousands of groups, so it is updated incrementally instead of being recomputed. Owned by the
+ * core thread.
  */
 final class ShortestTtl {
   private final Map<String, Long> ttlByGroup = new HashMap<>();
 
-  /**
-   * The number of groups that use each TTL.
-   */
+  /** The number of groups that use each TTL. */
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
   private long defaultTtlMillis;
@@ -28,7 +28,8 @@ final class ShortestTtl {
   }
 
   /**
-   * Updates the TTLs from the entities that a round has changed. An empty value means that the entity was removed.
+   * Updates the TTLs from the entities that a round has changed. An empty value means that the
+   * entity was removed.
    */
   void changed(ClusterState state, Map<Entity.Key, Optional<Entity>> touched) {
     defaultTtlMillis = state.cluster().defaultTtlMillis();

@@ -2,7 +2,9 @@ package io.baton.coordinator.service;
 
 /**
  * Point-in-time statistics of a store, for monitoring.
- * @param snapshotIndex the index of the last entry in the newest snapshot, or -1 if there is no snapshot
+ *
+ * @param snapshotIndex the index of the last entry in the newest snapshot, or -1 if there is no
+ *     snapshot
  * @param memoryBytes the size of the writes that have not been flushed to a file yet
  * @param unmergedBytes the estimated size of the files that are waiting for compaction
  * @param keys the estimated number of keys

@@ -11,13 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A message that a coordinator sends on an agent's stream.
- */
+/** A message that a coordinator sends on an agent's stream. */
 public sealed interface ToAgent {
-  /**
-   * Confirms that the stream has been accepted.
-   */
+  /** Confirms that the stream has been accepted. */
   record Welcome(
       String clusterId,
       long session,
@@ -28,7 +24,8 @@ public sealed interface ToAgent {
       implements ToAgent {}
 
   /**
-   * All assignments and lock claims of a session. The agent must treat anything that is not listed as lost (protocol rule 13).
+   * All assignments and lock claims of a session. The agent must treat anything that is not listed
+   * as lost (protocol rule 13).
    */
   record CompleteSet(
       long session, long revision, List<Assignment> assignments, List<ClaimState> claims)
@@ -36,6 +33,7 @@ public sealed interface ToAgent {
 
   /**
    * The current state of a lock claim.
+   *
    * @param claim the claim, or null if the session has no such claim
    * @param refused the rejection, if the agent has just requested the claim and it was rejected
    */
@@ -45,6 +43,7 @@ public sealed interface ToAgent {
 
   /**
    * The complete current state of one membership, including an order for each of its leases.
+   *
    * @param peers the peers that the holder may rely on under hold-if-peers-agree
    * @param endedCause the reason why the membership ended, or null if it has not ended
    * @param checks the health checks that the member must run; empty once the membership has ended
@@ -66,9 +65,7 @@ public sealed interface ToAgent {
       List<GroupCheck> checks,
       boolean acceptsReleasing)
       implements ToAgent {
-    /**
-     * Creates an assignment for a cluster below feature level 3.
-     */
+    /** Creates an assignment for a cluster below feature level 3. */
     public Assignment(
         long session,
         long revision,
@@ -103,18 +100,22 @@ public sealed interface ToAgent {
 
   /**
    * The peers that an active member may rely on while no coordinator confirms its lease.
-   * @param afterPromises whether a former holder may still be relying on its peers; if so, the agent starts a granted lease only after the promises made by this member's earlier processes have expired
+   *
+   * @param afterPromises whether a former holder may still be relying on its peers; if so, the
+   *     agent starts a granted lease only after the promises made by this member's earlier
+   *     processes have expired
    */
   record PeerLists(PeerList acknowledged, PeerList offered, boolean afterPromises) {
-    /**
-     * The value for a member that may not rely on any peers.
-     */
+    /** The value for a member that may not rely on any peers. */
     public static final PeerLists NONE = new PeerLists(PeerList.NONE, PeerList.NONE, false);
   }
 
   /**
-   * The instruction for one lease. The agent holds the lease while {@code revokedRevision} is 0, and must stop otherwise.
-   * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is also revoked, it must stop immediately
+   * The instruction for one lease. The agent holds the lease while {@code revokedRevision} is 0,
+   * and must stop otherwise.
+   *
+   * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is
+   *     also revoked, it must stop immediately
    */
   record Order(
       int slot,
@@ -123,34 +124,27 @@ public sealed interface ToAgent {
       @Nullable Cause revokeCause,
       long releaseRevision,
       @Nullable Cause releaseCause) {
-    /**
-     * Creates an order without a release request.
-     */
+    /** Creates an order without a release request. */
     public Order(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
       this(slot, epoch, revokedRevision, revokeCause, 0, null);
     }
   }
 
-  /**
-   * Confirms that the renewal with the keepalive number {@code number} has been applied.
-   */
+  /** Confirms that the renewal with the keepalive number {@code number} has been applied. */
   record Ack(long session, long revision, long number, List<Coverage> covered) implements ToAgent {}
 
   /**
-   * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent sent the keepalive.
+   * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent
+   * sent the keepalive.
    */
   record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /**
-     * Creates the coverage of a member that is not drained.
-     */
+    /** Creates the coverage of a member that is not drained. */
     public Coverage(String group, long joinRevision, long ttlMillis) {
       this(group, joinRevision, ttlMillis, false);
     }
   }
 
-  /**
-   * The response to a join. Exactly one of {@code joined} and {@code refused} is set.
-   */
+  /** The response to a join. Exactly one of {@code joined} and {@code refused} is set. */
   record JoinAnswer(
       long session,
       long revision,
@@ -160,15 +154,11 @@ public sealed interface ToAgent {
       Outcome.@Nullable Rejected refused)
       implements ToAgent {}
 
-  /**
-   * The active members and the number of slots of one of the session's groups.
-   */
+  /** The active members and the number of slots of one of the session's groups. */
   record GroupView(long session, long revision, String group, int slots, List<Active> active)
       implements ToAgent {
 
-    /**
-     * Returns a copy of this view for another session.
-     */
+    /** Returns a copy of this view for another session. */
     GroupView forSession(long otherSession) {
       return new GroupView(otherSession, revision, group, slots, active);
     }
@@ -183,13 +173,9 @@ public sealed interface ToAgent {
       Map<String, String> metadata,
       boolean started) {}
 
-  /**
-   * Reports that the session no longer exists. This is the last message of the stream.
-   */
+  /** Reports that the session no longer exists. This is the last message of the stream. */
   record SessionGone(long session, long revision, Cause cause) implements ToAgent {}
 
-  /**
-   * Reports that another coordinator is the leader.
-   */
+  /** Reports that another coordinator is the leader. */
   record Leader(LeaderHint hint) implements ToAgent {}
 }

@@ -7,49 +7,53 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Adds and removes Raft voters. Changes take effect only on the leader. Any thread may call it, and no method blocks.
+ * Adds and removes Raft voters. Changes take effect only on the leader. Any thread may call it, and
+ * no method blocks.
  */
 public interface VoterChanges {
   /**
-   * Registers a coordinator that is waiting with an empty data directory, and makes it a voter once it has caught up. If the change is rejected, the future fails with a {@link MembershipException}.
-   * @param coordinator the coordinator to add; its directory field is ignored, because that value is fetched from the coordinator itself
+   * Registers a coordinator that is waiting with an empty data directory, and makes it a voter once
+   * it has caught up. If the change is rejected, the future fails with a {@link
+   * MembershipException}.
+   *
+   * @param coordinator the coordinator to add; its directory field is ignored, because that value
+   *     is fetched from the coordinator itself
    * @param level the cluster's feature level, which the new coordinator must support
-   * @param accessEnforced whether access control is on, in which case the new coordinator must require TLS
+   * @param accessEnforced whether access control is on, in which case the new coordinator must
+   *     require TLS
    */
-  CompletableFuture<Void> add(CoordinatorInfo coordinator, int level, boolean accessEnforced, Actor actor);
+  CompletableFuture<Void> add(
+      CoordinatorInfo coordinator, int level, boolean accessEnforced, Actor actor);
 
   /**
-   * Removes a coordinator from the voters. If the change is rejected, the future fails with a {@link MembershipException}.
+   * Removes a coordinator from the voters. If the change is rejected, the future fails with a
+   * {@link MembershipException}.
    */
   CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor);
 
   /**
-   * Returns the highest feature level that each coordinator supports, by id. The level is 0 for a coordinator that does not respond.
+   * Returns the highest feature level that each coordinator supports, by id. The level is 0 for a
+   * coordinator that does not respond.
    */
   CompletableFuture<SortedMap<String, Integer>> supportedLevels(List<CoordinatorInfo> coordinators);
 
   /**
-   * Returns the ids of the given coordinators, other than this one, that do not confirm within one second that they require TLS.
+   * Returns the ids of the given coordinators, other than this one, that do not confirm within one
+   * second that they require TLS.
    */
   CompletableFuture<List<String>> findNotRequiringTls(List<CoordinatorInfo> coordinators);
 
-  /**
-   * Signals that a change of the voters was rejected.
-   */
+  /** Signals that a change of the voters was rejected. */
   final class MembershipException extends Exception {
     private final transient io.baton.coordinator.state.command.Outcome.Rejected rejection;
 
-    /**
-     * Wraps a rejection. Its message should tell the operator what to do.
-     */
+    /** Wraps a rejection. Its message should tell the operator what to do. */
     public MembershipException(io.baton.coordinator.state.command.Outcome.Rejected rejection) {
       super(rejection.message());
       this.rejection = rejection;
     }
 
-    /**
-     * Returns the rejection, with its code, field and message.
-     */
+    /** Returns the rejection, with its code, field and message. */
     public io.baton.coordinator.state.command.Outcome.Rejected rejection() {
       return rejection;
     }

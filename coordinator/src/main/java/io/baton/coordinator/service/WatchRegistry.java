@@ -14,7 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tracks the open watches, and delivers every matching event to each of them exactly once and in order (guarantee 6). A watch stores only its position in the history, so a slow watch uses no extra memory. A watch whose position has been compacted fails with COMPACTED.
+ * Tracks the open watches, and delivers every matching event to each of them exactly once and in
+ * order (guarantee 6). A watch stores only its position in the history, so a slow watch uses no
+ * extra memory. A watch whose position has been compacted fails with COMPACTED.
  */
 final class WatchRegistry {
   private static final int MAX_RECENT_EVENTS = 2_000;
@@ -25,25 +27,23 @@ final class WatchRegistry {
   private final Set<Cursor> watches = new LinkedHashSet<>();
 
   /**
-   * The newest events, without gaps. Watches that keep up are served from here and never read the disk.
+   * The newest events, without gaps. Watches that keep up are served from here and never read the
+   * disk.
    */
   private final ArrayDeque<HistoryEvent> recent = new ArrayDeque<>();
 
   private long lastPumpNanos;
 
-  /**
-   * The position of an event watch or a group watch in the history.
-   */
+  /** The position of an event watch or a group watch in the history. */
   interface Cursor {
     /**
      * Delivers the available updates for as long as the sink is ready.
+     *
      * @return false if the watch has ended
      */
     boolean pump(ClusterState state, long nowNanos);
 
-    /**
-     * Stops all further delivery.
-     */
+    /** Stops all further delivery. */
     void end();
   }
 
@@ -52,7 +52,9 @@ final class WatchRegistry {
   }
 
   /**
-   * Starts an event watch. The sink is sent its position immediately, so that the client can resume the watch even if no event has arrived yet.
+   * Starts an event watch. The sink is sent its position immediately, so that the client can resume
+   * the watch even if no event has arrived yet.
+   *
    * @param from the revision of the first event to deliver, or 0 to start with the next event
    */
   CoordinatorApi.Subscription open(
@@ -69,6 +71,7 @@ final class WatchRegistry {
 
   /**
    * Starts a group watch.
+   *
    * @param from the revision of the first change to deliver, or 0 to start with a snapshot
    */
   CoordinatorApi.Subscription openGroup(
@@ -98,9 +101,7 @@ final class WatchRegistry {
     };
   }
 
-  /**
-   * Adds the events of an applied round to the cache of recent events.
-   */
+  /** Adds the events of an applied round to the cache of recent events. */
   void add(List<HistoryEvent> events) {
     for (HistoryEvent event : events) {
       recent.addLast(event);
@@ -115,15 +116,14 @@ final class WatchRegistry {
   }
 
   /**
-   * Clears the cache of recent events. Called when a snapshot replaces the state, since the cache would otherwise have a gap.
+   * Clears the cache of recent events. Called when a snapshot replaces the state, since the cache
+   * would otherwise have a gap.
    */
   void clearRecentEvents() {
     recent.clear();
   }
 
-  /**
-   * Delivers pending updates to every watch that is ready, and heartbeats to the idle ones.
-   */
+  /** Delivers pending updates to every watch that is ready, and heartbeats to the idle ones. */
   void pump(ClusterState state, long nowNanos) {
     for (Cursor watch : List.copyOf(watches)) {
       pump(watch, state, nowNanos);
@@ -183,7 +183,10 @@ final class WatchRegistry {
         deliver(batch, reached, nowNanos);
       }
       boolean caughtUp = nextRevision > state.revision();
-      if (caughtUp && !cancelled && sink.isReady() && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
+      if (caughtUp
+          && !cancelled
+          && sink.isReady()
+          && nowNanos - lastDeliveryNanos >= HEARTBEAT_NANOS) {
         lastDeliveryNanos = nowNanos;
         sink.deliver(List.of(), state.revision());
       }

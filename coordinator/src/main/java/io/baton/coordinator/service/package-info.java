@@ -1,5 +1,10 @@
 /**
- * The service layer around the state machine: rounds, reads, watches, agent streams and leader tasks. It also defines the interfaces that adapters implement, such as {@code ReplicatedLog}, {@code EventStore} and {@code Ticker}. <p>All of this code runs on a single thread, the core thread. It never starts a thread, blocks, or reads a system clock directly.
+ * The service layer around the state machine: rounds, reads, watches, agent streams and leader
+ * tasks. It also defines the interfaces that adapters implement, such as {@code ReplicatedLog},
+ * {@code EventStore} and {@code Ticker}.
+ *
+ * <p>All of this code runs on a single thread, the core thread. It never starts a thread, blocks,
+ * or reads a system clock directly.
  */
 @NullMarked
 package io.baton.coordinator.service;

@@ -6,7 +6,8 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 
 /**
- * Applies {@link AgreementEvent}s, and ends a group's {@link PeerAgreement} when a lease change makes it obsolete.
+ * Applies {@link AgreementEvent}s, and ends a group's {@link PeerAgreement} when a lease change
+ * makes it obsolete.
  */
 final class AgreementChanges {
   private final ClusterState state;
@@ -67,12 +68,15 @@ final class AgreementChanges {
   }
 
   /**
-   * Ends the agreement of a lease that has ended. The agreement is kept if the holder may still be running under it, that is, if it has acknowledged peers and is not known to have stopped.
+   * Ends the agreement of a lease that has ended. The agreement is kept if the holder may still be
+   * running under it, that is, if it has acknowledged peers and is not known to have stopped.
    */
   void onLeaseEnded(Lease lease, Cause cause) {
     PeerAgreement agreement = state.agreement(lease.group());
     boolean knownToHaveStopped = cause == Cause.STOPPED || cause == Cause.PROVEN_DEAD;
-    if (agreement != null && agreement.belongsTo(lease) && (knownToHaveStopped || !agreement.hasAcknowledgedPeers())) {
+    if (agreement != null
+        && agreement.belongsTo(lease)
+        && (knownToHaveStopped || !agreement.hasAcknowledgedPeers())) {
       end(agreement);
     }
   }

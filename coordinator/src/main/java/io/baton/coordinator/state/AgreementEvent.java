@@ -7,12 +7,11 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import java.util.List;
 
 /**
- * An event that changes a {@link PeerAgreement}: the peers whose promises allow the active member to keep running without coordinators.
+ * An event that changes a {@link PeerAgreement}: the peers whose promises allow the active member
+ * to keep running without coordinators.
  */
 public sealed interface AgreementEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(AgreementChanges changes);
 
   @Override

@@ -8,9 +8,7 @@ import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 
-/**
- * Applies {@link ClusterEvent}s to the state.
- */
+/** Applies {@link ClusterEvent}s to the state. */
 final class ClusterChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -92,7 +90,8 @@ final class ClusterChanges {
   }
 
   /**
-   * Applies a restore. Earlier watches and retries are invalidated, because the changes that their clients have seen may have been lost.
+   * Applies a restore. Earlier watches and retries are invalidated, because the changes that their
+   * clients have seen may have been lost.
    */
   void clusterRestored(ClusterEvent.ClusterRestored event) {
     ClusterInfo info = state.cluster();
@@ -134,7 +133,10 @@ final class ClusterChanges {
     if (state.cluster().supportsGracefulReleases()) {
       // Agents learn from their assignments that the cluster now accepts graceful releases.
       for (Session session : state.sessions()) {
-        session.memberships().keySet().forEach(group -> changes.markAssignmentChanged(session.id(), group));
+        session
+            .memberships()
+            .keySet()
+            .forEach(group -> changes.markAssignmentChanged(session.id(), group));
       }
     }
   }

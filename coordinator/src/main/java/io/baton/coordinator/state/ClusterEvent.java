@@ -7,13 +7,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.List;
 
-/**
- * An event that changes cluster-wide state.
- */
+/** An event that changes cluster-wide state. */
 public sealed interface ClusterEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(ClusterChanges changes);
 
   @Override
@@ -139,9 +135,7 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  /**
-   * Discards the oldest page of the retained history of a group, or of the cluster.
-   */
+  /** Discards the oldest page of the retained history of a group, or of the cluster. */
   record HistoryForgotten(String group) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {

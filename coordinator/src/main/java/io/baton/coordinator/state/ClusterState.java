@@ -44,7 +44,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state machine, which holds groups, members, sessions and leases. Every coordinator applies the same rounds in the same order, and therefore has the same state. <p>A command is processed in two steps. First a decider reads the state and returns events or a rejection. Then {@link EventApplier} applies the events, which never fails. Automatic consequences of the new state ({@link FollowUpDecisions}) are computed and applied in the same round. <p>This class is not thread-safe. The apply thread owns it, and other threads read it only through queries that run on the apply thread.
+ * The replicated state machine, which holds groups, members, sessions and leases. Every coordinator
+ * applies the same rounds in the same order, and therefore has the same state.
+ *
+ * <p>A command is processed in two steps. First a decider reads the state and returns events or a
+ * rejection. Then {@link EventApplier} applies the events, which never fails. Automatic
+ * consequences of the new state ({@link FollowUpDecisions}) are computed and applied in the same
+ * round.
+ *
+ * <p>This class is not thread-safe. The apply thread owns it, and other threads read it only
+ * through queries that run on the apply thread.
  */
 public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
@@ -71,45 +80,42 @@ public final class ClusterState {
 
   private ClusterState() {}
 
-  /**
-   * Returns the state before the first round.
-   */
+  /** Returns the state before the first round. */
   public static ClusterState empty() {
     return new ClusterState();
   }
 
-  /**
-   * Rebuilds a state from its entities, which are given in canonical order.
-   */
+  /** Rebuilds a state from its entities, which are given in canonical order. */
   public static ClusterState restore(Stream<Entity> entities) {
     ClusterState state = new ClusterState();
     new StateImage(state).restore(entities);
     return state;
   }
 
-  /**
-   * Returns all entities in the canonical order of their keys.
-   */
+  /** Returns all entities in the canonical order of their keys. */
   public Stream<Entity> entities() {
     return new StateImage(this).entities();
   }
 
   /**
-   * Returns all entities in no particular order. This is faster than {@link #entities}, which matters because other work waits while a snapshot is taken.
+   * Returns all entities in no particular order. This is faster than {@link #entities}, which
+   * matters because other work waits while a snapshot is taken.
    */
   public Stream<Entity> unorderedEntities() {
     return new StateImage(this).unordered();
   }
 
   /**
-   * Returns the entities of all sessions. These are the only entities that can change without being reported as touched.
+   * Returns the entities of all sessions. These are the only entities that can change without being
+   * reported as touched.
    */
   public Stream<Entity> sessionEntities() {
     return sessions.values().stream().map(Session::info);
   }
 
   /**
-   * Applies one round. Bad input never causes a failure: an invalid command is rejected and changes nothing.
+   * Applies one round. Bad input never causes a failure: an invalid command is rejected and changes
+   * nothing.
    */
   public RoundResult apply(Round round) {
     EventApplier applier = new EventApplier(this, round.atMillis());
@@ -138,7 +144,9 @@ public final class ClusterState {
   }
 
   /**
-   * Increments the session's renewal number, or reports that the session is gone. Each coordinator records when it applied the renewal (protocol rule 5). A renewal creates no event and no revision.
+   * Increments the session's renewal number, or reports that the session is gone. Each coordinator
+   * records when it applied the renewal (protocol rule 5). A renewal creates no event and no
+   * revision.
    */
   private RenewalResult renew(Renewal renewal, EventApplier applier) {
     Session session = sessions.get(renewal.session());
@@ -167,13 +175,16 @@ public final class ClusterState {
         return new Outcome.Rejected(
             Outcome.Code.STALE_REQUEST,
             "id.sequence",
-            "the client has already acknowledged this request as complete, so its response was discarded");
+            "the client has already acknowledged this request as complete, so its response was"
+                + " discarded");
       }
       if (id.baseRevision() < cluster.answersFloor()) {
         return new Outcome.Rejected(
             Outcome.Code.STALE_REQUEST,
             "id.base_revision",
-            "responses to requests with a base revision below " + cluster.answersFloor() + " were discarded; check whether the request took effect, then send a new one");
+            "responses to requests with a base revision below "
+                + cluster.answersFloor()
+                + " were discarded; check whether the request took effect, then send a new one");
       }
     }
     Decision decision = request.command().accept(deciders);
@@ -199,9 +210,7 @@ public final class ClusterState {
     return applied;
   }
 
-  /**
-   * Renews the session, because a join counts as a renewal (protocol rule 5).
-   */
+  /** Renews the session, because a join counts as a renewal (protocol rule 5). */
   private void renewByJoin(AgentCommand.Join join) {
     Session session = sessions.get(join.session());
     if (session != null) {
@@ -212,129 +221,96 @@ public final class ClusterState {
   // ------------------------------------------------------------------ queries
 
   /**
-   * Returns the rejection that the command would get now, or null if it would be accepted. Does not change the state.
+   * Returns the rejection that the command would get now, or null if it would be accepted. Does not
+   * change the state.
    */
   public Outcome.@Nullable Rejected rejectionOf(Command command) {
     return command.accept(deciders) instanceof Decision.Reject refuse ? refuse.rejection() : null;
   }
 
-  /**
-   * Returns the cluster-wide state.
-   */
+  /** Returns the cluster-wide state. */
   public ClusterInfo cluster() {
     return cluster;
   }
 
-  /**
-   * Returns the access control settings and accounts.
-   */
+  /** Returns the access control settings and accounts. */
   public AccessControl access() {
     return access;
   }
 
-  /**
-   * Returns the revision of the last change.
-   */
+  /** Returns the revision of the last change. */
   public long revision() {
     return cluster.revision();
   }
 
-  /**
-   * Returns all registered coordinators by id, including retired ones.
-   */
+  /** Returns all registered coordinators by id, including retired ones. */
   public SortedMap<String, CoordinatorInfo> coordinators() {
     return Collections.unmodifiableSortedMap(coordinators);
   }
 
-  /**
-   * Returns all groups by name.
-   */
+  /** Returns all groups by name. */
   public SortedMap<String, Group> groups() {
     return Collections.unmodifiableSortedMap(groups);
   }
 
-  /**
-   * Returns the named group, or null if it does not exist.
-   */
+  /** Returns the named group, or null if it does not exist. */
   public @Nullable Group group(String name) {
     return groups.get(name);
   }
 
-  /**
-   * Returns the session with the given id, or null if it does not exist.
-   */
+  /** Returns the session with the given id, or null if it does not exist. */
   public @Nullable Session session(long id) {
     return sessions.get(id);
   }
 
-  /**
-   * Returns all sessions, oldest first.
-   */
+  /** Returns all sessions, oldest first. */
   public Collection<Session> sessions() {
     return Collections.unmodifiableCollection(sessions.values());
   }
 
-  /**
-   * Returns all pending delays in key order.
-   */
+  /** Returns all pending delays in key order. */
   public Collection<PendingDelay> pendingDelays() {
     return Collections.unmodifiableCollection(pendingDelays.values());
   }
 
-  /**
-   * Returns the drained hosts by name.
-   */
+  /** Returns the drained hosts by name. */
   public SortedMap<String, HostDrain> hostDrains() {
     return Collections.unmodifiableSortedMap(hostDrains);
   }
 
-  /**
-   * Returns the peer agreements by group name, including those of removed groups.
-   */
+  /** Returns the peer agreements by group name, including those of removed groups. */
   public SortedMap<String, PeerAgreement> agreements() {
     return Collections.unmodifiableSortedMap(agreements);
   }
 
-  /**
-   * Returns the peer agreement for the given group name, or null if there is none.
-   */
+  /** Returns the peer agreement for the given group name, or null if there is none. */
   public @Nullable PeerAgreement agreement(String group) {
     return agreements.get(group);
   }
 
-  /**
-   * Returns the extent of the retained history by group name, including that of removed groups.
-   */
+  /** Returns the extent of the retained history by group name, including that of removed groups. */
   public SortedMap<String, HistoryRetention> historyRetentions() {
     return Collections.unmodifiableSortedMap(historyRetentions);
   }
 
-  /**
-   * Returns the pending delay with the given key, or null if there is none.
-   */
+  /** Returns the pending delay with the given key, or null if there is none. */
   public @Nullable PendingDelay pendingDelay(Entity.Key key) {
     return pendingDelays.get(key);
   }
 
-  /**
-   * Returns the locks of all groups.
-   */
+  /** Returns the locks of all groups. */
   public LockTable locks() {
     return locks;
   }
 
-  /**
-   * Returns the referenced claim, or null if its session no longer owns it.
-   */
+  /** Returns the referenced claim, or null if its session no longer owns it. */
   public @Nullable LockClaimState claim(ClaimRef ref) {
     Session session = sessions.get(ref.session());
     Long epoch = session == null ? null : session.claimsIn(ref.group()).get(ref.number());
     return epoch == null ? null : locks.claim(epoch);
   }
 
-  /**
-   * Returns the session's held and waiting lock claims in a group.
-   */
+  /** Returns the session's held and waiting lock claims in a group. */
   public List<LockClaimState> claims(Session session, String group) {
     return session.claimsIn(group).values().stream()
         .map(epoch -> Objects.requireNonNull(locks.claim(epoch)))
@@ -344,7 +320,8 @@ public final class ClusterState {
   // ------------------------------------------------------------------ for deciders and appliers
 
   /**
-   * Returns the member with exactly this session and join revision, or null if that membership has ended.
+   * Returns the member with exactly this session and join revision, or null if that membership has
+   * ended.
    */
   public @Nullable Member member(long sessionId, String groupName, long joinRevision) {
     Session session = sessions.get(sessionId);

@@ -1,25 +1,24 @@
 package io.baton.coordinator.state;
 
 /**
- * A single change to the replicated state. Events are grouped into families, and each family has a class that applies them. If an event creates something that is identified by a revision (a session, a membership or an epoch), the identifier is the revision of that event.
+ * A single change to the replicated state. Events are grouped into families, and each family has a
+ * class that applies them. If an event creates something that is identified by a revision (a
+ * session, a membership or an epoch), the identifier is the revision of that event.
  */
 public sealed interface Event
     permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, ReleaseEvent, AgreementEvent {
   /**
    * Describes this event for the history.
+   *
    * @param before the state before the event is applied
    */
   HistoryEventBuilder toHistoryEvent(ClusterState before);
 
-  /**
-   * Returns the minimum revision to assign to this event, or 0 if the next revision will do.
-   */
+  /** Returns the minimum revision to assign to this event, or 0 if the next revision will do. */
   default long firstRevision() {
     return 0;
   }
 
-  /**
-   * Applies this event by dispatching it to the class that handles its family.
-   */
+  /** Applies this event by dispatching it to the class that handles its family. */
   void applyTo(EventApplier applier);
 }

@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Applies events to the state during one round. Applying an event never fails, because a decider has already validated it.
+ * Applies events to the state during one round. Applying an event never fails, because a decider
+ * has already validated it.
  */
 final class EventApplier {
   private final ClusterState state;
@@ -40,31 +41,23 @@ final class EventApplier {
     this.leases = new LeaseChanges(state, changes, failovers, agreements, releases);
   }
 
-  /**
-   * Starts the next command. Its events are attributed to {@code actor}.
-   */
+  /** Starts the next command. Its events are attributed to {@code actor}. */
   void beginCommand(Actor actor) {
     changes.beginCommand(actor);
   }
 
-  /**
-   * Marks the group for re-evaluation, because one of its members reported a new position.
-   */
+  /** Marks the group for re-evaluation, because one of its members reported a new position. */
   void onProgress(String group) {
     changes.unsettle(group);
   }
 
-  /**
-   * Assigns the event its revision, adds it to the history, and applies it to the state.
-   */
+  /** Assigns the event its revision, adds it to the history, and applies it to the state. */
   void applyEvent(Event event) {
     changes.record(event);
     event.applyTo(this);
   }
 
-  /**
-   * Applies follow-up events until the state produces no more of them.
-   */
+  /** Applies follow-up events until the state produces no more of them. */
   void settle(FollowUpDecisions followUps) {
     TreeSet<String> settled = new TreeSet<>();
     List<Event> drains = List.of();
@@ -97,7 +90,8 @@ final class EventApplier {
   }
 
   /**
-   * Applies the queued events. From feature level 2 on, this is done before the next group is evaluated, because placement depends on which members are active in other groups.
+   * Applies the queued events. From feature level 2 on, this is done before the next group is
+   * evaluated, because placement depends on which members are active in other groups.
    */
   private void applyAll(ArrayDeque<Event> next) {
     while (!next.isEmpty()) {
@@ -105,9 +99,7 @@ final class EventApplier {
     }
   }
 
-  /**
-   * Caches the response to a command for its retries, and evicts the oldest responses.
-   */
+  /** Caches the response to a command for its retries, and evicts the oldest responses. */
   void cacheResponse(RequestId id, Outcome.Applied response) {
     if (!changes.isLevel2OrHigher()) {
       add(new StoredResponse(id.client(), id.sequence(), response, 0, 0, 0));
@@ -143,15 +135,16 @@ final class EventApplier {
   }
 
   /**
-   * Returns the lowest base revision to accept once {@code evicted} has left the cache. Retries of the evicted command should fall below this floor: their base revision is at most the revision of the response, and equals it only if the command changed nothing. The floor never exceeds the current revision, so a request based on the current state is never rejected.
+   * Returns the lowest base revision to accept once {@code evicted} has left the cache. Retries of
+   * the evicted command should fall below this floor: their base revision is at most the revision
+   * of the response, and equals it only if the command changed nothing. The floor never exceeds the
+   * current revision, so a request based on the current state is never rejected.
    */
   private long floorAfterEviction(StoredResponse evicted) {
     return Math.min(evicted.answer().revision() + 1, state.revision());
   }
 
-  /**
-   * Advances the compaction floor to keep the length of the history bounded.
-   */
+  /** Advances the compaction floor to keep the length of the history bounded. */
   void compact() {
     ClusterInfo info = state.cluster();
     long floor = info.revision() - StateLimits.EVENTS_KEPT;
@@ -160,9 +153,7 @@ final class EventApplier {
     }
   }
 
-  /**
-   * Returns the changes of this round. They are complete once the round has settled.
-   */
+  /** Returns the changes of this round. They are complete once the round has settled. */
   RoundChanges changes() {
     return changes;
   }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state of one group: its spec, slots and members. The apply thread owns it, and other threads read it only through queries.
+ * The replicated state of one group: its spec, slots and members. The apply thread owns it, and
+ * other threads read it only through queries.
  */
 public final class Group {
   private final TreeMap<Integer, Slot> slots = new TreeMap<>();
@@ -29,82 +30,60 @@ public final class Group {
     this.info = info;
   }
 
-  /**
-   * Returns the group's name, spec and operating state.
-   */
+  /** Returns the group's name, spec and operating state. */
   public GroupInfo info() {
     return info;
   }
 
-  /**
-   * Returns all slots by index, whether held or free.
-   */
+  /** Returns all slots by index, whether held or free. */
   public SortedMap<Integer, Slot> slots() {
     return Collections.unmodifiableSortedMap(slots);
   }
 
-  /**
-   * Returns the current members by id.
-   */
+  /** Returns the current members by id. */
   public SortedMap<String, Member> members() {
     return Collections.unmodifiableSortedMap(members);
   }
 
-  /**
-   * Returns the current members that are not {@code SYNCING}. Only these can be candidates.
-   */
+  /** Returns the current members that are not {@code SYNCING}. Only these can be candidates. */
   public Collection<Member> nonSyncingMembers() {
     return nonSyncingMembers.values();
   }
 
-  /**
-   * Returns the most recent former members, in the order in which their memberships ended.
-   */
+  /** Returns the most recent former members, in the order in which their memberships ended. */
   public Collection<Member> formerMembers() {
     return Collections.unmodifiableCollection(formerMembers.values());
   }
 
-  /**
-   * Returns the current member with the given id, or null if there is none.
-   */
+  /** Returns the current member with the given id, or null if there is none. */
   public @Nullable Member member(String id) {
     return members.get(id);
   }
 
-  /**
-   * Returns the lease of a slot, or null if the slot is free or does not exist.
-   */
+  /** Returns the lease of a slot, or null if the slot is free or does not exist. */
   public @Nullable Lease lease(int slot) {
     Slot found = slots.get(slot);
     return found == null ? null : found.lease();
   }
 
-  /**
-   * Returns the lease of a slot if it has the given session and epoch, and null otherwise.
-   */
+  /** Returns the lease of a slot if it has the given session and epoch, and null otherwise. */
   public @Nullable Lease lease(int slot, long session, long epoch) {
     Lease lease = lease(slot);
     return lease != null && lease.is(session, epoch) ? lease : null;
   }
 
-  /**
-   * Returns the member that holds the lease, or null if its membership has ended.
-   */
+  /** Returns the member that holds the lease, or null if its membership has ended. */
   public @Nullable Member holder(Lease lease) {
     Member holder = members.get(lease.member());
     return holder != null && holder.session() == lease.session() ? holder : null;
   }
 
-  /**
-   * Returns the group's leases in slot order.
-   */
+  /** Returns the group's leases in slot order. */
   public Stream<Lease> leases() {
     return slots.values().stream().map(Slot::lease).filter(Objects::nonNull);
   }
 
-  /**
-   * Returns whether any slot is held.
-   */
+  /** Returns whether any slot is held. */
   public boolean hasLeases() {
     return slots.values().stream().anyMatch(s -> s.lease() != null);
   }
@@ -142,7 +121,8 @@ public final class Group {
   }
 
   /**
-   * Removes and returns the oldest former member if more are stored than the limit allows. Returns null otherwise.
+   * Removes and returns the oldest former member if more are stored than the limit allows. Returns
+   * null otherwise.
    */
   @Nullable Member evictOldestFormerMember() {
     if (formerMembers.size() <= StateLimits.FORMER_MEMBERS_KEPT) {

@@ -10,9 +10,7 @@ import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 
-/**
- * Applies {@link GroupEvent}s to the state.
- */
+/** Applies {@link GroupEvent}s to the state. */
 final class GroupChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -69,7 +67,8 @@ final class GroupChanges {
   }
 
   /**
-   * Restarts the pending delays of the given kind with the new duration, if the spec has shortened it.
+   * Restarts the pending delays of the given kind with the new duration, if the spec has shortened
+   * it.
    */
   private void shortenDelays(
       String group,
@@ -97,7 +96,8 @@ final class GroupChanges {
   }
 
   /**
-   * Removes the free slots that the spec no longer has. A slot that is still held is removed when its lease ends.
+   * Removes the free slots that the spec no longer has. A slot that is still held is removed when
+   * its lease ends.
    */
   private void dropFreeSlots(Group group) {
     for (Slot slot : List.copyOf(group.slots().values())) {

@@ -6,13 +6,9 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/**
- * An event that changes a group's spec or operating state.
- */
+/** An event that changes a group's spec or operating state. */
 public sealed interface GroupEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(GroupChanges changes);
 
   @Override
@@ -23,7 +19,8 @@ public sealed interface GroupEvent extends Event {
   record GroupCreated(String group, GroupSpec spec) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-      return withSpecDetails(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
+      return withSpecDetails(
+          HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
     }
 
     @Override
@@ -35,7 +32,8 @@ public sealed interface GroupEvent extends Event {
   record GroupChanged(String group, GroupSpec spec) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
-      return withSpecDetails(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
+      return withSpecDetails(
+          HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
     }
 
     @Override
@@ -159,7 +157,8 @@ public sealed interface GroupEvent extends Event {
   }
 
   private static HistoryEventBuilder withSpecDetails(HistoryEventBuilder builder, GroupSpec spec) {
-    return builder.cause(Cause.REQUESTED)
+    return builder
+        .cause(Cause.REQUESTED)
         .detail("mode", spec.mode().name())
         .detail("slots", Integer.toString(spec.slots()))
         .detail("failover", spec.failover().kind().name())

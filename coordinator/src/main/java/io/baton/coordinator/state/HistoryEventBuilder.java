@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the event-specific fields of a {@link HistoryEvent}. The fields that every event has are supplied by {@link #buildAt}.
+ * Collects the event-specific fields of a {@link HistoryEvent}. The fields that every event has are
+ * supplied by {@link #buildAt}.
  */
 final class HistoryEventBuilder {
   private final HistoryEvent.Type type;
@@ -68,9 +69,7 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  /**
-   * Adds a detail, unless its value is empty.
-   */
+  /** Adds a detail, unless its value is empty. */
   HistoryEventBuilder detail(String name, String value) {
     if (!value.isEmpty()) {
       details.put(name, value);
@@ -78,17 +77,13 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  /**
-   * Marks this event as completing the slot's handover, if the slot had a previous holder.
-   */
+  /** Marks this event as completing the slot's handover, if the slot had a previous holder. */
   HistoryEventBuilder startedSlot(@Nullable Slot startingSlot) {
     startedSlot = startingSlot;
     return this;
   }
 
-  /**
-   * Builds the history event, once its revision, time and actor are known.
-   */
+  /** Builds the history event, once its revision, time and actor are known. */
   HistoryEvent buildAt(long revision, long atMillis, Actor actor) {
     return new HistoryEvent(
         revision,

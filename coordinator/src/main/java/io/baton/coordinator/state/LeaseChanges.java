@@ -16,7 +16,8 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link LeaseEvent}s to the state. When a lease ends, this class stores what is needed to choose the successor and to explain the handover.
+ * Applies {@link LeaseEvent}s to the state. When a lease ends, this class stores what is needed to
+ * choose the successor and to explain the handover.
  */
 final class LeaseChanges {
   private final ClusterState state;
@@ -42,7 +43,8 @@ final class LeaseChanges {
     Group group = state.requireGroup(event.group());
     Member member = group.member(event.member());
     if (member == null) {
-      throw new IllegalStateException("cannot grant a lease to " + event.member() + ": it is not a member of the group");
+      throw new IllegalStateException(
+          "cannot grant a lease to " + event.member() + ": it is not a member of the group");
     }
     Slot before = group.slots().get(event.slot());
     Slot slot = before == null ? Slot.fresh(event.group(), event.slot()) : before;
@@ -117,7 +119,8 @@ final class LeaseChanges {
   }
 
   /**
-   * Returns when the reason for the revocation was detected. A health check may have failed long before another member was available to take over.
+   * Returns when the reason for the revocation was detected. A health check may have failed long
+   * before another member was available to take over.
    */
   private long detectedMillis(Group group, LeaseEvent.LeaseRevoked event) {
     Member holder = group.member(event.member());
@@ -152,26 +155,35 @@ final class LeaseChanges {
     }
     Member member = group.member(lease.member());
     if (member != null) {
-      changes.put(group, member.withYieldedRevision(nextYieldedRevision(member, lease), hasFailedToStart(member, lease, event)));
+      changes.put(
+          group,
+          member.withYieldedRevision(
+              nextYieldedRevision(member, lease), hasFailedToStart(member, lease, event)));
     }
     countFailure(group, lease, event);
     changes.markLeaseChanged(lease);
   }
 
   /**
-   * Marks the session's new groups for re-evaluation. They may have been waiting for more members only because this session was active in another group.
+   * Marks the session's new groups for re-evaluation. They may have been waiting for more members
+   * only because this session was active in another group.
    */
   private void unsettleNewGroups(Session session) {
     if (changes.isLevel2OrHigher()) {
       session.memberships().keySet().stream()
           .filter(
-              group -> state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0)) != null)
+              group ->
+                  state.pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0))
+                      != null)
           .forEach(changes::unsettle);
     }
   }
 
   /**
-   * Records a failure of the holder, so that a member that keeps failing ranks below the others, however few leases it holds. A process that died is forgiven once; a running process that could not keep its lease is not. Applies from feature level 2 on, to active-passive and n-active groups.
+   * Records a failure of the holder, so that a member that keeps failing ranks below the others,
+   * however few leases it holds. A process that died is forgiven once; a running process that could
+   * not keep its lease is not. Applies from feature level 2 on, to active-passive and n-active
+   * groups.
    */
   private void countFailure(Group group, Lease lease, LeaseEvent.LeaseEnded event) {
     GroupSpec spec = group.info().spec();
@@ -183,14 +195,16 @@ final class LeaseChanges {
         && !spec.mode().hasSlotPerMember()) {
       boolean processAlive =
           cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED;
-      changes.updateOperatingState(event.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
+      changes.updateOperatingState(
+          event.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
       changes.startDelay(
           event.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
   }
 
   /**
-   * Returns the member's new {@code yieldedRevision}. A lease lost by an earlier incarnation does not count against the current process, which has not been tried yet.
+   * Returns the member's new {@code yieldedRevision}. A lease lost by an earlier incarnation does
+   * not count against the current process, which has not been tried yet.
    */
   private long nextYieldedRevision(Member member, Lease lease) {
     return member.session() == lease.session()
@@ -208,7 +222,8 @@ final class LeaseChanges {
   }
 
   /**
-   * Returns the details of the ended lease that are needed to choose the next holder and to explain the handover.
+   * Returns the details of the ended lease that are needed to choose the next holder and to explain
+   * the handover.
    */
   private Slot.Handover handover(Slot slot, Lease lease, LeaseEvent.LeaseEnded event) {
     Lease.Revocation revocation = lease.revocation();
@@ -230,7 +245,9 @@ final class LeaseChanges {
   }
 
   /**
-   * Returns the handover record after the lease has ended, or null if no member has been active. If the holder never became active, the earlier record gains a failed attempt, unless an operator moved the lease.
+   * Returns the handover record after the lease has ended, or null if no member has been active. If
+   * the holder never became active, the earlier record gains a failed attempt, unless an operator
+   * moved the lease.
    */
   private @Nullable HandoverRecord record(
       Lease lease, LeaseEvent.LeaseEnded event, long position, @Nullable HandoverRecord earlier) {
@@ -284,7 +301,8 @@ final class LeaseChanges {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(group, slot.withhold(state.revision()));
     if (group.info().spec().failover().kind() == FailoverPolicy.Kind.OBSERVE) {
-      changes.updateOperatingState(event.group(), s -> s.withhold(s.withheld().next(changes.atMillis())));
+      changes.updateOperatingState(
+          event.group(), s -> s.withhold(s.withheld().next(changes.atMillis())));
     }
   }
 }

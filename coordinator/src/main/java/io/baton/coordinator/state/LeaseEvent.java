@@ -9,13 +9,9 @@ import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An event that changes a lease, or the plan for its slot's next holder.
- */
+/** An event that changes a lease, or the plan for its slot's next holder. */
 public sealed interface LeaseEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(LeaseChanges changes);
 
   @Override
@@ -25,7 +21,9 @@ public sealed interface LeaseEvent extends Event {
 
   /**
    * Grants a slot to a member.
-   * @param regained the lease that the new one replaces after an aborted handover, or null if there is none
+   *
+   * @param regained the lease that the new one replaces after an aborted handover, or null if there
+   *     is none
    */
   record LeaseGranted(
       String group,
@@ -74,6 +72,7 @@ public sealed interface LeaseEvent extends Event {
 
   /**
    * Revokes a lease, so that it is no longer renewed.
+   *
    * @param trigger what ended the preceding graceful release, or null if there was no such release
    */
   record LeaseRevoked(
@@ -106,7 +105,9 @@ public sealed interface LeaseEvent extends Event {
 
   /**
    * Ends a lease.
-   * @param silentMillis how long the session had been silent if that is why the lease ended, and 0 otherwise
+   *
+   * @param silentMillis how long the session had been silent if that is why the lease ended, and 0
+   *     otherwise
    * @param stop how the holder's work ended, or null if that is unknown
    */
   record LeaseEnded(

@@ -13,9 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Applies {@link LockEvent}s to the state during one round.
- */
+/** Applies {@link LockEvent}s to the state during one round. */
 final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -65,7 +63,10 @@ final class LockChanges {
       }
     }
     if (event.minHoldMillis() > 0) {
-      long end = event.releasedByAgent() ? changes.atMillis() + event.minHoldMillis() : claim.restEndMillis();
+      long end =
+          event.releasedByAgent()
+              ? changes.atMillis() + event.minHoldMillis()
+              : claim.restEndMillis();
       put(claim.resting(event.minHoldMillis(), end));
     } else {
       state.locks().remove(claim);
@@ -78,7 +79,8 @@ final class LockChanges {
   }
 
   /**
-   * Ends those of the given claims that are waiting. They will never be granted, and their agents send a new request if they still want the lock.
+   * Ends those of the given claims that are waiting. They will never be granted, and their agents
+   * send a new request if they still want the lock.
    */
   void dropWaiting(Collection<LockClaimState> claims) {
     drop(claims, LockClaimState.Phase.WAITING);
@@ -97,7 +99,8 @@ final class LockChanges {
   }
 
   /**
-   * Ends the claims that only serve out their minimum hold time, because their group is about to be removed.
+   * Ends the claims that only serve out their minimum hold time, because their group is about to be
+   * removed.
    */
   void dropResting(String group) {
     drop(state.locks().claimsIn(group), LockClaimState.Phase.RESTING);
@@ -110,7 +113,8 @@ final class LockChanges {
   }
 
   /**
-   * Grants the locks that have become free. Call this after all other events have been applied, because those may end more claims.
+   * Grants the locks that have become free. Call this after all other events have been applied,
+   * because those may end more claims.
    */
   void settle() {
     for (LockName lock : unsettled) {
@@ -120,7 +124,8 @@ final class LockChanges {
   }
 
   /**
-   * Returns the claims that were granted or ended without a request from their agents, which must therefore be notified.
+   * Returns the claims that were granted or ended without a request from their agents, which must
+   * therefore be notified.
    */
   List<ClaimRef> claimsToNotify() {
     return claimsToNotify;

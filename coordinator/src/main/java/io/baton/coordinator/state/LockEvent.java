@@ -4,17 +4,14 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.LockClaimState;
 
 /**
- * A single change to a lock. It is the counterpart of {@link Event} for locks, but has no revision and does not appear in the history.
+ * A single change to a lock. It is the counterpart of {@link Event} for locks, but has no revision
+ * and does not appear in the history.
  */
 public sealed interface LockEvent {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(LockChanges changes);
 
-  /**
-   * Creates a claim, which gets the next lock epoch.
-   */
+  /** Creates a claim, which gets the next lock epoch. */
   record Claimed(LockCommand.Acquire command, LockClaimState.Phase phase) implements LockEvent {
     @Override
     public void applyTo(LockChanges changes) {
@@ -22,9 +19,7 @@ public sealed interface LockEvent {
     }
   }
 
-  /**
-   * Grants the lock to a waiting claim.
-   */
+  /** Grants the lock to a waiting claim. */
   record Granted(LockClaimState claim) implements LockEvent {
     @Override
     public void applyTo(LockChanges changes) {
@@ -34,10 +29,12 @@ public sealed interface LockEvent {
 
   /**
    * Detaches a claim from its session.
+   *
    * @param minHoldMillis the remaining minimum hold time, or 0 to remove the claim immediately
    * @param releasedByAgent whether the agent released the claim itself
    */
-  record Ended(LockClaimState claim, long minHoldMillis, boolean releasedByAgent) implements LockEvent {
+  record Ended(LockClaimState claim, long minHoldMillis, boolean releasedByAgent)
+      implements LockEvent {
     @Override
     public void applyTo(LockChanges changes) {
       changes.ended(this);

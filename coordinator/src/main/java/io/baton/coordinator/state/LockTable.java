@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all lock claims, indexed by epoch and by lock. The apply thread owns the table, and other threads read it only through queries.
+ * Stores all lock claims, indexed by epoch and by lock. The apply thread owns the table, and other
+ * threads read it only through queries.
  */
 public final class LockTable {
   private final TreeMap<Long, LockClaimState> claims = new TreeMap<>();
@@ -21,7 +22,9 @@ public final class LockTable {
 
   /**
    * The number of claims in a group.
-   * @param owned the number of claims that belong to a session, which excludes those that only serve out their minimum hold time
+   *
+   * @param owned the number of claims that belong to a session, which excludes those that only
+   *     serve out their minimum hold time
    */
   public record Count(int all, int owned) {}
 
@@ -34,28 +37,23 @@ public final class LockTable {
   private void count(@Nullable LockClaimState claim, int delta) {
     if (claim != null) {
       Count previous = count(claim.group());
-      Count updated = new Count(previous.all() + delta, previous.owned() + (claim.session() == 0 ? 0 : delta));
+      Count updated =
+          new Count(previous.all() + delta, previous.owned() + (claim.session() == 0 ? 0 : delta));
       counts.compute(claim.group(), (group, any) -> updated.all() == 0 ? null : updated);
     }
   }
 
-  /**
-   * Returns all claims, oldest first.
-   */
+  /** Returns all claims, oldest first. */
   public Collection<LockClaimState> claims() {
     return Collections.unmodifiableCollection(claims.values());
   }
 
-  /**
-   * Returns the claim with the given epoch, or null if there is none.
-   */
+  /** Returns the claim with the given epoch, or null if there is none. */
   public @Nullable LockClaimState claim(long epoch) {
     return claims.get(epoch);
   }
 
-  /**
-   * Returns the names of the group's locks that have at least one claim.
-   */
+  /** Returns the names of the group's locks that have at least one claim. */
   public NavigableSet<String> names(String group) {
     var locks = queues.get(group);
     return locks == null
@@ -63,18 +61,14 @@ public final class LockTable {
         : Collections.unmodifiableNavigableSet(locks.navigableKeySet());
   }
 
-  /**
-   * Returns the claims on a lock, oldest first. Waiting claims come after all others.
-   */
+  /** Returns the claims on a lock, oldest first. Waiting claims come after all others. */
   public Collection<LockClaimState> queue(String group, String name) {
     var locks = queues.get(group);
     var queue = locks == null ? null : locks.get(name);
     return queue == null ? List.of() : Collections.unmodifiableCollection(queue.values());
   }
 
-  /**
-   * Returns the claims on all locks of a group.
-   */
+  /** Returns the claims on all locks of a group. */
   List<LockClaimState> claimsIn(String group) {
     return names(group).stream().flatMap(name -> queue(group, name).stream()).toList();
   }

@@ -12,9 +12,7 @@ import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/**
- * Applies {@link MemberEvent}s to the state.
- */
+/** Applies {@link MemberEvent}s to the state. */
 final class MemberChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -83,26 +81,28 @@ final class MemberChanges {
   }
 
   /**
-   * Starts the {@code gather} delay when a new group gets its first member, to give the other members time to join.
+   * Starts the {@code gather} delay when a new group gets its first member, to give the other
+   * members time to join.
    */
   private void startGatherDelay(GroupInfo info) {
     long millis = info.spec().setting(GroupSetting.GATHER);
-    if (changes.isLevel2OrHigher() && GroupSetting.GATHER.appliesTo(info.spec().mode()) && millis > 0) {
+    if (changes.isLevel2OrHigher()
+        && GroupSetting.GATHER.appliesTo(info.spec().mode())
+        && millis > 0) {
       changes.startDelay(info.name(), PendingDelay.Kind.GATHER, 0, millis);
     }
   }
 
   /**
-   * Reserves the slots of a member that has announced a restart. The member stops its slots before it leaves, so the delay is extended by {@code demote-deadline}.
+   * Reserves the slots of a member that has announced a restart. The member stops its slots before
+   * it leaves, so the delay is extended by {@code demote-deadline}.
    */
   void memberReturns(MemberEvent.MemberReturns event) {
     GroupSpec spec = state.requireGroup(event.group()).info().spec();
     awaitReturn(event.group(), event.session(), spec.demoteMillis());
   }
 
-  /**
-   * Reserves the session's slots for {@code return-grace} plus {@code extraMillis}.
-   */
+  /** Reserves the session's slots for {@code return-grace} plus {@code extraMillis}. */
   private void awaitReturn(String group, long session, long extraMillis) {
     long millis = state.requireGroup(group).info().spec().setting(GroupSetting.RETURN_GRACE);
     changes.startDelay(group, PendingDelay.Kind.RETURN, session, millis + extraMillis);
@@ -120,7 +120,8 @@ final class MemberChanges {
     if (evicted != null) {
       changes.touch(evicted.key());
     }
-    if (state.pendingDelay(PendingDelay.keyOf(event.group(), PendingDelay.Kind.RETURN, member.session()))
+    if (state.pendingDelay(
+            PendingDelay.keyOf(event.group(), PendingDelay.Kind.RETURN, member.session()))
         != null) {
       awaitReturn(event.group(), member.session(), 0);
     }

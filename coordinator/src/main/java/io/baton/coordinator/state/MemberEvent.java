@@ -7,13 +7,9 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.Readiness;
 import java.util.Map;
 
-/**
- * An event that changes a session or a member.
- */
+/** An event that changes a session or a member. */
 public sealed interface MemberEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(MemberChanges changes);
 
   @Override

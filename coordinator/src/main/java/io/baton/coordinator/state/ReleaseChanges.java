@@ -71,7 +71,8 @@ final class ReleaseChanges {
   }
 
   /**
-   * Ignores the health of a former holder that got a new epoch after an abort, because it needs time to start its service again.
+   * Ignores the health of a former holder that got a new epoch after an abort, because it needs
+   * time to start its service again.
    */
   void onLeaseRegained(Lease lease) {
     GroupSpec spec = state.requireGroup(lease.group()).info().spec();
@@ -80,7 +81,8 @@ final class ReleaseChanges {
 
   /** The checks of a service that has been restarted after an abort get one TTL to pass again. */
   void onLeaseStarted(Lease lease) {
-    if (state.pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()))
+    if (state.pendingDelay(
+            PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()))
         != null) {
       ignoreHealth(lease, state.requireGroup(lease.group()).info().spec().ttlMillis());
     }
@@ -105,7 +107,8 @@ final class ReleaseChanges {
     if (spec.demoteMillis() != before.demoteMillis()) {
       for (int slot : group.slots().keySet()) {
         PendingDelay delay =
-            state.pendingDelay(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.RELEASE, slot));
+            state.pendingDelay(
+                PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.RELEASE, slot));
         if (delay != null) {
           state.put(
               new PendingDelay(

@@ -9,13 +9,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 
-/**
- * An event that begins or withdraws a {@link GracefulRelease}. Available from feature level 3.
- */
+/** An event that begins or withdraws a {@link GracefulRelease}. Available from feature level 3. */
 public sealed interface ReleaseEvent extends Event {
-  /**
-   * Applies this event to the state.
-   */
+  /** Applies this event to the state. */
   void applyTo(ReleaseChanges changes);
 
   @Override

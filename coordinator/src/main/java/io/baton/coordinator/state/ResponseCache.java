@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the responses to accepted commands, oldest first, so that a retry gets the original response (protocol rule 4). Commands that had nothing to do are cached too, because running them again could undo a later change.
+ * Caches the responses to accepted commands, oldest first, so that a retry gets the original
+ * response (protocol rule 4). Commands that had nothing to do are cached too, because running them
+ * again could undo a later change.
  */
 final class ResponseCache {
   private static final Comparator<StoredResponse> OLDEST_FIRST =
@@ -28,14 +30,13 @@ final class ResponseCache {
   private final Map<String, Client> clients = new HashMap<>();
   private @Nullable StoredResponse newest;
 
-  /**
-   * The cached responses of a client that acknowledges the responses it has received.
-   */
+  /** The cached responses of a client that acknowledges the responses it has received. */
   private static final class Client {
     private final TreeMap<Long, StoredResponse> cached = new TreeMap<>();
 
     /**
-     * The client's highest acknowledgement. It is stored with the client's newest response, which is evicted last.
+     * The client's highest acknowledgement. It is stored with the client's newest response, which
+     * is evicted last.
      */
     private long acknowledgedBelow;
   }
@@ -45,7 +46,8 @@ final class ResponseCache {
   }
 
   /**
-   * Returns whether the client has acknowledged the response to this request, which may therefore have been evicted.
+   * Returns whether the client has acknowledged the response to this request, which may therefore
+   * have been evicted.
    */
   boolean isAcknowledged(RequestId id) {
     return id.sequence() < acknowledgedBelow(id.client());
@@ -56,9 +58,7 @@ final class ResponseCache {
     return known == null ? 0 : known.acknowledgedBelow;
   }
 
-  /**
-   * Creates the cache entry for a new response. Used from feature level 2 on.
-   */
+  /** Creates the cache entry for a new response. Used from feature level 2 on. */
   StoredResponse next(RequestId id, Outcome.Applied response, long atMillis) {
     // A request cannot acknowledge its own response. Without that response in the cache, a retry
     // could not be distinguished from a new command.
@@ -83,9 +83,7 @@ final class ResponseCache {
     }
   }
 
-  /**
-   * Returns the cached responses that the client has acknowledged.
-   */
+  /** Returns the cached responses that the client has acknowledged. */
   List<StoredResponse> acknowledgedResponses(String client) {
     Client known = clients.get(client);
     return known == null
@@ -105,7 +103,9 @@ final class ResponseCache {
   }
 
   /**
-   * Returns the oldest response if it can be evicted, and null otherwise. It can be evicted if the cache exceeds its guaranteed size, and either the response is older than {@code beforeMillis} or the cache exceeds its maximum size.
+   * Returns the oldest response if it can be evicted, and null otherwise. It can be evicted if the
+   * cache exceeds its guaranteed size, and either the response is older than {@code beforeMillis}
+   * or the cache exceeds its maximum size.
    */
   @Nullable StoredResponse oldestEvictable(long beforeMillis) {
     if (byKey.size() <= StateLimits.RESPONSES_KEPT) {
@@ -118,7 +118,8 @@ final class ResponseCache {
   }
 
   /**
-   * Replaces the contents of the cache with the given responses, in the order in which they were created.
+   * Replaces the contents of the cache with the given responses, in the order in which they were
+   * created.
    */
   void restore(Collection<StoredResponse> responses) {
     byKey.clear();
@@ -127,7 +128,8 @@ final class ResponseCache {
   }
 
   /**
-   * Sorts the responses into the order that a restart would produce. At feature level 1, responses with the same revision can be cached in a different order.
+   * Sorts the responses into the order that a restart would produce. At feature level 1, responses
+   * with the same revision can be cached in a different order.
    */
   void sortAsRestored() {
     restore(List.copyOf(byKey.values()));

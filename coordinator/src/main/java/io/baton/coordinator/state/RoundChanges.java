@@ -28,7 +28,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accumulates the effects of one round: the entities to write, the sessions and watchers to notify, and the groups and sessions that are <em>unsettled</em>, which means that their follow-up decisions must be evaluated again. Code that changes an entity must record the change here.
+ * Accumulates the effects of one round: the entities to write, the sessions and watchers to notify,
+ * and the groups and sessions that are <em>unsettled</em>, which means that their follow-up
+ * decisions must be evaluated again. Code that changes an entity must record the change here.
  */
 public final class RoundChanges {
   private final ClusterState state;
@@ -48,50 +50,40 @@ public final class RoundChanges {
     this.atMillis = atMillis;
   }
 
-  /**
-   * Starts the next command. Its events are attributed to {@code nextActor}.
-   */
+  /** Starts the next command. Its events are attributed to {@code nextActor}. */
   void beginCommand(Actor nextActor) {
     actor = nextActor;
   }
 
-  /**
-   * Returns the actor to which the current events are attributed.
-   */
+  /** Returns the actor to which the current events are attributed. */
   Actor actor() {
     return actor;
   }
 
-  /**
-   * Returns whether the cluster is at feature level 2 or higher.
-   */
+  /** Returns whether the cluster is at feature level 2 or higher. */
   boolean isLevel2OrHigher() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
-  /**
-   * Returns the leader's wall-clock time for this round.
-   */
+  /** Returns the leader's wall-clock time for this round. */
   long atMillis() {
     return atMillis;
   }
 
-  /**
-   * Returns the revision of the last change.
-   */
+  /** Returns the revision of the last change. */
   public long revision() {
     return state.revision();
   }
 
-  /**
-   * Assigns the event its revision and adds it to the history.
-   */
+  /** Assigns the event its revision and adds it to the history. */
   void record(Event event) {
     ClusterInfo next = state.cluster().next(event.firstRevision());
-    HistoryEvent historyEvent = event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
+    HistoryEvent historyEvent =
+        event.toHistoryEvent(state).buildAt(next.revision(), atMillis, actor);
     history.add(historyEvent);
     put(next);
-    if (isLevel2OrHigher() && HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))) {
+    if (isLevel2OrHigher()
+        && HistoryRetention.isRetained(historyEvent, state.group(historyEvent.group()))) {
       HistoryRetention retention = state.historyRetentions().get(historyEvent.group());
       put(retention == null ? HistoryRetention.begin(historyEvent) : retention.add(historyEvent));
       retainedEvents.add(historyEvent);
@@ -100,9 +92,7 @@ public final class RoundChanges {
 
   // ------------------------------------------------------------------ entities to write
 
-  /**
-   * Records that the entity was changed or removed.
-   */
+  /** Records that the entity was changed or removed. */
   void touch(Entity.Key key) {
     touched.add(key);
   }
@@ -117,9 +107,7 @@ public final class RoundChanges {
     touched.add(retention.key());
   }
 
-  /**
-   * Discards the oldest page of a group's retained history.
-   */
+  /** Discards the oldest page of a group's retained history. */
   void discardOldestPage(String group) {
     HistoryRetention retention = state.historyRetentions().get(group);
     HistoryRetention remaining = retention == null ? null : retention.withoutOldestPage();
@@ -131,7 +119,8 @@ public final class RoundChanges {
   }
 
   /**
-   * Discards the retained history of the removed group whose last event is oldest, if the history of too many removed groups is stored.
+   * Discards the retained history of the removed group whose last event is oldest, if the history
+   * of too many removed groups is stored.
    */
   void evictRemovedGroupHistory() {
     List<HistoryRetention> removed =
@@ -186,7 +175,8 @@ public final class RoundChanges {
   }
 
   /**
-   * Clears the withheld-failover marker of the selected slots, so that the next withheld failover is recorded again.
+   * Clears the withheld-failover marker of the selected slots, so that the next withheld failover
+   * is recorded again.
    */
   void clearWithheld(Group group, Predicate<Slot> selector) {
     for (Slot slot : List.copyOf(group.slots().values())) {
@@ -204,6 +194,7 @@ public final class RoundChanges {
 
   /**
    * Resets the timer that ends a pause.
+   *
    * @param group the paused group, or empty for the whole cluster
    * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
@@ -220,9 +211,7 @@ public final class RoundChanges {
     }
   }
 
-  /**
-   * Returns a slot that the decider has verified to exist.
-   */
+  /** Returns a slot that the decider has verified to exist. */
   Slot slot(String group, int index) {
     Slot slot = state.requireGroup(group).slots().get(index);
     if (slot == null) {
@@ -231,9 +220,7 @@ public final class RoundChanges {
     return slot;
   }
 
-  /**
-   * Returns the lease of a slot that the decider has verified to be held.
-   */
+  /** Returns the lease of a slot that the decider has verified to be held. */
   Lease lease(String group, int slot) {
     Lease lease = state.requireGroup(group).lease(slot);
     if (lease == null) {
@@ -244,23 +231,17 @@ public final class RoundChanges {
 
   // ------------------------------------------------------------------ notifications
 
-  /**
-   * Records that the session must be sent its current assignment in the group.
-   */
+  /** Records that the session must be sent its current assignment in the group. */
   void markAssignmentChanged(long session, String group) {
     changedAssignments.add(new MembershipRef(session, group));
   }
 
-  /**
-   * Records that the group's watchers must be notified of its active members.
-   */
+  /** Records that the group's watchers must be notified of its active members. */
   void markViewChanged(String group) {
     changedViews.add(group);
   }
 
-  /**
-   * Records that the lease's holder and the group's watchers must be notified.
-   */
+  /** Records that the lease's holder and the group's watchers must be notified. */
   void markLeaseChanged(Lease lease) {
     markAssignmentChanged(lease.session(), lease.group());
     markViewChanged(lease.group());
@@ -281,15 +262,14 @@ public final class RoundChanges {
   }
 
   /**
-   * Records that a handover caused by a host drain may have finished, so that the drain may be able to continue with another group.
+   * Records that a handover caused by a host drain may have finished, so that the drain may be able
+   * to continue with another group.
    */
   void recheckHostDrains() {
     recheckHostDrains = true;
   }
 
-  /**
-   * Returns and clears the flag that a host drain may be able to continue with another group.
-   */
+  /** Returns and clears the flag that a host drain may be able to continue with another group. */
   boolean takeRecheckHostDrains() {
     boolean recheck = recheckHostDrains;
     recheckHostDrains = false;
@@ -300,16 +280,12 @@ public final class RoundChanges {
     return unsettledGroups.isEmpty() && unsettledSessions.isEmpty();
   }
 
-  /**
-   * Returns and clears the groups whose follow-up decisions must be evaluated.
-   */
+  /** Returns and clears the groups whose follow-up decisions must be evaluated. */
   List<String> takeUnsettledGroups() {
     return take(unsettledGroups);
   }
 
-  /**
-   * Returns and clears the sessions whose follow-up decisions must be evaluated.
-   */
+  /** Returns and clears the sessions whose follow-up decisions must be evaluated. */
   List<Long> takeUnsettledSessions() {
     return take(unsettledSessions);
   }

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The replicated state of one agent's session. The apply thread owns it, and other threads read it only through queries.
+ * The replicated state of one agent's session. The apply thread owns it, and other threads read it
+ * only through queries.
  */
 public final class Session {
   private final long id;
@@ -29,42 +30,39 @@ public final class Session {
   }
 
   /**
-   * Returns the session id, which is the revision at which the session was opened. Ids are never reused.
+   * Returns the session id, which is the revision at which the session was opened. Ids are never
+   * reused.
    */
   public long id() {
     return id;
   }
 
-  /**
-   * Returns the id that the agent reported for itself.
-   */
+  /** Returns the id that the agent reported for itself. */
   public String agent() {
     return agent;
   }
 
-  /**
-   * Returns the number of the last applied renewal.
-   */
+  /** Returns the number of the last applied renewal. */
   public long renewalNumber() {
     return renewalNumber;
   }
 
   /**
-   * Returns whether a new incarnation has replaced this session. A superseded session cannot be renewed, and remains only until its leases have ended.
+   * Returns whether a new incarnation has replaced this session. A superseded session cannot be
+   * renewed, and remains only until its leases have ended.
    */
   public boolean superseded() {
     return superseded;
   }
 
-  /**
-   * Returns the session's member id in each group that it has joined.
-   */
+  /** Returns the session's member id in each group that it has joined. */
   public SortedMap<String, String> memberships() {
     return Collections.unmodifiableSortedMap(memberships);
   }
 
   /**
-   * Returns the groups in which this session has something that can expire: a membership, a lease or a lock.
+   * Returns the groups in which this session has something that can expire: a membership, a lease
+   * or a lock.
    */
   public NavigableSet<String> groups() {
     NavigableSet<String> all = new TreeSet<>(memberships.keySet());
@@ -73,46 +71,37 @@ public final class Session {
     return all;
   }
 
-  /**
-   * Returns the slots that this session holds in a group.
-   */
+  /** Returns the slots that this session holds in a group. */
   public Collection<Integer> slotsIn(String group) {
     TreeSet<Integer> held = slots.get(group);
     return held == null ? Collections.emptySet() : Collections.unmodifiableSet(held);
   }
 
   /**
-   * Returns the epochs of this session's lock claims in a group, keyed by the claim numbers that the agent assigned.
+   * Returns the epochs of this session's lock claims in a group, keyed by the claim numbers that
+   * the agent assigned.
    */
   public SortedMap<Long, Long> claimsIn(String group) {
     TreeMap<Long, Long> own = claims.get(group);
     return own == null ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(own);
   }
 
-  /**
-   * Returns whether this session holds any lease.
-   */
+  /** Returns whether this session holds any lease. */
   public boolean holdsLeases() {
     return !slots.isEmpty();
   }
 
-  /**
-   * Returns whether this session has no leases and no lock claims, either held or waiting.
-   */
+  /** Returns whether this session has no leases and no lock claims, either held or waiting. */
   public boolean holdsNothing() {
     return slots.isEmpty() && claims.isEmpty();
   }
 
-  /**
-   * Returns the number of groups other than {@code group} in which this session holds a lease.
-   */
+  /** Returns the number of groups other than {@code group} in which this session holds a lease. */
   public int countActiveGroupsExcept(String group) {
     return slots.size() - (slots.containsKey(group) ? 1 : 0);
   }
 
-  /**
-   * Returns the replication progress of this session's member in a group.
-   */
+  /** Returns the replication progress of this session's member in a group. */
   public ReplicationProgress progress(String group) {
     return progress.getOrDefault(group, ReplicationProgress.NONE);
   }
@@ -140,7 +129,8 @@ public final class Session {
   }
 
   /**
-   * Ends the membership in a group. The member's progress is kept until its last lease in that group has ended.
+   * Ends the membership in a group. The member's progress is kept until its last lease in that
+   * group has ended.
    */
   void leaveGroup(String group) {
     memberships.remove(group);
@@ -153,9 +143,7 @@ public final class Session {
     }
   }
 
-  /**
-   * Stores a member's replication progress, and returns whether it has changed.
-   */
+  /** Stores a member's replication progress, and returns whether it has changed. */
   boolean progress(String group, ReplicationProgress next) {
     return memberships.containsKey(group) && !next.equals(progress.put(group, next));
   }

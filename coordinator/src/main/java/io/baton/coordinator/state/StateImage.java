@@ -24,7 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Converts the state to a set of entities and back. A session's memberships and held slots are derived from members and slots, and are not stored.
+ * Converts the state to a set of entities and back. A session's memberships and held slots are
+ * derived from members and slots, and are not stored.
  */
 final class StateImage {
   private final ClusterState state;
@@ -33,15 +34,14 @@ final class StateImage {
     this.state = state;
   }
 
-  /**
-   * Returns all entities in the canonical order of their keys.
-   */
+  /** Returns all entities in the canonical order of their keys. */
   Stream<Entity> entities() {
     return entitiesWith(state.responses().all().sorted(Comparator.comparing(StoredResponse::key)));
   }
 
   /**
-   * Returns all entities in no particular order, which avoids sorting a potentially large number of cached responses.
+   * Returns all entities in no particular order, which avoids sorting a potentially large number of
+   * cached responses.
    */
   Stream<Entity> unordered() {
     return entitiesWith(state.responses().all());
@@ -121,7 +121,8 @@ final class StateImage {
   }
 
   /**
-   * Restores the members. Former members are inserted in the order in which they left, because that is their eviction order.
+   * Restores the members. Former members are inserted in the order in which they left, because that
+   * is their eviction order.
    */
   private void restoreMembers(List<Member> members) {
     members.sort(Comparator.comparingLong(StateImage::goneRevision));

@@ -21,32 +21,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares a cluster to continue from an earlier state. Everything that happened after that state is unknown: any member may hold any lease, for up to the longest TTL, under an epoch that the state does not contain. A restore therefore skips all epochs that may have been used, and grants nothing for the longest TTL (protocol rule 20).
+ * Prepares a cluster to continue from an earlier state. Everything that happened after that state
+ * is unknown: any member may hold any lease, for up to the longest TTL, under an epoch that the
+ * state does not contain. A restore therefore skips all epochs that may have been used, and grants
+ * nothing for the longest TTL (protocol rule 20).
  */
 public final class StateRestorer {
-  private static final Entity.Key RESTORE_DELAY_KEY = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
+  private static final Entity.Key RESTORE_DELAY_KEY =
+      PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
   private static final Set<PendingDelay.Kind> KEPT_DELAY_KINDS =
       EnumSet.of(PendingDelay.Kind.PAUSE, PendingDelay.Kind.FLAP, PendingDelay.Kind.CALM);
-  private static final Actor RESTORE_ACTOR = new Actor("restore", "its last active may still be at work");
+  private static final Actor RESTORE_ACTOR =
+      new Actor("restore", "its last active may still be at work");
 
   private StateRestorer() {}
 
   /**
-   * Returns a first revision that is higher than any the cluster can have reached, even after another restore. This relies on no cluster making a million changes per second.
+   * Returns a first revision that is higher than any the cluster can have reached, even after
+   * another restore. This relies on no cluster making a million changes per second.
    */
   public static long firstRevision(long old, long unixSeconds) {
     return isClockBehind(unixSeconds, old) ? old + (1L << 32) : unixSeconds << 20;
   }
 
   /**
-   * Returns whether the wall clock is too far behind to derive a revision from it, because an earlier restore used a later time.
+   * Returns whether the wall clock is too far behind to derive a revision from it, because an
+   * earlier restore used a later time.
    */
   public static boolean isClockBehind(long unixSeconds, long revision) {
     return unixSeconds << 20 <= revision;
   }
 
   /**
-   * Returns how long no lease is granted after a restore: the cluster's maximum TTL or the longest TTL plus lock delay of any group, whichever is longer, plus 1% for clock drift.
+   * Returns how long no lease is granted after a restore: the cluster's maximum TTL or the longest
+   * TTL plus lock delay of any group, whichever is longer, plus 1% for clock drift.
    */
   public static long holdMillis(ClusterState state) {
     long longest =
@@ -58,7 +66,8 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns whether the group must be paused after a restore. That is the case if its active member may keep running without coordinators, so that no timeout proves that it has stopped.
+   * Returns whether the group must be paused after a restore. That is the case if its active member
+   * may keep running without coordinators, so that no timeout proves that it has stopped.
    */
   public static boolean needsPause(ClusterState state, Group group) {
     return state.agreement(group.info().name()) != null
@@ -67,7 +76,9 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns the initial state of the new coordinators. It has no sessions, members, leases, locks or coordinators. It has no cluster id either, so that no client is served before {@link ClusterCommand.Restore} is applied.
+   * Returns the initial state of the new coordinators. It has no sessions, members, leases, locks
+   * or coordinators. It has no cluster id either, so that no client is served before {@link
+   * ClusterCommand.Restore} is applied.
    */
   public static ClusterState seed(ClusterState old) {
     ClusterInfo info = old.cluster();
@@ -82,7 +93,8 @@ public final class StateRestorer {
       GroupInfo groupInfo = group.info();
       kept.add(
           needsPause(old, group)
-              ? groupInfo.with(groupInfo.operating().pause(new PauseRecord(info.revision(), RESTORE_ACTOR)))
+              ? groupInfo.with(
+                  groupInfo.operating().pause(new PauseRecord(info.revision(), RESTORE_ACTOR)))
               : groupInfo);
       if (!groupInfo.spec().mode().hasSlotPerMember()) {
         group.slots().values().stream()
@@ -105,7 +117,8 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns the slot without a lease and without a last holder, because under manual failover the last holder would get the slot back.
+   * Returns the slot without a lease and without a last holder, because under manual failover the
+   * last holder would get the slot back.
    */
   private static Slot freed(ClusterState old, Slot slot) {
     Lease lease = slot.lease();
@@ -121,7 +134,8 @@ public final class StateRestorer {
   }
 
   /**
-   * Returns the rule that blocks all grants in the group, even those that an operator requests, or null if there is none.
+   * Returns the rule that blocks all grants in the group, even those that an operator requests, or
+   * null if there is none.
    */
   public static @Nullable FailoverRule blockingRule(ClusterState state, String group) {
     if (isRolledBack(state, group)) {

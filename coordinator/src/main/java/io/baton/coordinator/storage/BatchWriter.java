@@ -5,7 +5,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /**
- * Splits a large number of database writes into batches of limited size. Closing the writer writes the last batch.
+ * Splits a large number of database writes into batches of limited size. Closing the writer writes
+ * the last batch.
  */
 final class BatchWriter implements AutoCloseable {
   private static final long BATCH_BYTES = 1 << 20;

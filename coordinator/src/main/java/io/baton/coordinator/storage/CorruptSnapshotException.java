@@ -5,7 +5,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * Thrown if a snapshot is corrupt, so that retrying cannot help. In contrast, an ordinary I/O error may go away once file descriptors or disk space are available again.
+ * Thrown if a snapshot is corrupt, so that retrying cannot help. In contrast, an ordinary I/O error
+ * may go away once file descriptors or disk space are available again.
  */
 final class CorruptSnapshotException extends IOException {
   private static final long serialVersionUID = 1;
@@ -19,7 +20,8 @@ final class CorruptSnapshotException extends IOException {
   }
 
   /**
-   * Converts a RocksDB error for a file or directory. An I/O error becomes a plain {@link IOException}, and any other error counts as corruption.
+   * Converts a RocksDB error for a file or directory. An I/O error becomes a plain {@link
+   * IOException}, and any other error counts as corruption.
    */
   static IOException of(Object file, RocksDBException error) {
     Status status = error.getStatus();

@@ -17,14 +17,20 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * A point-in-time view of the state and history, from which a snapshot is written. It is created on the core thread without disk I/O, and written on another thread.
- * <p>Only the writing thread modifies the live database, so a checkpoint of it contains exactly the history at that point. The checkpoint shares the live database's SST files if hard links are supported. The state is written only to the checkpoint, never to the live database.
+ * A point-in-time view of the state and history, from which a snapshot is written. It is created on
+ * the core thread without disk I/O, and written on another thread.
+ *
+ * <p>Only the writing thread modifies the live database, so a checkpoint of it contains exactly the
+ * history at that point. The checkpoint shares the live database's SST files if hard links are
+ * supported. The state is written only to the checkpoint, never to the live database.
  */
 final class FrozenDatabase {
   /**
-   * The files needed to open a database. The others are RocksDB's lock file, its info log and an empty write-ahead log.
+   * The files needed to open a database. The others are RocksDB's lock file, its info log and an
+   * empty write-ahead log.
    */
-  private static final Pattern REQUIRED_FILES = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
+  private static final Pattern REQUIRED_FILES =
+      Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
   private final HistoryStore.Unsaved history;
@@ -34,6 +40,7 @@ final class FrozenDatabase {
 
   /**
    * Captures the state and the unsaved history.
+   *
    * @param position the position of the last applied entry
    * @param state all entities of the state
    */
@@ -45,7 +52,8 @@ final class FrozenDatabase {
   }
 
   /**
-   * Writes the history to the live database without taking a snapshot. Returns false if the database is closing.
+   * Writes the history to the live database without taking a snapshot. Returns false if the
+   * database is closing.
    */
   boolean save() throws RocksDBException {
     live.copyLock.lock();
@@ -60,7 +68,9 @@ final class FrozenDatabase {
   }
 
   /**
-   * Writes the snapshot to a directory that must not exist yet. Call this only once. Blocks on disk I/O.
+   * Writes the snapshot to a directory that must not exist yet. Call this only once. Blocks on disk
+   * I/O.
+   *
    * @param useHardLinks whether SST files may be shared through hard links
    * @return false if the live database is closing, in which case the copy is incomplete
    */
@@ -100,9 +110,7 @@ final class FrozenDatabase {
     }
   }
 
-  /**
-   * Copies the history. Returns false if the live database is closing.
-   */
+  /** Copies the history. Returns false if the live database is closing. */
   private boolean copyHistory(LiveDatabase copy) throws RocksDBException {
     Map<ColumnFamilyHandle, ColumnFamilyHandle> families =
         Map.of(live.history, copy.history, live.retained, copy.retained);
@@ -119,16 +127,12 @@ final class FrozenDatabase {
     return !live.isClosing();
   }
 
-  /**
-   * Returns the size of the state in the written snapshot.
-   */
+  /** Returns the size of the state in the written snapshot. */
   long stateBytes() {
     return stateBytes;
   }
 
-  /**
-   * Writes the state to the copy. Returns false if the live database is closing.
-   */
+  /** Writes the state to the copy. Returns false if the live database is closing. */
   private boolean writeState(LiveDatabase copy) throws RocksDBException {
     try (BatchWriter writer = new BatchWriter(copy)) {
       for (Entity entity : state) {

@@ -5,7 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Creates hard links. Some file systems do not support them, such as FAT and many network and FUSE file systems. For immutable files, a copy can be used instead.
+ * Creates hard links. Some file systems do not support them, such as FAT and many network and FUSE
+ * file systems. For immutable files, a copy can be used instead.
  */
 @FunctionalInterface
 interface HardLinks {
@@ -13,9 +14,7 @@ interface HardLinks {
 
   void create(Path link, Path file) throws IOException;
 
-  /**
-   * Returns whether the directory's file system supports hard links. Leaves no files behind.
-   */
+  /** Returns whether the directory's file system supports hard links. Leaves no files behind. */
   default boolean areSupportedIn(Path directory) throws IOException {
     Path file = Files.createTempFile(directory, "link", SnapshotDirectory.DRAFT_SUFFIX);
     Path link = file.resolveSibling("of-" + file.getFileName());

@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
 /**
- * Stores the event history in RocksDB, and buffers the events since the last snapshot in memory. Buffering is safe because the Raft log can reproduce those events, and in a busy cluster most of them are compacted before they would be written. Owned by the core thread, except for {@link Unsaved#save}.
+ * Stores the event history in RocksDB, and buffers the events since the last snapshot in memory.
+ * Buffering is safe because the Raft log can reproduce those events, and in a busy cluster most of
+ * them are compacted before they would be written. Owned by the core thread, except for {@link
+ * Unsaved#save}.
  */
 final class HistoryStore {
   /**
@@ -24,7 +27,8 @@ final class HistoryStore {
   private static final int MIN_PRUNE_THRESHOLD = 4_096;
 
   /**
-   * The minimum number of events per range deletion. Each range deletion slows down reads until the next RocksDB compaction.
+   * The minimum number of events per range deletion. Each range deletion slows down reads until the
+   * next RocksDB compaction.
    */
   private static final int MIN_EVENTS_PER_DELETION = 256;
 
@@ -32,18 +36,18 @@ final class HistoryStore {
   private final RecentEvents events = new RecentEvents();
   private final RecentEvents retained = new RecentEvents();
 
-  /**
-   * The revision of each group's oldest retained event. Older events have expired.
-   */
+  /** The revision of each group's oldest retained event. Older events have expired. */
   private final Map<String, Long> oldestRetained = new HashMap<>();
 
   /**
-   * The revision of each group's oldest retained event in the database. Guarded by the database's lock.
+   * The revision of each group's oldest retained event in the database. Guarded by the database's
+   * lock.
    */
   private final Map<String, Long> oldestSaved;
 
   /**
-   * The revision up to which events have been deleted from the database. Guarded by the database's lock.
+   * The revision up to which events have been deleted from the database. Guarded by the database's
+   * lock.
    */
   private long compactedSaved;
 
@@ -51,19 +55,17 @@ final class HistoryStore {
   private int pruneThreshold = MIN_PRUNE_THRESHOLD;
   private volatile long savedRevision;
 
-  /**
-   * Creates a store for a database that contains the complete history of the given state.
-   */
+  /** Creates a store for a database that contains the complete history of the given state. */
   HistoryStore(LiveDatabase db, ClusterState state) {
     this.db = db;
     this.compacted = state.cluster().compactedRevision();
-    state.historyRetentions().forEach((group, each) -> oldestRetained.put(group, each.oldest().revision()));
+    state
+        .historyRetentions()
+        .forEach((group, each) -> oldestRetained.put(group, each.oldest().revision()));
     this.oldestSaved = new HashMap<>(oldestRetained);
   }
 
-  /**
-   * Adds the changes of one log entry.
-   */
+  /** Adds the changes of one log entry. */
   void add(
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> newEvents,
@@ -120,7 +122,8 @@ final class HistoryStore {
   }
 
   /**
-   * Returns retained events in ascending order, for one group or, if the name is empty, for all groups.
+   * Returns retained events in ascending order, for one group or, if the name is empty, for all
+   * groups.
    */
   List<HistoryEvent> retainedFrom(String group, long from, int limit)
       throws RocksDBException, CorruptDataException {
@@ -157,17 +160,13 @@ final class HistoryStore {
 
   // ------------------------------------------------------------------ saving
 
-  /**
-   * Captures the changes that the database does not have yet. Does no disk I/O.
-   */
+  /** Captures the changes that the database does not have yet. Does no disk I/O. */
   Unsaved captureUnsaved() {
     retained.removeIf(event -> !isRetained(event));
     return new Unsaved(events.all(), retained.all(), Map.copyOf(oldestRetained), compacted);
   }
 
-  /**
-   * The changes that were missing from the database at one point in time.
-   */
+  /** The changes that were missing from the database at one point in time. */
   final class Unsaved {
     private final List<HistoryEvent> events;
     private final List<HistoryEvent> retained;
@@ -186,7 +185,9 @@ final class HistoryStore {
     }
 
     /**
-     * Writes the new events to the database and deletes the expired ones. May be called from any thread that holds the database's lock. Instances must be saved in the order in which they were created.
+     * Writes the new events to the database and deletes the expired ones. May be called from any
+     * thread that holds the database's lock. Instances must be saved in the order in which they
+     * were created.
      */
     void save() throws RocksDBException {
       try (BatchWriter writer = new BatchWriter(db)) {
@@ -209,12 +210,14 @@ final class HistoryStore {
         }
         for (HistoryEvent event : retained) {
           byte[] cached = encoded.get(event.revision());
-          RetainedEvents.put(db, writer, event, cached != null ? cached : HistoryCodec.encode(event));
+          RetainedEvents.put(
+              db, writer, event, cached != null ? cached : HistoryCodec.encode(event));
         }
       }
       oldestSaved.clear();
       oldestSaved.putAll(oldestRetained);
-      savedRevision = Math.max(savedRevision, Math.max(lastRevision(events), lastRevision(retained)));
+      savedRevision =
+          Math.max(savedRevision, Math.max(lastRevision(events), lastRevision(retained)));
     }
   }
 }

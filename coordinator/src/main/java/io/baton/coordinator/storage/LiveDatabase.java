@@ -27,16 +27,17 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * An open RocksDB instance with column families for the state, the history, the retained history and metadata. They are flushed atomically. There is no write-ahead log, because the Raft log serves as one. Writes go to memory, and RocksDB's background threads flush them. The write buffers take 16 MB, and more only if the disk is slow.
+ * An open RocksDB instance with column families for the state, the history, the retained history
+ * and metadata. They are flushed atomically. There is no write-ahead log, because the Raft log
+ * serves as one. Writes go to memory, and RocksDB's background threads flush them. The write
+ * buffers take 16 MB, and more only if the disk is slow.
  */
 final class LiveDatabase implements AutoCloseable {
   private static final byte[] APPLIED = "applied".getBytes(StandardCharsets.UTF_8);
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
   private static final int FORMAT = 1;
 
-  /**
-   * An upper bound for all entity keys, since none starts with this byte.
-   */
+  /** An upper bound for all entity keys, since none starts with this byte. */
   private static final byte[] ABOVE_ALL_KEYS = {(byte) 0xff};
 
   private static final long WRITE_BUFFER_BYTES = 4 << 20;
@@ -44,19 +45,22 @@ final class LiveDatabase implements AutoCloseable {
   private static final long BLOCK_CACHE_BYTES = 8 << 20;
 
   /**
-   * Raises RocksDB's limits. By default, it stalls writes at the second write buffer and at the twentieth level-0 file.
+   * Raises RocksDB's limits. By default, it stalls writes at the second write buffer and at the
+   * twentieth level-0 file.
    */
   private static final int MAX_WRITE_BUFFERS = 8;
 
   private static final int LEVEL0_STOP_FILES = 400;
 
   /**
-   * Each snapshot adds a level-0 file, and each compaction rewrites all retained history. RocksDB's default is to compact after four files.
+   * Each snapshot adds a level-0 file, and each compaction rewrites all retained history. RocksDB's
+   * default is to compact after four files.
    */
   private static final int LEVEL0_COMPACTION_FILES = 16;
 
   /**
-   * Limits the write rate of snapshots, to leave disk bandwidth for the latency-sensitive fsyncs of the Raft log.
+   * Limits the write rate of snapshots, to leave disk bandwidth for the latency-sensitive fsyncs of
+   * the Raft log.
    */
   private static final long COPY_BYTES_PER_SECOND = 32 << 20;
 
@@ -67,7 +71,8 @@ final class LiveDatabase implements AutoCloseable {
   final RocksDB db;
 
   /**
-   * Held by any thread other than the core thread while it uses the database. Closing waits for this lock.
+   * Held by any thread other than the core thread while it uses the database. Closing waits for
+   * this lock.
    */
   final ReentrantLock copyLock = new ReentrantLock();
 
@@ -77,15 +82,14 @@ final class LiveDatabase implements AutoCloseable {
   final ColumnFamilyHandle retained;
   private final ColumnFamilyHandle meta;
 
-  /**
-   * Opens a database for normal use. Blocks on disk I/O.
-   */
+  /** Opens a database for normal use. Blocks on disk I/O. */
   static LiveDatabase open(Path directory) throws RocksDBException {
     return new LiveDatabase(directory, false);
   }
 
   /**
-   * Opens a database that is filled once and then closed. Its writes are rate-limited, and compaction is disabled.
+   * Opens a database that is filled once and then closed. Its writes are rate-limited, and
+   * compaction is disabled.
    */
   static LiveDatabase openCopy(Path directory) throws RocksDBException {
     return new LiveDatabase(directory, true);
@@ -141,9 +145,7 @@ final class LiveDatabase implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the term and index of the last entry in this snapshot, if they were recorded.
-   */
+  /** Returns the term and index of the last entry in this snapshot, if they were recorded. */
   Optional<Position> applied() throws RocksDBException {
     byte[] value = db.get(meta, APPLIED);
     if (value == null) {
@@ -153,18 +155,14 @@ final class LiveDatabase implements AutoCloseable {
     return Optional.of(new Position(buffer.getLong(), buffer.getLong()));
   }
 
-  /**
-   * Writes a batch atomically.
-   */
+  /** Writes a batch atomically. */
   void write(WriteBatch batch) throws RocksDBException {
     if (batch.count() > 0) {
       db.write(withoutWal, batch);
     }
   }
 
-  /**
-   * Records the term and index of the last entry that the database includes.
-   */
+  /** Records the term and index of the last entry that the database includes. */
   void applied(Position position) throws RocksDBException {
     byte[] value =
         ByteBuffer.allocate(2 * Long.BYTES)
@@ -174,9 +172,7 @@ final class LiveDatabase implements AutoCloseable {
     db.put(meta, withoutWal, APPLIED, value);
   }
 
-  /**
-   * Deletes the state after it has been loaded. From then on, the state is kept only in memory.
-   */
+  /** Deletes the state after it has been loaded. From then on, the state is kept only in memory. */
   void deleteState() throws RocksDBException {
     db.deleteRange(state, withoutWal, new byte[0], ABOVE_ALL_KEYS);
   }
@@ -186,7 +182,8 @@ final class LiveDatabase implements AutoCloseable {
   }
 
   /**
-   * Returns an upper bound for the disk space that a copy of the database needs, in bytes. Does no disk I/O.
+   * Returns an upper bound for the disk space that a copy of the database needs, in bytes. Does no
+   * disk I/O.
    */
   long size() throws RocksDBException {
     long size = ALL_WRITE_BUFFERS_BYTES;
@@ -196,16 +193,12 @@ final class LiveDatabase implements AutoCloseable {
     return size;
   }
 
-  /**
-   * Returns the size of the state's SST files, in bytes.
-   */
+  /** Returns the size of the state's SST files, in bytes. */
   long stateSize() throws RocksDBException {
     return db.getLongProperty(state, "rocksdb.live-sst-files-size");
   }
 
-  /**
-   * Flushes all write buffers to disk and waits for completion.
-   */
+  /** Flushes all write buffers to disk and waits for completion. */
   void flush() throws RocksDBException {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
       db.flush(flush, families);
@@ -213,7 +206,8 @@ final class LiveDatabase implements AutoCloseable {
   }
 
   /**
-   * Returns whether a close has begun, in which case other threads should stop using the database. May be called from any thread.
+   * Returns whether a close has begun, in which case other threads should stop using the database.
+   * May be called from any thread.
    */
   boolean isClosing() {
     return closing;
@@ -234,9 +228,7 @@ final class LiveDatabase implements AutoCloseable {
     return resource;
   }
 
-  /**
-   * Closes the database. Blocks until RocksDB's background threads have finished.
-   */
+  /** Closes the database. Blocks until RocksDB's background threads have finished. */
   @Override
   public void close() {
     closing = true;
@@ -250,9 +242,7 @@ final class LiveDatabase implements AutoCloseable {
     }
   }
 
-  /**
-   * Closes the database and deletes its files.
-   */
+  /** Closes the database and deletes its files. */
   void discard() throws IOException {
     close();
     DurableFiles.deleteTree(directory);

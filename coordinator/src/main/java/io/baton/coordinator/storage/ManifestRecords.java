@@ -6,7 +6,10 @@ import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
- * Validates the records of RocksDB's MANIFEST file, which lists the SST files of a database. The format is that of LevelDB's log: each record has a seven-byte header followed by data, and never crosses a block boundary. If no header fits in the rest of a block, the rest is filled with zeros. Does no I/O.
+ * Validates the records of RocksDB's MANIFEST file, which lists the SST files of a database. The
+ * format is that of LevelDB's log: each record has a seven-byte header followed by data, and never
+ * crosses a block boundary. If no header fits in the rest of a block, the rest is filled with
+ * zeros. Does no I/O.
  */
 final class ManifestRecords {
   static final int BLOCK_BYTES = 32_768;
@@ -20,14 +23,16 @@ final class ManifestRecords {
   private final ByteBuffer bytes;
 
   /**
-   * Wraps the contents of a MANIFEST file. The array must not be modified while this object is in use.
+   * Wraps the contents of a MANIFEST file. The array must not be modified while this object is in
+   * use.
    */
   ManifestRecords(byte[] bytes) {
     this.bytes = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /**
-   * Returns the offset of the first corrupt record, or empty if all records are valid. An empty file counts as corrupt.
+   * Returns the offset of the first corrupt record, or empty if all records are valid. An empty
+   * file counts as corrupt.
    */
   OptionalInt findCorruption() {
     int offset = 0;
@@ -69,18 +74,14 @@ final class ManifestRecords {
     return bytes.get(offset + HEADER_BYTES - 1);
   }
 
-  /**
-   * Computes the checksum of a record's type and data.
-   */
+  /** Computes the checksum of a record's type and data. */
   private int checksum(int offset) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.array(), offset + HEADER_BYTES - 1, 1 + length(offset));
     return (int) crc.getValue();
   }
 
-  /**
-   * Masks a checksum as LevelDB does, because the data may itself contain checksums.
-   */
+  /** Masks a checksum as LevelDB does, because the data may itself contain checksums. */
   private static int mask(int checksum) {
     return Integer.rotateRight(checksum, 15) + MASK_DELTA;
   }

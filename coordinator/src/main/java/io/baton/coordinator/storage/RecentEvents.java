@@ -7,9 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * An in-memory buffer of the newest history events, in revision order.
- */
+/** An in-memory buffer of the newest history events, in revision order. */
 final class RecentEvents {
   private final ArrayDeque<HistoryEvent> events = new ArrayDeque<>();
 
@@ -22,7 +20,8 @@ final class RecentEvents {
   }
 
   /**
-   * Returns the revision of the oldest buffered event, or {@link Long#MAX_VALUE} if the buffer is empty.
+   * Returns the revision of the oldest buffered event, or {@link Long#MAX_VALUE} if the buffer is
+   * empty.
    */
   long firstRevision() {
     HistoryEvent oldest = events.peekFirst();
@@ -43,9 +42,7 @@ final class RecentEvents {
     return List.copyOf(events);
   }
 
-  /**
-   * Returns matching events in ascending order, starting at revision {@code first}.
-   */
+  /** Returns matching events in ascending order, starting at revision {@code first}. */
   List<HistoryEvent> from(long first, Predicate<HistoryEvent> filter, int limit) {
     ArrayDeque<HistoryEvent> found = new ArrayDeque<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
@@ -61,9 +58,7 @@ final class RecentEvents {
     return new ArrayList<>(found).subList(0, Math.min(limit, found.size()));
   }
 
-  /**
-   * Returns matching events in descending order, starting at revision {@code last}.
-   */
+  /** Returns matching events in descending order, starting at revision {@code last}. */
   List<HistoryEvent> backFrom(long last, Predicate<HistoryEvent> filter, int limit) {
     List<HistoryEvent> found = new ArrayList<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();

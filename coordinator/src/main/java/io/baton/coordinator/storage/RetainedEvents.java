@@ -13,7 +13,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Stores the retained history, which outlives the compaction of recent events. Each event is stored under its revision, and has an index entry with an empty value under its group and revision.
+ * Stores the retained history, which outlives the compaction of recent events. Each event is stored
+ * under its revision, and has an index entry with an empty value under its group and revision.
  */
 final class RetainedEvents {
   private static final byte BY_REVISION = 1;
@@ -22,18 +23,14 @@ final class RetainedEvents {
 
   private RetainedEvents() {}
 
-  /**
-   * Adds an event, given its encoded bytes.
-   */
+  /** Adds an event, given its encoded bytes. */
   static void put(LiveDatabase db, BatchWriter writer, HistoryEvent event, byte[] bytes)
       throws RocksDBException {
     writer.put(db.retained, key(event.revision()), bytes);
     writer.put(db.retained, key(event.group(), event.revision()), EMPTY_VALUE);
   }
 
-  /**
-   * Deletes a group's events below a revision.
-   */
+  /** Deletes a group's events below a revision. */
   static void deleteBelow(LiveDatabase db, BatchWriter writer, String group, long below)
       throws RocksDBException {
     try (RocksIterator iterator = db.iterate(db.retained)) {
@@ -53,8 +50,10 @@ final class RetainedEvents {
 
   /**
    * Returns events in ascending order, from {@code first} (inclusive) to {@code end} (exclusive).
+   *
    * @param group the group's name, or empty for all groups
-   * @param oldest returns the revision of a group's oldest retained event. Older events are skipped, because they may be deleted concurrently
+   * @param oldest returns the revision of a group's oldest retained event. Older events are
+   *     skipped, because they may be deleted concurrently
    */
   static List<HistoryEvent> from(
       LiveDatabase db, String group, long first, long end, ToLongFunction<String> oldest, int limit)
@@ -75,7 +74,8 @@ final class RetainedEvents {
   }
 
   /**
-   * Returns events in descending order, starting at {@code last}. The other parameters are as for {@link #from}.
+   * Returns events in descending order, starting at {@code last}. The other parameters are as for
+   * {@link #from}.
    */
   static List<HistoryEvent> backFrom(
       LiveDatabase db, String group, long last, ToLongFunction<String> oldest, int limit)
@@ -117,7 +117,8 @@ final class RetainedEvents {
       long revision = revision(iterator.key());
       byte[] value = db.db.get(db.retained, key(revision));
       if (value == null) {
-        throw new CorruptDataException("event " + revision + " is in the group index but is missing from the store");
+        throw new CorruptDataException(
+            "event " + revision + " is in the group index but is missing from the store");
       }
       events.add(HistoryCodec.decode(value));
     }
@@ -137,7 +138,8 @@ final class RetainedEvents {
   }
 
   /**
-   * Returns the prefix of a group's index keys. It ends with a 0 byte, which names cannot contain, so the key ranges of two groups never overlap.
+   * Returns the prefix of a group's index keys. It ends with a 0 byte, which names cannot contain,
+   * so the key ranges of two groups never overlap.
    */
   private static byte[] prefix(String group) {
     byte[] name = group.getBytes(StandardCharsets.UTF_8);

@@ -13,7 +13,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Loads RocksDB's native library. By default, RocksDB extracts it to a temporary file that is deleted only on a normal exit, so each killed process would leave 18 MB behind. This class deletes the file as soon as it is loaded, which is safe because the process keeps its mapping.
+ * Loads RocksDB's native library. By default, RocksDB extracts it to a temporary file that is
+ * deleted only on a normal exit, so each killed process would leave 18 MB behind. This class
+ * deletes the file as soon as it is loaded, which is safe because the process keeps its mapping.
  */
 final class RocksLibrary {
   private static final String TMPDIR_ADVICE =
@@ -22,7 +24,8 @@ final class RocksLibrary {
   private RocksLibrary() {}
 
   /**
-   * Extracts the library permanently to the directory in the first argument. A JVM whose {@code java.library.path} includes that directory loads it from there.
+   * Extracts the library permanently to the directory in the first argument. A JVM whose {@code
+   * java.library.path} includes that directory loads it from there.
    */
   public static void main(String[] arguments) throws IOException {
     String name = Environment.getJniLibraryFileName("rocksdb");
@@ -33,7 +36,9 @@ final class RocksLibrary {
 
   /**
    * Loads the library, once per process. Blocks, and may be called from any thread.
-   * @throws UnusableDirectoryException if the library cannot be extracted to the temporary directory or loaded from it
+   *
+   * @throws UnusableDirectoryException if the library cannot be extracted to the temporary
+   *     directory or loaded from it
    */
   static synchronized void load() throws UnusableDirectoryException {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
@@ -41,10 +46,18 @@ final class RocksLibrary {
       loadFrom(temporary);
     } catch (IOException e) {
       throw new UnusableDirectoryException(
-          "cannot extract RocksDB's native library (18 MB) to the temporary directory " + FileErrors.format(temporary, e) + "; free up space there, or " + TMPDIR_ADVICE);
+          "cannot extract RocksDB's native library (18 MB) to the temporary directory "
+              + FileErrors.format(temporary, e)
+              + "; free up space there, or "
+              + TMPDIR_ADVICE);
     } catch (UnsatisfiedLinkError e) {
       throw new UnusableDirectoryException(
-          "cannot load RocksDB's native library from " + temporary + " (" + e.getMessage() + "); " + TMPDIR_ADVICE);
+          "cannot load RocksDB's native library from "
+              + temporary
+              + " ("
+              + e.getMessage()
+              + "); "
+              + TMPDIR_ADVICE);
     }
   }
 

@@ -26,14 +26,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the history in RocksDB, and takes snapshots of the history and the state. Between snapshots, the state is kept only in memory. The previous run's live database is discarded at startup, because Ratis replays the log from the newest snapshot and the store must not be ahead of it (Ratis pitfall 26).
- * <p>Owned by the core thread, except for the methods that {@link SnapshotStore} allows on any thread. Storage failures are passed to the fault handler.
+ * Stores the history in RocksDB, and takes snapshots of the history and the state. Between
+ * snapshots, the state is kept only in memory. The previous run's live database is discarded at
+ * startup, because Ratis replays the log from the newest snapshot and the store must not be ahead
+ * of it (Ratis pitfall 26).
+ *
+ * <p>Owned by the core thread, except for the methods that {@link SnapshotStore} allows on any
+ * thread. Storage failures are passed to the fault handler.
  */
 public final class RocksStore implements EventStore, SnapshotStore, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
 
   /**
-   * A state up to this size is snapshotted without a free-space check. A log that cannot be purged would take more space.
+   * A state up to this size is snapshotted without a free-space check. A log that cannot be purged
+   * would take more space.
    */
   private static final long SMALL_STATE_BYTES = 16 << 20;
 
@@ -50,8 +56,12 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   private boolean lowOnSpace;
 
   /**
-   * Creates a store in a directory that it uses exclusively. Call {@link #load} to open it. The constructor deletes the previous run's leftovers before it checks the free space. It then verifies the entire newest snapshot, which blocks, and reports corruption to the fault handler.
-   * @throws IOException if the directory cannot be read or written, disk space is short, or RocksDB cannot be loaded
+   * Creates a store in a directory that it uses exclusively. Call {@link #load} to open it. The
+   * constructor deletes the previous run's leftovers before it checks the free space. It then
+   * verifies the entire newest snapshot, which blocks, and reports corruption to the fault handler.
+   *
+   * @throws IOException if the directory cannot be read or written, disk space is short, or RocksDB
+   *     cannot be loaded
    */
   public RocksStore(Path directory, DiskSpaceGuard disk, FaultHandler faults) throws IOException {
     this(directory, HardLinks.SYSTEM, disk, faults);
@@ -138,7 +148,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   /**
-   * Loads the newest snapshot and switches to it immediately. Intended for startup, when no requests are waiting.
+   * Loads the newest snapshot and switches to it immediately. Intended for startup, when no
+   * requests are waiting.
    */
   public ClusterState reload() {
     try (Loaded loaded = load()) {
@@ -223,7 +234,10 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   private String unreadableMessage(Position position) {
-    return "cannot read snapshot " + snapshots.path(position) + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator from the cluster and add it again with a new id and an empty data directory";
+    return "cannot read snapshot "
+        + snapshots.path(position)
+        + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator"
+        + " from the cluster and add it again with a new id and an empty data directory";
   }
 
   @Override
@@ -239,7 +253,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   /**
-   * Returns whether there is enough disk space for a snapshot. With hard links, a snapshot needs space only for the state, and allows the log to be purged.
+   * Returns whether there is enough disk space for a snapshot. With hard links, a snapshot needs
+   * space only for the state, and allows the log to be purged.
    */
   private boolean hasRoom() {
     if (useHardLinks && stateBytes <= SMALL_STATE_BYTES) {
@@ -251,7 +266,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       lowOnSpace = !disk.hasRoomFor(size);
       if (lowOnSpace && !wasLowOnSpace) {
         LOG.warn(
-            "not enough disk space for a snapshot; the log will grow until {} MB are free above the watermark",
+            "not enough disk space for a snapshot; the log will grow until {} MB are free above the"
+                + " watermark",
             size >> 20);
       }
       return !lowOnSpace;
@@ -261,7 +277,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   /**
-   * Writes only the history, if there is no space for a snapshot. Otherwise, the history would accumulate in memory.
+   * Writes only the history, if there is no space for a snapshot. Otherwise, the history would
+   * accumulate in memory.
    */
   private Optional<Position> save(FrozenDatabase frozen) {
     try {
@@ -287,9 +304,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     }
   }
 
-  /**
-   * An action that makes one snapshot durable.
-   */
+  /** An action that makes one snapshot durable. */
   private interface Publication {
     void run() throws IOException;
   }
@@ -303,7 +318,9 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   /**
-   * Verifies the newest snapshot and opens it for sending. A corrupt snapshot is fatal, because the disk can no longer be trusted. No snapshot is published or deleted during the check, so a missing file means corruption. Other I/O errors fail only this transfer.
+   * Verifies the newest snapshot and opens it for sending. A corrupt snapshot is fatal, because the
+   * disk can no longer be trusted. No snapshot is published or deleted during the check, so a
+   * missing file means corruption. Other I/O errors fail only this transfer.
    */
   @Override
   public synchronized Optional<Outgoing> openNewest() throws IOException {

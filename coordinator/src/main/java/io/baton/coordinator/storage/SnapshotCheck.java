@@ -15,8 +15,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
 /**
- * Verifies the integrity of a snapshot. RocksDB stores a checksum with every SST block, but checks it only when it reads that block. Without a full check, a bit flip on one coordinator's disk could spread to the others with its snapshot.
- * <p>The MANIFEST is checked without RocksDB, which loops forever if a bit flip has changed a record's type.
+ * Verifies the integrity of a snapshot. RocksDB stores a checksum with every SST block, but checks
+ * it only when it reads that block. Without a full check, a bit flip on one coordinator's disk
+ * could spread to the others with its snapshot.
+ *
+ * <p>The MANIFEST is checked without RocksDB, which loops forever if a bit flip has changed a
+ * record's type.
  */
 final class SnapshotCheck {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+\n");
@@ -25,6 +29,7 @@ final class SnapshotCheck {
 
   /**
    * Reads the whole snapshot and verifies its checksums. Blocks, and may be called from any thread.
+   *
    * @throws CorruptSnapshotException if a file is corrupt; the message names it
    * @throws IOException if the snapshot cannot be read
    */
@@ -38,7 +43,10 @@ final class SnapshotCheck {
   }
 
   /**
-   * Verifies the snapshot's checksums and then opens a copy of it, because checksums cannot detect missing data. Blocks. May be called from any thread, but not concurrently for the same snapshot.
+   * Verifies the snapshot's checksums and then opens a copy of it, because checksums cannot detect
+   * missing data. Blocks. May be called from any thread, but not concurrently for the same
+   * snapshot.
+   *
    * @throws CorruptSnapshotException if the snapshot is corrupt or is not at the expected position
    * @throws IOException if it cannot be read or copied
    */
@@ -58,10 +66,9 @@ final class SnapshotCheck {
     }
   }
 
-  /**
-   * Throws if the database's last applied entry is not at the given position.
-   */
-  static void requirePosition(Position position, LiveDatabase database) throws IOException, RocksDBException {
+  /** Throws if the database's last applied entry is not at the given position. */
+  static void requirePosition(Position position, LiveDatabase database)
+      throws IOException, RocksDBException {
     Position written = database.applied().orElse(null);
     if (!position.equals(written)) {
       throw new CorruptSnapshotException(
@@ -77,11 +84,13 @@ final class SnapshotCheck {
     String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1);
     Path manifest = snapshot.resolve(MANIFEST.matcher(name).matches() ? name.strip() : "MANIFEST");
     if (!Files.exists(manifest)) {
-      throw new CorruptSnapshotException(current + " is corrupt: it does not name an existing MANIFEST");
+      throw new CorruptSnapshotException(
+          current + " is corrupt: it does not name an existing MANIFEST");
     }
     OptionalInt corruptOffset = new ManifestRecords(Files.readAllBytes(manifest)).findCorruption();
     if (corruptOffset.isPresent()) {
-      throw new CorruptSnapshotException(manifest + " is corrupt at byte " + corruptOffset.getAsInt());
+      throw new CorruptSnapshotException(
+          manifest + " is corrupt at byte " + corruptOffset.getAsInt());
     }
   }
 

@@ -13,17 +13,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Manages the snapshots on disk, each in a directory named {@code <term>_<index>}. They are kept outside Ratis's storage, because Ratis's own snapshot installation replaces the whole {@code sm/} directory (Ratis pitfall 14). A snapshot gets its final name only once it is durable: its files are synced, the {@code .tmp} directory is renamed, and the parent directory is synced.
+ * Manages the snapshots on disk, each in a directory named {@code <term>_<index>}. They are kept
+ * outside Ratis's storage, because Ratis's own snapshot installation replaces the whole {@code sm/}
+ * directory (Ratis pitfall 14). A snapshot gets its final name only once it is durable: its files
+ * are synced, the {@code .tmp} directory is renamed, and the parent directory is synced.
  */
 final class SnapshotDirectory {
-  /**
-   * Keeps the newest snapshot, and the previous one because it may still be being copied.
-   */
+  /** Keeps the newest snapshot, and the previous one because it may still be being copied. */
   private static final int SNAPSHOTS_TO_KEEP = 2;
 
-  /**
-   * The suffix of temporary directories, which are deleted at the next start.
-   */
+  /** The suffix of temporary directories, which are deleted at the next start. */
   static final String DRAFT_SUFFIX = ".tmp";
 
   private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)");
@@ -38,16 +37,12 @@ final class SnapshotDirectory {
     deleteDrafts();
   }
 
-  /**
-   * Returns the hard link implementation that is used to share SST files.
-   */
+  /** Returns the hard link implementation that is used to share SST files. */
   HardLinks links() {
     return links;
   }
 
-  /**
-   * Returns all complete snapshots, newest first.
-   */
+  /** Returns all complete snapshots, newest first. */
   List<Position> all() throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
       return paths
@@ -67,6 +62,7 @@ final class SnapshotDirectory {
 
   /**
    * Returns an unused temporary path for a snapshot in progress.
+   *
    * @param label distinguishes snapshots that are written concurrently for the same position
    */
   Path draft(Position position, String label) throws IOException {

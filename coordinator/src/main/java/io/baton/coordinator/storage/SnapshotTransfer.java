@@ -18,19 +18,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads and writes snapshot files for transfers between coordinators.
- */
+/** Reads and writes snapshot files for transfers between coordinators. */
 final class SnapshotTransfer {
   /**
-   * Excludes path separators and leading dots, so that a file name from a peer cannot escape the snapshot directory.
+   * Excludes path separators and leading dots, so that a file name from a peer cannot escape the
+   * snapshot directory.
    */
   private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
   private SnapshotTransfer() {}
 
   /**
-   * A snapshot that is being sent. All files are opened up front, so they remain readable if the snapshot is deleted.
+   * A snapshot that is being sent. All files are opened up front, so they remain readable if the
+   * snapshot is deleted.
    */
   static final class OutgoingSnapshot implements SnapshotStore.Outgoing {
     private final SnapshotStore.Position position;
@@ -76,14 +76,16 @@ final class SnapshotTransfer {
   }
 
   /**
-   * A snapshot that is being received. It is written to a temporary directory, and becomes visible only when it is published.
+   * A snapshot that is being received. It is written to a temporary directory, and becomes visible
+   * only when it is published.
    */
   static class IncomingSnapshot implements SnapshotStore.Incoming {
     private final SnapshotDirectory snapshots;
     private final SnapshotStore.Position position;
     private final Path draft;
 
-    IncomingSnapshot(SnapshotDirectory snapshots, SnapshotStore.Position position) throws IOException {
+    IncomingSnapshot(SnapshotDirectory snapshots, SnapshotStore.Position position)
+        throws IOException {
       this.snapshots = snapshots;
       this.position = position;
       this.draft = snapshots.draft(position, "received");
@@ -115,7 +117,8 @@ final class SnapshotTransfer {
   }
 
   /**
-   * Copies a snapshot to the target directory. SST files are immutable, so they are hard-linked if possible.
+   * Copies a snapshot to the target directory. SST files are immutable, so they are hard-linked if
+   * possible.
    */
   static void cloneInto(Path snapshot, Path target, HardLinks links) throws IOException {
     DurableFiles.deleteTree(target);

@@ -33,7 +33,8 @@ final class StoredEventReader {
   }
 
   /**
-   * Returns events in descending order, from {@code last} down to the first one that is not compacted.
+   * Returns events in descending order, from {@code last} down to the first one that is not
+   * compacted.
    */
   static List<HistoryEvent> backFrom(LiveDatabase db, long last, long compacted, int limit)
       throws RocksDBException, CorruptDataException {

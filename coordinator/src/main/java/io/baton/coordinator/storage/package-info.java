@@ -1,6 +1,4 @@
-/**
- * Stores the history and the snapshots of the applied state in RocksDB.
- */
+/** Stores the history and the snapshots of the applied state in RocksDB. */
 @NullMarked
 package io.baton.coordinator.storage;
 

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for API calls on the status page's own threads, with a timeout that is shorter than that of the HTTP port.
+ * Waits for API calls on the status page's own threads, with a timeout that is shorter than that of
+ * the HTTP port.
  */
 final class ApiTimeouts {
   static final long TIMEOUT_MILLIS = 5_000;
@@ -17,6 +18,7 @@ final class ApiTimeouts {
 
   /**
    * Waits for a call and returns its response.
+   *
    * @throws StatusRuntimeException if the call failed or timed out
    */
   static <T> T await(CompletableFuture<T> response) {
@@ -31,9 +33,7 @@ final class ApiTimeouts {
     }
   }
 
-  /**
-   * Rejects a request that arrived so long ago that its client may have given up on it.
-   */
+  /** Rejects a request that arrived so long ago that its client may have given up on it. */
   static void requireFresh(long arrivedNanos) {
     if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
       throw Status.UNAVAILABLE
@@ -42,9 +42,7 @@ final class ApiTimeouts {
     }
   }
 
-  /**
-   * Sleeps for the given time, and cancels the request if the thread is interrupted.
-   */
+  /** Sleeps for the given time, and cancels the request if the thread is interrupted. */
   static void pause(long millis) {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);
@@ -55,6 +53,8 @@ final class ApiTimeouts {
 
   private static StatusRuntimeException shuttingDown() {
     Thread.currentThread().interrupt();
-    return Status.CANCELLED.withDescription("this coordinator is shutting down").asRuntimeException();
+    return Status.CANCELLED
+        .withDescription("this coordinator is shutting down")
+        .asRuntimeException();
   }
 }

@@ -7,46 +7,57 @@ import io.baton.proto.v1.Noted;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Finds the cluster-wide problems, most severe first. Performs no I/O.
- */
+/** Finds the cluster-wide problems, most severe first. Performs no I/O. */
 final class ClusterProblems {
   private ClusterProblems() {}
 
   static List<Problem> of(GetStatusResponse status, ListCoordinatorsResponse coordinators) {
     List<Problem> problems = new ArrayList<>();
     if (coordinators.getLeaderId().isEmpty()) {
-      String text = status.getAnsweredBy() + " has no contact with a leader, so the current active members are unknown";
+      String text =
+          status.getAnsweredBy()
+              + " has no contact with a leader, so the current active members are unknown";
       problems.add(new Problem(true, text, "baton status"));
     }
     if (status.getGroupsOfOldCopy() > 0) {
       String text =
-          "the coordinators are running on a rolled-back data directory and grant no leases in %d of the groups".formatted(status.getGroupsOfOldCopy());
+          "the coordinators are running on a rolled-back data directory and grant no leases in %d of the groups"
+              .formatted(status.getGroupsOfOldCopy());
       problems.add(new Problem(true, text, "baton recover --help"));
     }
     problems.addAll(unreachableCoordinators(coordinators.getCoordinatorsList()));
     if (status.getReadOnly()) {
-      problems.add(Problem.warning("the disk of " + status.getAnsweredBy() + " is nearly full", ""));
+      problems.add(
+          Problem.warning("the disk of " + status.getAnsweredBy() + " is nearly full", ""));
     }
     if (status.hasPaused()) {
-      problems.add(Problem.warning("paused" + attribution(status.getPaused()), "baton resume --cluster"));
+      problems.add(
+          Problem.warning("paused" + attribution(status.getPaused()), "baton resume --cluster"));
     }
     for (String host : status.getDrainedHostsList()) {
       // Members report their own host names, and the command may be pasted into a shell.
       String safeHost = host.matches("\\w[\\w.:-]*") ? host : "HOST";
-      problems.add(Problem.warning("host " + host + " is drained", "baton undrain --host " + safeHost));
+      problems.add(
+          Problem.warning("host " + host + " is drained", "baton undrain --host " + safeHost));
     }
     return problems;
   }
 
   private static List<Problem> unreachableCoordinators(List<Coordinator> all) {
     List<Coordinator> unreachable =
-        all.stream().filter(coordinator -> coordinator.getRaftRole().equals("UNREACHABLE")).toList();
+        all.stream()
+            .filter(coordinator -> coordinator.getRaftRole().equals("UNREACHABLE"))
+            .toList();
     long voters = all.stream().filter(Coordinator::getVoter).count();
     long up = voters - unreachable.stream().filter(Coordinator::getVoter).count();
     String quorumWarning = up == voters / 2 + 1 ? "; losing one more would lose the quorum" : "";
     return unreachable.stream()
-        .map(coordinator -> "coordinator " + coordinator.getId() + " is not responding to the leader" + quorumWarning)
+        .map(
+            coordinator ->
+                "coordinator "
+                    + coordinator.getId()
+                    + " is not responding to the leader"
+                    + quorumWarning)
         .map(text -> Problem.warning(text, "baton coordinator list"))
         .toList();
   }

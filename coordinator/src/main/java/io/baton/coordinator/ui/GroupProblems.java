@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the problems of a group, most severe first. The resulting health must match what {@code baton status} reports, and a CLI test compares the two. Performs no I/O.
+ * Finds the problems of a group, most severe first. The resulting health must match what {@code
+ * baton status} reports, and a CLI test compares the two. Performs no I/O.
  */
 public final class GroupProblems {
   private final Group group;
@@ -22,9 +23,7 @@ public final class GroupProblems {
     this.members = members;
   }
 
-  /**
-   * Returns the problems of a group with the given members, at the given wall-clock time.
-   */
+  /** Returns the problems of a group with the given members, at the given wall-clock time. */
   public static List<Problem> of(Group group, List<Member> members, long atMillis) {
     GroupProblems finder = new GroupProblems(group, members);
     if (!group.getDeleting()) {
@@ -36,9 +35,7 @@ public final class GroupProblems {
     return List.copyOf(finder.problems);
   }
 
-  /**
-   * Returns the number of slots that should be held.
-   */
+  /** Returns the number of slots that should be held. */
   static int desiredSlots(Group group) {
     return switch (group.getSpec().getMode()) {
       case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
@@ -47,9 +44,7 @@ public final class GroupProblems {
     };
   }
 
-  /**
-   * Returns the number of slots whose holder has started.
-   */
+  /** Returns the number of slots whose holder has started. */
   static int startedSlots(Group group) {
     return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
   }
@@ -61,7 +56,8 @@ public final class GroupProblems {
       return;
     }
     if (held < desiredSlots(group)) {
-      warn("only " + held + " of " + desiredSlots(group) + " slots have an active member", "status");
+      warn(
+          "only " + held + " of " + desiredSlots(group) + " slots have an active member", "status");
     }
     if (standbys() < 1) {
       warn("no standby could take over", "explain");
@@ -87,7 +83,8 @@ public final class GroupProblems {
   }
 
   /**
-   * Returns the number of standbys. In all-active and sharded groups, every other member counts as a standby for the one that fails.
+   * Returns the number of standbys. In all-active and sharded groups, every other member counts as
+   * a standby for the one that fails.
    */
   private int standbys() {
     return switch (group.getSpec().getMode()) {
@@ -123,7 +120,9 @@ public final class GroupProblems {
       warn("has exhausted its flap budget", "ack");
     }
     if (group.getAgreement().getOpen()) {
-      warn(group.getAgreement().getHolder() + " may still be active by agreement of its peers", "status");
+      warn(
+          group.getAgreement().getHolder() + " may still be active by agreement of its peers",
+          "status");
     }
     if (group.hasPaused()) {
       warn("paused" + ClusterProblems.attribution(group.getPaused()), "resume");
@@ -142,7 +141,8 @@ public final class GroupProblems {
     List<String> drained = group.getDrainedList();
     if (!drained.isEmpty()) {
       problems.add(
-          Problem.warning(describeMembers(drained, "drained"), command("undrain") + " " + drained.get(0)));
+          Problem.warning(
+              describeMembers(drained, "drained"), command("undrain") + " " + drained.get(0)));
     }
   }
 

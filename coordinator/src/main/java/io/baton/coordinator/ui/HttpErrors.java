@@ -5,9 +5,7 @@ import io.baton.http.RouteResponse;
 import io.grpc.Status;
 import java.util.Objects;
 
-/**
- * Builds HTTP error responses with a human-readable reason. Performs no I/O.
- */
+/** Builds HTTP error responses with a human-readable reason. Performs no I/O. */
 final class HttpErrors {
   private HttpErrors() {}
 
@@ -40,7 +38,8 @@ final class HttpErrors {
   }
 
   /**
-   * Maps a gRPC status to an HTTP status. With a status of 500 or above, a change may have been applied nevertheless.
+   * Maps a gRPC status to an HTTP status. With a status of 500 or above, a change may have been
+   * applied nevertheless.
    */
   private static int httpStatus(Status status) {
     return switch (status.getCode()) {

@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * Forwards the requests that only the leader can serve, so that the status page works on any coordinator. Thread-safe; all methods block.
+ * Forwards the requests that only the leader can serve, so that the status page works on any
+ * coordinator. Thread-safe; all methods block.
  */
 final class LeaderForwarder {
   private static final long CATCH_UP_TIMEOUT_MILLIS = 2_000;
@@ -43,9 +44,12 @@ final class LeaderForwarder {
   }
 
   /**
-   * Executes a change on behalf of a user. A token is forwarded and the leader authorizes it. A client certificate cannot be forwarded, so in that case this coordinator first catches up with the leader's accounts, authorizes the request itself, and sends it under its own identity.
+   * Executes a change on behalf of a user. A token is forwarded and the leader authorizes it. A
+   * client certificate cannot be forwarded, so in that case this coordinator first catches up with
+   * the leader's accounts, authorizes the request itself, and sends it under its own identity.
    */
-  <Q, A> A executeChange(Client caller, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
+  <Q, A> A executeChange(
+      Client caller, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
     Optional<Channel> other = remoteLeader(hello());
     if (other.isEmpty()) {
       ApiTimeouts.requireFresh(arrivedNanos);
@@ -71,11 +75,13 @@ final class LeaderForwarder {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_TIMEOUT_MILLIS);
     HelloRequest hello = HelloRequest.getDefaultInstance();
     long revision =
-        call(leader, AdminServiceGrpc.getHelloMethod(), hello, ApiTimeouts.TIMEOUT_MILLIS).getRevision();
+        call(leader, AdminServiceGrpc.getHelloMethod(), hello, ApiTimeouts.TIMEOUT_MILLIS)
+            .getRevision();
     while (hello().getRevision() < revision) {
       if (System.nanoTime() - deadline > 0) {
         throw Status.UNAVAILABLE
-            .withDescription("this coordinator is behind the leader; nothing was done: try another coordinator")
+            .withDescription(
+                "this coordinator is behind the leader; nothing was done: try another coordinator")
             .asRuntimeException();
       }
       ApiTimeouts.pause(POLL_INTERVAL_MILLIS);
@@ -83,7 +89,8 @@ final class LeaderForwarder {
   }
 
   /**
-   * Lists the coordinators as the leader sees them, because only the leader is in contact with all of them. Falls back to the local view if the leader does not respond.
+   * Lists the coordinators as the leader sees them, because only the leader is in contact with all
+   * of them. Falls back to the local view if the leader does not respond.
    */
   ListCoordinatorsResponse coordinators(HelloResponse local) {
     var method = AdminServiceGrpc.getListCoordinatorsMethod();
@@ -99,7 +106,8 @@ final class LeaderForwarder {
 
   HelloResponse hello() {
     return ApiTimeouts.await(
-        api.callAsCoordinator(AdminServiceGrpc.getHelloMethod(), HelloRequest.getDefaultInstance()));
+        api.callAsCoordinator(
+            AdminServiceGrpc.getHelloMethod(), HelloRequest.getDefaultInstance()));
   }
 
   private Optional<Channel> remoteLeader(HelloResponse local) {
@@ -109,8 +117,10 @@ final class LeaderForwarder {
         : Optional.of(peers.apply(leader.getId(), leader.getAddress()));
   }
 
-  private static <Q, A> A call(Channel channel, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
-    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+  private static <Q, A> A call(
+      Channel channel, MethodDescriptor<Q, A> method, Q request, long timeoutMillis) {
+    CallOptions options =
+        CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     return ClientCalls.blockingUnaryCall(channel, method, options, request);
   }
 }

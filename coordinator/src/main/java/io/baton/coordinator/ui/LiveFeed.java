@@ -16,25 +16,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pushes updates to all open status pages. The state is read once for all subscribers, less often the longer a read takes, and not at all while there are no subscribers. Thread-safe.
+ * Pushes updates to all open status pages. The state is read once for all subscribers, less often
+ * the longer a read takes, and not at all while there are no subscribers. Thread-safe.
  */
 final class LiveFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
   private static final long MIN_PAUSE_MILLIS = 400;
   private static final long MAX_PAUSE_MILLIS = 3_000;
 
-  /**
-   * The pause between two updates, as a multiple of the time that the last one took.
-   */
+  /** The pause between two updates, as a multiple of the time that the last one took. */
   private static final int PAUSE_FACTOR = 10;
 
   private final Supplier<PageStateReader> readers;
   private final TrustSettings trust;
   private final Set<SseSubscriber> subscribers = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Two threads, so that one can read the state while the other writes to subscribers.
-   */
+  /** Two threads, so that one can read the state while the other writes to subscribers. */
   private final ScheduledThreadPoolExecutor threads =
       new ScheduledThreadPoolExecutor(2, StatusPage.daemonThreadFactory("baton-ui-feed"));
 
@@ -48,9 +45,7 @@ final class LiveFeed implements AutoCloseable {
     threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /**
-   * Returns the event stream for an authorized user. The pass is closed when the stream ends.
-   */
+  /** Returns the event stream for an authorized user. The pass is closed when the stream ends. */
   RouteResponse stream(ViewerPermit pass) {
     return RouteResponse.stream("text/event-stream", output -> subscribe(pass, output))
         .withHeader("x-accel-buffering", "no");
@@ -87,7 +82,8 @@ final class LiveFeed implements AutoCloseable {
   }
 
   /**
-   * Reads the state, publishes it, and returns the reader to use for the next update. Failures are not sent to the pages, which detect on their own that updates have stopped.
+   * Reads the state, publishes it, and returns the reader to use for the next update. Failures are
+   * not sent to the pages, which detect on their own that updates have stopped.
    */
   private @Nullable PageStateReader publish(@Nullable PageStateReader previous) {
     try {

@@ -19,7 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads the state that this coordinator has applied, which also works without a quorum. Lists are read in small pages, one after another, so a round is delayed by at most one page. All methods block.
+ * Reads the state that this coordinator has applied, which also works without a quorum. Lists are
+ * read in small pages, one after another, so a round is delayed by at most one page. All methods
+ * block.
  */
 final class LocalStateReader {
   static final int PAGE_SIZE = 200;
@@ -30,9 +32,7 @@ final class LocalStateReader {
     this.api = api;
   }
 
-  /**
-   * Returns the status of the cluster, without its groups.
-   */
+  /** Returns the status of the cluster, without its groups. */
   GetStatusResponse status() {
     GetStatusRequest request =
         GetStatusRequest.newBuilder().setLocal(true).setWithoutGroups(true).build();
@@ -48,21 +48,21 @@ final class LocalStateReader {
     ListGroupsRequest.Builder request = ListGroupsRequest.newBuilder().setLocal(true);
     readAllPages(
         page -> {
-          var response = call(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
+          var response =
+              call(AdminServiceGrpc.getListGroupsMethod(), request.setPage(page).build());
           response.getGroupsList().forEach(consumer);
           return response.getNext();
         });
   }
 
-  /**
-   * Visits the members of one group, or of all groups if {@code group} is empty.
-   */
+  /** Visits the members of one group, or of all groups if {@code group} is empty. */
   void members(String group, Consumer<Member> consumer) {
     ListMembersRequest.Builder request =
         ListMembersRequest.newBuilder().setLocal(true).setGroup(group);
     readAllPages(
         page -> {
-          var response = call(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
+          var response =
+              call(AdminServiceGrpc.getListMembersMethod(), request.setPage(page).build());
           response.getMembersList().forEach(consumer);
           return response.getNext();
         });
@@ -72,14 +72,16 @@ final class LocalStateReader {
     ListLeasesRequest.Builder request = ListLeasesRequest.newBuilder().setLocal(true);
     readAllPages(
         page -> {
-          var response = call(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
+          var response =
+              call(AdminServiceGrpc.getListLeasesMethod(), request.setPage(page).build());
           response.getLeasesList().forEach(consumer);
           return response.getNext();
         });
   }
 
   /**
-   * Returns one page of events. No limit is set, because the API scans the same number of events regardless of the limit.
+   * Returns one page of events. No limit is set, because the API scans the same number of events
+   * regardless of the limit.
    */
   ListEventsResponse events(long fromRevision, boolean newestFirst) {
     return call(
@@ -91,9 +93,7 @@ final class LocalStateReader {
             .build());
   }
 
-  /**
-   * Reads pages until one has no continuation token.
-   */
+  /** Reads pages until one has no continuation token. */
   private static void readAllPages(Function<Page, String> read) {
     String token = "";
     do {

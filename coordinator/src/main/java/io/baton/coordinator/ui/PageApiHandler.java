@@ -17,7 +17,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Serves the API calls that the status page makes. Each is a POST with a proto3 JSON body. Thread-safe; calls block. <p>Requiring JSON prevents cross-site request forgery: a form cannot send that content type, and a script on another site would need CORS permission, which is never granted.
+ * Serves the API calls that the status page makes. Each is a POST with a proto3 JSON body.
+ * Thread-safe; calls block.
+ *
+ * <p>Requiring JSON prevents cross-site request forgery: a form cannot send that content type, and
+ * a script on another site would need CORS permission, which is never granted.
  */
 final class PageApiHandler {
   private final InProcessApi api;
@@ -45,8 +49,10 @@ final class PageApiHandler {
       case "ListLeases" ->
           read(AdminServiceGrpc.getListLeasesMethod(), request, caller, apiRequest -> apiRequest);
       case "ListEvents" ->
-          read(AdminServiceGrpc.getListEventsMethod(), request, caller, PageApiHandler::limitEvents);
-      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, caller, apiRequest -> apiRequest);
+          read(
+              AdminServiceGrpc.getListEventsMethod(), request, caller, PageApiHandler::limitEvents);
+      case "Explain" ->
+          read(AdminServiceGrpc.getExplainMethod(), request, caller, apiRequest -> apiRequest);
       case "Switchover" ->
           change(AdminServiceGrpc.getSwitchoverMethod(), request, caller, arrivedNanos);
       case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, caller, arrivedNanos);
@@ -60,12 +66,16 @@ final class PageApiHandler {
       Client caller,
       UnaryOperator<Q> applyLimit) {
     return callWithJson(
-        method, request, apiRequest -> ApiTimeouts.await(api.call(caller, method, applyLimit.apply(apiRequest))));
+        method,
+        request,
+        apiRequest -> ApiTimeouts.await(api.call(caller, method, applyLimit.apply(apiRequest))));
   }
 
   private static ListMembersRequest limitMembers(ListMembersRequest apiRequest) {
     Page page = apiRequest.getPage();
-    return apiRequest.toBuilder().setPage(page.toBuilder().setLimit(capLimit(page.getLimit()))).build();
+    return apiRequest.toBuilder()
+        .setPage(page.toBuilder().setLimit(capLimit(page.getLimit())))
+        .build();
   }
 
   private static ListEventsRequest limitEvents(ListEventsRequest apiRequest) {
@@ -73,7 +83,8 @@ final class PageApiHandler {
   }
 
   /**
-   * Caps a page size, because rounds wait while a list is read. A truncated response indicates where to continue.
+   * Caps a page size, because rounds wait while a list is read. A truncated response indicates
+   * where to continue.
    */
   private static int capLimit(int unsignedLimit) {
     return unsignedLimit > 0
@@ -82,15 +93,20 @@ final class PageApiHandler {
   }
 
   /**
-   * Executes a change. The gRPC port may serve unauthenticated clients, but the status page never makes changes for them.
+   * Executes a change. The gRPC port may serve unauthenticated clients, but the status page never
+   * makes changes for them.
    */
   private <Q extends Message, A extends Message> RouteResponse change(
       MethodDescriptor<Q, A> method, RouteRequest request, Client caller, long arrivedNanos) {
-    if (!request.tls() || (request.authenticatedName().isEmpty() && caller.authorization().isEmpty())) {
+    if (!request.tls()
+        || (request.authenticatedName().isEmpty() && caller.authorization().isEmpty())) {
       return HttpErrors.of(
           403, "the page is read-only unless you sign in over TLS with a token or a certificate");
     }
-    return callWithJson(method, request, apiRequest -> leader.executeChange(caller, method, apiRequest, arrivedNanos));
+    return callWithJson(
+        method,
+        request,
+        apiRequest -> leader.executeChange(caller, method, apiRequest, arrivedNanos));
   }
 
   @SuppressWarnings("unchecked") // a message's builder builds the same message type

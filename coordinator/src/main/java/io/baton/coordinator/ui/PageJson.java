@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Serializes the cluster, groups and handovers for the event stream, each as one line of JSON. Performs no I/O.
+ * Serializes the cluster, groups and handovers for the event stream, each as one line of JSON.
+ * Performs no I/O.
  */
 final class PageJson {
   /**
-   * The maximum number of members listed in a group's row. The page loads the others when the user opens the group.
+   * The maximum number of members listed in a group's row. The page loads the others when the user
+   * opens the group.
    */
   private static final int MAX_LISTED_MEMBERS = 8;
 
@@ -40,7 +42,8 @@ final class PageJson {
   private PageJson() {}
 
   /**
-   * Serializes a group's row. It contains no elapsed times, so that it stays identical while nothing changes.
+   * Serializes a group's row. It contains no elapsed times, so that it stays identical while
+   * nothing changes.
    */
   static String row(Group group, List<Member> members, long atMillis) {
     Map<String, List<Lease>> leases =
@@ -94,9 +97,7 @@ final class PageJson {
     return member.getDrained() ? "drained" : displayName(member.getReadiness());
   }
 
-  /**
-   * Serializes the handover that the given event completes.
-   */
+  /** Serializes the handover that the given event completes. */
   static String handover(Event event) {
     Handover handover = event.getHandover();
     return GSON.toJson(
@@ -114,7 +115,8 @@ final class PageJson {
   }
 
   /**
-   * Returns the time at which the handover began. The silent period is measured up to the end of the lease, and may start after detection.
+   * Returns the time at which the handover began. The silent period is measured up to the end of
+   * the lease, and may start after detection.
    */
   private static long beganMillis(Event event) {
     Handover handover = event.getHandover();
@@ -156,7 +158,8 @@ final class PageJson {
   }
 
   /**
-   * Converts an enum constant to display text, such as {@code CAUSE_SESSION_EXPIRED} to "session expired".
+   * Converts an enum constant to display text, such as {@code CAUSE_SESSION_EXPIRED} to "session
+   * expired".
    */
   private static String displayName(Enum<?> value) {
     String name = value.name();

@@ -8,10 +8,13 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Everything that the status page shows at one point in time, as JSON. All streams share one instance, so it must not be modified.
+ * Everything that the status page shows at one point in time, as JSON. All streams share one
+ * instance, so it must not be modified.
+ *
  * @param rows the group rows by group name
  * @param handovers the handovers by revision
- * @param silentMillis a JSON array, in row order, of the time since each group's least recently renewed lease was renewed, or -1 if the group has no lease
+ * @param silentMillis a JSON array, in row order, of the time since each group's least recently
+ *     renewed lease was renewed, or -1 if the group has no lease
  * @param historyRead whether loading older handovers has finished
  */
 record PageState(
@@ -20,19 +23,19 @@ record PageState(
     SortedMap<Long, String> handovers,
     String silentMillis,
     boolean historyRead) {
-  /**
-   * The initial state of a page that has just connected.
-   */
+  /** The initial state of a page that has just connected. */
   static final PageState NONE =
       new PageState("{}", Collections.emptySortedMap(), Collections.emptySortedMap(), "[]", false);
 
   /**
-   * The maximum number of items per event, small enough for a browser to process between two animation frames.
+   * The maximum number of items per event, small enough for a browser to process between two
+   * animation frames.
    */
   static final int BATCH_SIZE = 200;
 
   /**
-   * Returns the server-sent events that update a page from the {@code known} state to this one. The batches are serialized lazily. The last event is a tick, which makes the page render.
+   * Returns the server-sent events that update a page from the {@code known} state to this one. The
+   * batches are serialized lazily. The last event is a tick, which makes the page render.
    */
   Iterator<String> eventsSince(PageState known, String visitor) {
     String tick =

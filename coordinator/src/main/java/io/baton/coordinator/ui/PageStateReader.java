@@ -20,17 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Builds successive {@link PageState}s, which all subscribers share. It follows the history to find the groups that have changed and reads only those again. It also rereads all groups periodically, to pick up changes that have no event. Not thread-safe; calls block.
+ * Builds successive {@link PageState}s, which all subscribers share. It follows the history to find
+ * the groups that have changed and reads only those again. It also rereads all groups periodically,
+ * to pick up changes that have no event. Not thread-safe; calls block.
  */
 final class PageStateReader {
-  /**
-   * The number of changed groups above which it is cheaper to read all groups.
-   */
+  /** The number of changed groups above which it is cheaper to read all groups. */
   private static final int MAX_INCREMENTAL_GROUPS = 200;
 
-  /**
-   * The interval between periodic full reads, as a multiple of the time that the last one took.
-   */
+  /** The interval between periodic full reads, as a multiple of the time that the last one took. */
   private static final int FULL_READ_INTERVAL_FACTOR = 50;
 
   private static final long MAX_FULL_READ_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -51,9 +49,7 @@ final class PageStateReader {
     this.handovers = new RecentHandovers(processedRevision);
   }
 
-  /**
-   * Returns the current state. If a call fails, the next one catches up.
-   */
+  /** Returns the current state. If a call fails, the next one catches up. */
   PageState next() {
     HelloResponse own = leader.hello();
     processEventsUpTo(own.getRevision());
@@ -67,7 +63,8 @@ final class PageStateReader {
     handovers.readOlder(reader);
     String cluster =
         PageJson.cluster(own, status, leader.coordinators(own), System.currentTimeMillis());
-    return new PageState(cluster, rows, handovers.copy(), silentMillis(), handovers.isFullyLoaded());
+    return new PageState(
+        cluster, rows, handovers.copy(), silentMillis(), handovers.isFullyLoaded());
   }
 
   private void processEventsUpTo(long revision) {
@@ -77,7 +74,8 @@ final class PageStateReader {
         fullReadDueNanos = System.nanoTime();
       }
       page.getEventsList().forEach(this::onEvent);
-      processedRevision = page.getNextRevision() == 0 ? page.getRevision() : page.getNextRevision() - 1;
+      processedRevision =
+          page.getNextRevision() == 0 ? page.getRevision() : page.getNextRevision() - 1;
     }
   }
 
@@ -95,7 +93,9 @@ final class PageStateReader {
     status = reader.status();
     Map<String, List<Member>> members = new HashMap<>();
     reader.members(
-        "", member -> members.computeIfAbsent(member.getGroup(), none -> new ArrayList<>()).add(member));
+        "",
+        member ->
+            members.computeIfAbsent(member.getGroup(), none -> new ArrayList<>()).add(member));
     SortedMap<String, String> all = new TreeMap<>();
     reader.groups(
         group -> {
@@ -104,7 +104,10 @@ final class PageStateReader {
         });
     rows = all;
     long now = System.nanoTime();
-    fullReadDueNanos = now + Math.min(MAX_FULL_READ_INTERVAL_NANOS, FULL_READ_INTERVAL_FACTOR * (now - startNanos));
+    fullReadDueNanos =
+        now
+            + Math.min(
+                MAX_FULL_READ_INTERVAL_NANOS, FULL_READ_INTERVAL_FACTOR * (now - startNanos));
   }
 
   private void readGroup(String name) {

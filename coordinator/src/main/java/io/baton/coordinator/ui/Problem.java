@@ -2,6 +2,7 @@ package io.baton.coordinator.ui;
 
 /**
  * A condition that needs an operator's attention.
+ *
  * @param down whether the problem prevents work from being done
  * @param command a command to try, or an empty string if none would help
  */

@@ -6,14 +6,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds the most recent handovers. New ones are added as they happen, and older ones are loaded from the history, a few pages per update. Not thread-safe.
+ * Holds the most recent handovers. New ones are added as they happen, and older ones are loaded
+ * from the history, a few pages per update. Not thread-safe.
  */
 final class RecentHandovers {
   static final int MAX_HANDOVERS = 2_000;
 
-  /**
-   * The maximum number of history pages to load, at a thousand events each.
-   */
+  /** The maximum number of history pages to load, at a thousand events each. */
   private static final int MAX_PAGES = 100;
 
   private static final int PAGES_PER_UPDATE = 8;
@@ -22,9 +21,7 @@ final class RecentHandovers {
   private long nextOlderRevision;
   private int pages;
 
-  /**
-   * Creates an empty list that loads older handovers backwards from the given revision.
-   */
+  /** Creates an empty list that loads older handovers backwards from the given revision. */
   RecentHandovers(long revision) {
     nextOlderRevision = revision;
   }

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * The event stream of one open status page. Events are sent one at a time. A slow client skips updates, so nothing is queued for it. Thread-safe.
+ * The event stream of one open status page. Events are sent one at a time. A slow client skips
+ * updates, so nothing is queued for it. Thread-safe.
  */
 final class SseSubscriber {
   private final ViewerPermit pass;
@@ -26,6 +27,7 @@ final class SseSubscriber {
 
   /**
    * Sends the changes up to the given state, unless an earlier update is still being sent.
+   *
    * @param tls whether the cluster uses TLS, which makes signing in possible
    */
   synchronized void publish(PageState state, boolean tls) {
@@ -34,7 +36,8 @@ final class SseSubscriber {
     }
     busy = true;
     String visitor =
-        PageJson.of(Map.of("name", pass.displayName(), "mayOperate", pass.canOperate(), "tls", tls));
+        PageJson.of(
+            Map.of("name", pass.displayName(), "mayOperate", pass.canOperate(), "tls", tls));
     Iterator<String> events = state.eventsSince(lastSent, visitor);
     lastSent = state;
     writer.execute(() -> send(events));

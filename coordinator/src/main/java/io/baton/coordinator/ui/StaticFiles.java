@@ -9,7 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the status page's static files from the jar. They contain no cluster data and require no authentication.
+ * Serves the status page's static files from the jar. They contain no cluster data and require no
+ * authentication.
  */
 final class StaticFiles {
   private static final Pattern FILE = Pattern.compile("/ui/([a-z-]+\\.([a-z]+))");
@@ -22,9 +23,7 @@ final class StaticFiles {
 
   private StaticFiles() {}
 
-  /**
-   * Returns the response for a file. Blocks on disk I/O.
-   */
+  /** Returns the response for a file. Blocks on disk I/O. */
   static RouteResponse serve(String method, String path) {
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return HttpErrors.methodNotAllowed("GET, HEAD");

@@ -21,7 +21,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Serves everything under {@code /ui}. Requests run on a small dedicated thread pool, whose threads exist only while the page is in use. Thread-safe.
+ * Serves everything under {@code /ui}. Requests run on a small dedicated thread pool, whose threads
+ * exist only while the page is in use. Thread-safe.
  */
 public final class StatusPage implements Route, AutoCloseable {
   private static final String API = "/ui/api/";
@@ -43,8 +44,10 @@ public final class StatusPage implements Route, AutoCloseable {
 
   /**
    * Creates the status page. Nothing is read before the first request.
+   *
    * @param peers returns the channel to another coordinator, given its id and API address
-   * @param hostNames the host names that browsers may use over plain HTTP, in addition to IP addresses and localhost
+   * @param hostNames the host names that browsers may use over plain HTTP, in addition to IP
+   *     addresses and localhost
    */
   public StatusPage(
       InProcessApi api,
@@ -81,7 +84,8 @@ public final class StatusPage implements Route, AutoCloseable {
 
   private RouteResponse serve(RouteRequest request, long arrivedNanos) {
     String path = request.uri().getPath();
-    Optional<RouteResponse> rejection = crossSiteProtection.rejection(request, path.startsWith(API));
+    Optional<RouteResponse> rejection =
+        crossSiteProtection.rejection(request, path.startsWith(API));
     if (rejection.isPresent()) {
       return rejection.get();
     }

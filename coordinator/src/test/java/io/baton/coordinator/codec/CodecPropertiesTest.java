@@ -84,7 +84,8 @@ class CodecPropertiesTest {
       progress.put("group-" + i, new ReplicationProgress(i, -1));
     }
     Round round =
-        new Round(new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, progress)), List.of());
+        new Round(
+            new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, progress)), List.of());
     byte[] bytes = LogCodec.encode(round);
 
     assertTimeoutPreemptively(
@@ -128,8 +129,7 @@ class CodecPropertiesTest {
   }
 
   @Example
-  void decodesAnOldGroupWithoutACountOfObservedFailovers()
-      throws CorruptDataException {
+  void decodesAnOldGroupWithoutACountOfObservedFailovers() throws CorruptDataException {
     GroupInfo expected =
         new GroupInfo("orders", GroupSpec.DEFAULT, 3, 2, false, List.of(), OperatingState.NORMAL);
     byte[] old =
@@ -230,7 +230,8 @@ class CodecPropertiesTest {
     byte[] entry = LogEntry.newBuilder().setFormat(FeatureLevel.LATEST + 1).build().toByteArray();
     Round raise = round(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST + 1, "9.1.0"));
     byte[] image =
-        EntityCodec.encode(ClusterInfo.beforeBootstrap().withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
+        EntityCodec.encode(
+            ClusterInfo.beforeBootstrap().withFeatureLevel(FeatureLevel.LATEST + 1, "9.1.0"));
 
     assertThatThrownBy(() -> LogCodec.decode(entry))
         .isInstanceOf(CorruptDataException.class)
@@ -249,7 +250,9 @@ class CodecPropertiesTest {
     ClusterInfo cluster = ClusterInfo.beforeBootstrap();
 
     assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster)).hasCluster()).isTrue();
-    assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster.withFeatureLevel(2, "0.2.0"))).hasCluster())
+    assertThat(
+            EntityImage.parseFrom(EntityCodec.encode(cluster.withFeatureLevel(2, "0.2.0")))
+                .hasCluster())
         .isFalse();
   }
 

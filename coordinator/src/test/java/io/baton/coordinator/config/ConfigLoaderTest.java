@@ -82,8 +82,7 @@ class ConfigLoaderTest {
   }
 
   @Test
-  void precedenceIsFlagThenEnvironmentThenFileThenDefault()
-      throws InvalidSettingsException {
+  void precedenceIsFlagThenEnvironmentThenFileThenDefault() throws InvalidSettingsException {
     Map<String, String> environment =
         Map.of("BATON_NODE_ID", "n2", "BATON_NODE_DATA_DIR", "/env", "BATON_LEASE_MAX_TTL", "20s");
     ConfigLoader.LoadedConfig loaded = load(VALID, environment, Map.of("node.data-dir", "/flag"));
@@ -102,7 +101,8 @@ class ConfigLoaderTest {
 
   @Test
   void theIdDefaultsToTheHostnameIfACoordinatorHasThatId() throws InvalidSettingsException {
-    String text = VALID.replace("id: n1, data-dir", "data-dir").replace("id: n2,", "id: some-host,");
+    String text =
+        VALID.replace("id: n1, data-dir", "data-dir").replace("id: n2,", "id: some-host,");
 
     assertThat(load(text, Map.of(), Map.of()).config().node().id()).isEqualTo("some-host");
   }
@@ -172,7 +172,8 @@ class ConfigLoaderTest {
   @Test
   void acceptsAlternativeSpellingsOfKeysAndValues() throws InvalidSettingsException {
     String text =
-        VALID.replace("data-dir", "dataDir")
+        VALID
+            .replace("data-dir", "dataDir")
             .replace("insecure: true", "Insecure: Yes\nadvanced.disk_floor: 32 MiB")
             .replace("default-ttl: 4s", "DEFAULT_TTL: 4 sec");
     ServerConfig config = load(text, Map.of(), Map.of()).config();
@@ -230,7 +231,8 @@ class ConfigLoaderTest {
   @Test
   void reportsAllErrorsAtOnce() {
     String text =
-        VALID.replace("cluster: prod", "cluster: ''")
+        VALID
+            .replace("cluster: prod", "cluster: ''")
             .replace("4s", "x")
             .replace("insecure: true", "insecure: maybe");
 

@@ -30,8 +30,10 @@ class DataPathTest {
     "~other/x, /etc/baton/~other/x, /run/~other/x"
   })
   void resolvesHomeAndRelativePaths(String text, String fromFile, String fromFlag) {
-    assertThat(DataPath.of(text, true, withDataIn())).isEqualTo(new DataPath(Path.of(fromFile), ""));
-    assertThat(DataPath.of(text, false, withDataIn())).isEqualTo(new DataPath(Path.of(fromFlag), ""));
+    assertThat(DataPath.of(text, true, withDataIn()))
+        .isEqualTo(new DataPath(Path.of(fromFile), ""));
+    assertThat(DataPath.of(text, false, withDataIn()))
+        .isEqualTo(new DataPath(Path.of(fromFlag), ""));
   }
 
   @Test
@@ -51,7 +53,8 @@ class DataPathTest {
 
   @Test
   void detectsAnExistingDataDirectory(@TempDir Path home) throws IOException {
-    DataPath.BaseDirectories baseDirectories = DataPath.BaseDirectories.ofThisProcess(home.resolve("baton.yaml"));
+    DataPath.BaseDirectories baseDirectories =
+        DataPath.BaseDirectories.ofThisProcess(home.resolve("baton.yaml"));
     Path data = home.resolve("data");
     Files.createDirectories(data);
     assertThat(baseDirectories.hasData().test(data)).isFalse();

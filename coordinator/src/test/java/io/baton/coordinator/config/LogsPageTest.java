@@ -28,8 +28,7 @@ final class LogsPageTest {
       """;
 
   @Test
-  void loadsTheDocumentedSettingsAndRedactsSecrets()
-      throws IOException, InvalidSettingsException {
+  void loadsTheDocumentedSettingsAndRedactsSecrets() throws IOException, InvalidSettingsException {
     String shown =
         YAML.matcher(Files.readString(Path.of("../docs/operations/logging.md")))
             .results()
@@ -70,7 +69,8 @@ final class LogsPageTest {
                     .doesNotContain("secret"));
   }
 
-  private static ConfigLoader.LoadedConfig load(String extraSettings) throws InvalidSettingsException {
+  private static ConfigLoader.LoadedConfig load(String extraSettings)
+      throws InvalidSettingsException {
     return ConfigLoader.load(
         TestSources.of(MINIMAL + extraSettings, Map.of("HOOK_TOKEN", "secret"), Map.of(), "host"));
   }

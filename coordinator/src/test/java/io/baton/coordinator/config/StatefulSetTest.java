@@ -23,8 +23,7 @@ final class StatefulSetTest {
       Path.of("../deploy/src/main/dist/examples/kubernetes-coordinators.yaml");
 
   @Test
-  void eachPodAdvertisesItsKubernetesDnsName()
-      throws IOException, InvalidSettingsException {
+  void eachPodAdvertisesItsKubernetesDnsName() throws IOException, InvalidSettingsException {
     Map<Object, Object> kinds = new HashMap<>();
     new Load(LoadSettings.builder().build())
         .loadAllFromString(Files.readString(MANIFEST))

@@ -34,7 +34,8 @@ class FileErrorsTest {
   void keepsAMessageThatHasPathAndReason() {
     assertThat(format(new FileSystemException("/var/lib/baton/x", null, "Read-only file system")))
         .isEqualTo("/var/lib/baton/x: Read-only file system");
-    assertThat(format(new UnusableDirectoryException("/var/lib/baton is in use by another process")))
+    assertThat(
+            format(new UnusableDirectoryException("/var/lib/baton is in use by another process")))
         .isEqualTo("/var/lib/baton is in use by another process");
   }
 }

@@ -16,14 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class CommandHookTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private final FailoverNotification notification = Notices.of("web", 100);
+  private final FailoverNotification notification = SampleNotifications.of("web", 100);
 
   @Test
-  void passesTheNotificationInEnvironmentVariablesAndOnStdin(@TempDir Path directory) throws Exception {
+  void passesTheNotificationInEnvironmentVariablesAndOnStdin(@TempDir Path directory)
+      throws Exception {
     Path file = directory.resolve("told");
     String names = "$BATON_CLUSTER $BATON_GROUP $BATON_SLOT $BATON_FROM $BATON_TO $BATON_EPOCH";
 
-    new CommandHook("{ echo " + names + " $BATON_CAUSE; cat; } >'" + file + "'", TIMEOUT).deliver(notification);
+    new CommandHook("{ echo " + names + " $BATON_CAUSE; cat; } >'" + file + "'", TIMEOUT)
+        .deliver(notification);
 
     assertThat(Files.readAllLines(file))
         .containsExactly(
@@ -48,7 +50,8 @@ final class CommandHookTest {
 
   @Test
   void killsACommandThatTimesOut() {
-    assertThatThrownBy(() -> new CommandHook("sleep 600", Duration.ofMillis(50)).deliver(notification))
+    assertThatThrownBy(
+            () -> new CommandHook("sleep 600", Duration.ofMillis(50)).deliver(notification))
         .hasMessage("killed after 50ms");
   }
 
@@ -63,7 +66,9 @@ final class CommandHookTest {
               parent.deliver(notification);
               return notification;
             });
-    await().atMost(TIMEOUT).until(() -> Files.exists(file) && Files.readString(file).endsWith("\n"));
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> Files.exists(file) && Files.readString(file).endsWith("\n"));
     ProcessHandle child = ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).get();
 
     caller.shutdownNow();

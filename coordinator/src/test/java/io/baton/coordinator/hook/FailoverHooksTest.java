@@ -60,11 +60,12 @@ final class FailoverHooksTest {
   void retriesAFailoverUntilAcceptedAndSkipsASwitchover() {
     errorStatuses.add(503);
     try (FailoverHooks hooks = hooks(false)) {
-      hooks.onEvent(Notices.event("web", 0, 100, Cause.SWITCHOVER));
-      hooks.onEvent(Notices.event("web", 0, 200, Cause.UNHEALTHY));
+      hooks.onEvent(SampleNotifications.event("web", 0, 100, Cause.SWITCHOVER));
+      hooks.onEvent(SampleNotifications.event("web", 0, 200, Cause.UNHEALTHY));
 
       await().atMost(TIMEOUT).until(() -> posted.size() == 2);
-      assertThat(posted).allMatch(request -> request.matches("(?s)POST Bearer x \\{.*\"epoch\":200,.*"));
+      assertThat(posted)
+          .allMatch(request -> request.matches("(?s)POST Bearer x \\{.*\"epoch\":200,.*"));
     }
   }
 
@@ -72,7 +73,7 @@ final class FailoverHooksTest {
   void aNewLeaderPostsItsBacklog() {
     isLeader.set(false);
     try (FailoverHooks hooks = hooks(true)) {
-      hooks.onEvent(Notices.event("web", 0, 100, Cause.SWITCHOVER));
+      hooks.onEvent(SampleNotifications.event("web", 0, 100, Cause.SWITCHOVER));
       isLeader.set(true);
 
       await().atMost(TIMEOUT).until(() -> posted.size() == 1);
@@ -84,7 +85,8 @@ final class FailoverHooksTest {
   void aRedirectIsAFailureAndItsMessageHidesThePath() {
     errorStatuses.add(302);
 
-    assertThatThrownBy(() -> new Webhook(url(port()), "", TIMEOUT).deliver(Notices.of("web", 1)))
+    assertThatThrownBy(
+            () -> new Webhook(url(port()), "", TIMEOUT).deliver(SampleNotifications.of("web", 1)))
         .hasMessage("127.0.0.1 responded with status 302");
   }
 
@@ -93,7 +95,7 @@ final class FailoverHooksTest {
     try (ServerSocket unresponsive = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Webhook webhook = new Webhook(url(unresponsive.getLocalPort()), "", Duration.ofMillis(50));
 
-      assertThatThrownBy(() -> webhook.deliver(Notices.of("web", 1)))
+      assertThatThrownBy(() -> webhook.deliver(SampleNotifications.of("web", 1)))
           .isInstanceOf(IOException.class)
           .hasMessageNotContaining("secret");
     }

@@ -13,8 +13,8 @@ final class HookBacklogTest {
 
   private final List<String> warnings = new ArrayList<>();
   private final HookBacklog backlog = new HookBacklog(warnings::add);
-  private final FailoverNotification first = Notices.of("web", 100);
-  private final FailoverNotification second = Notices.of("web", 200);
+  private final FailoverNotification first = SampleNotifications.of("web", 100);
+  private final FailoverNotification second = SampleNotifications.of("web", 200);
 
   @Test
   void theLeaderCallsTheHookOncePerFailover() {
@@ -44,7 +44,7 @@ final class HookBacklogTest {
 
   @Test
   void callsAreOrderedPerGroupAndDoNotBlockOtherGroups() {
-    FailoverNotification other = Notices.of("mail", 300);
+    FailoverNotification other = SampleNotifications.of("mail", 300);
     List.of(first, second, other).forEach(notification -> backlog.add(notification, 0));
 
     assertThat(backlog.startDueCalls(true, 0)).containsExactly(first, other);
@@ -77,7 +77,8 @@ final class HookBacklogTest {
     backlog.add(first, 0);
     backlog.startDueCalls(true, 0).forEach(backlog::onSuccess);
 
-    backlog.add(Notices.of(Notices.event("web", 1, 100, Cause.SESSION_EXPIRED)), 0);
+    backlog.add(
+        SampleNotifications.of(SampleNotifications.event("web", 1, 100, Cause.SESSION_EXPIRED)), 0);
 
     assertThat(backlog.isEmpty()).isTrue();
   }
@@ -85,7 +86,7 @@ final class HookBacklogTest {
   @Test
   void limitsConcurrentAndPendingCalls() {
     for (int group = 0; group <= HookBacklog.MAX_PENDING; group++) {
-      backlog.add(Notices.of("g" + group, 100), 0);
+      backlog.add(SampleNotifications.of("g" + group, 100), 0);
     }
 
     assertThat(backlog.startDueCalls(true, 0)).hasSize(HookBacklog.MAX_CONCURRENT_CALLS);

@@ -34,7 +34,8 @@ final class LogLevelControllerTest {
     assertThat(logback.getLogger("org.apache.ratis.server.Any").isDebugEnabled()).isTrue();
 
     levels.set(LogLevels.parse("warn"), Duration.ZERO);
-    assertThat(levels.effectiveLevels().levels().text()).isEqualTo("baton=warn,raft=error,grpc=info");
+    assertThat(levels.effectiveLevels().levels().text())
+        .isEqualTo("baton=warn,raft=error,grpc=info");
   }
 
   @Test
@@ -45,7 +46,8 @@ final class LogLevelControllerTest {
 
     timers.get(0).run();
     assertThat(levels.effectiveLevels())
-        .isEqualTo(new LogLevelController.EffectiveLevels(LogLevels.parse(STARTUP_LEVELS), Duration.ZERO));
+        .isEqualTo(
+            new LogLevelController.EffectiveLevels(LogLevels.parse(STARTUP_LEVELS), Duration.ZERO));
   }
 
   @Test

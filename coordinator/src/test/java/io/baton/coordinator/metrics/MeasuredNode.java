@@ -181,7 +181,8 @@ final class MeasuredNode implements ReplicatedLog {
 
   @Override
   public LogStatus status() {
-    return new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", applied, committedIndex, applied, List.of());
+    return new LogStatus(
+        LogStatus.RaftRole.LEADER, 1, "a", applied, committedIndex, applied, List.of());
   }
 
   @Override

@@ -36,7 +36,8 @@ class OpsServerTest {
   @BeforeEach
   void start() throws IOException {
     InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new OpsServer(bind, "prod", "n1", "1.2", PageAuthorizer.NONE, readiness::notReadyReason);
+    server =
+        new OpsServer(bind, "prod", "n1", "1.2", PageAuthorizer.NONE, readiness::notReadyReason);
   }
 
   @AfterEach

@@ -108,7 +108,8 @@ class BootstrapPolicyTest {
     Decision.Bootstrap three = new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS));
     Decision.Bootstrap same = new Decision.Bootstrap("test", new TreeMap<>(FOUNDERS));
     Decision.Bootstrap alone = new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-a")));
-    Decision.Bootstrap wiped = new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-new")));
+    Decision.Bootstrap wiped =
+        new Decision.Bootstrap("test", new TreeMap<>(Map.of("a", "dir-new")));
 
     assertThat(three.group()).isEqualTo(same.group());
     assertThat(List.of(three.group(), alone.group(), wiped.group())).doesNotHaveDuplicates();
@@ -121,12 +122,12 @@ class BootstrapPolicyTest {
     assertThat(BootstrapPolicy.checkSameBackup("one", responses)).isEmpty();
     assertThat(BootstrapPolicy.checkSameBackup("other", responses))
         .containsInstanceOf(Decision.Wait.class);
-    assertThat(BootstrapPolicy.checkSameBackup("", responses)).containsInstanceOf(Decision.Wait.class);
+    assertThat(BootstrapPolicy.checkSameBackup("", responses))
+        .containsInstanceOf(Decision.Wait.class);
   }
 
   private static Decision decide(Description.Builder b, Description.Builder c) {
-    return policy("dir-a")
-        .decide(Map.of("b", Optional.of(b.build()), "c", Optional.of(c.build())));
+    return policy("dir-a").decide(Map.of("b", Optional.of(b.build()), "c", Optional.of(c.build())));
   }
 
   private static BootstrapPolicy policy(String directory) {

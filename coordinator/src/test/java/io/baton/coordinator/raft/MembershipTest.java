@@ -156,7 +156,8 @@ class MembershipTest {
                         leader.directory.marker().group()))
         .hasMessageContaining("belongs to another cluster");
 
-    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
+    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators()))
+        .doesNotContainKey("n4");
     assertThat(leader.log.voters()).hasSize(3);
   }
 
@@ -172,15 +173,24 @@ class MembershipTest {
     CoordinatorInfo advertised = coordinator(joiner.config.ownAddresses());
     CoordinatorInfo withWrongAddress =
         new CoordinatorInfo(
-            "n4", "", advertised.apiAddress(), cluster.follower().config.ownAddresses().raftAddress(), "", false);
+            "n4",
+            "",
+            advertised.apiAddress(),
+            cluster.follower().config.ownAddresses().raftAddress(),
+            "",
+            false);
 
     assertThatThrownBy(
             () ->
-                leader.voterChanges.add(withWrongAddress, 1, false, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+                leader
+                    .voterChanges
+                    .add(withWrongAddress, 1, false, Actor.SYSTEM)
+                    .get(90, TimeUnit.SECONDS))
         .hasMessageContaining("the coordinator advertises " + advertised.raftAddress());
 
     assertThat(leader.log.voters()).hasSize(3);
-    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
+    assertThat(leader.callOnCore(() -> leader.replica.state.coordinators()))
+        .doesNotContainKey("n4");
   }
 
   @Test
@@ -190,7 +200,8 @@ class MembershipTest {
     CoordinatorInfo plaintext = coordinator(startJoiner("n2").config.ownAddresses());
 
     assertThatThrownBy(
-            () -> leader.voterChanges.add(plaintext, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+            () ->
+                leader.voterChanges.add(plaintext, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
         .hasMessageContaining("start it with tls.mode set to require");
 
     assertThat(leader.log.voters()).hasSize(1);

@@ -60,7 +60,8 @@ class PeerClientTest {
   @Test
   void aTransferHasAChunkTimeoutButNoOverallDeadline() throws Exception {
     PeerClient client = new PeerClient("test", PeerGrpc.newBlockingStub(channel));
-    try (RocksStore store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
+    try (RocksStore store =
+        new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       await()
           .until(
               () -> {
@@ -81,7 +82,8 @@ class PeerClientTest {
    */
   private final class StallingPeer extends PeerGrpc.PeerImplBase {
     @Override
-    public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> responseObserver) {
+    public void fetchSnapshot(
+        FetchSnapshotRequest request, StreamObserver<SnapshotChunk> responseObserver) {
       deadline.complete(Optional.ofNullable(Context.current().getDeadline()));
       ServerCallStreamObserver<SnapshotChunk> call =
           (ServerCallStreamObserver<SnapshotChunk>) responseObserver;

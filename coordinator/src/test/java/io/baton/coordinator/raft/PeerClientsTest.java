@@ -42,7 +42,9 @@ final class PeerClientsTest {
         // UNAVAILABLE.
         assertThat(String.valueOf(catchThrowable(() -> peers.to(peer).describe("n1"))))
             .doesNotContain("UNAVAILABLE");
-        await().atMost(TestCluster.TIMEOUT).until(() -> capabilities.notRequiringTls(coordinators).join().isEmpty());
+        await()
+            .atMost(TestCluster.TIMEOUT)
+            .until(() -> capabilities.notRequiringTls(coordinators).join().isEmpty());
       } finally {
         server.shutdownNow();
       }

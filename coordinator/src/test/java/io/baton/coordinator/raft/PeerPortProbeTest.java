@@ -23,7 +23,8 @@ final class PeerPortProbeTest {
   void probesEachPortOfEachPeerSeparately(@TempDir Path root) throws Exception {
     RaftConfig.Addresses self = TestCluster.newPeer("n1");
     RaftConfig.Addresses apiOnly = TestCluster.newPeer("n2");
-    RaftConfig config = new TestCluster(root, TestCluster.tiny()).config("n1", List.of(self, apiOnly));
+    RaftConfig config =
+        new TestCluster(root, TestCluster.tiny()).config("n1", List.of(self, apiOnly));
     List<CoordinatorInfo> coordinators =
         List.of(
             new CoordinatorInfo("n1", "d", self.apiAddress(), self.raftAddress(), "", false),

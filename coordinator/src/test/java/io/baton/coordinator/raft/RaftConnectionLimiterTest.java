@@ -95,7 +95,8 @@ class RaftConnectionLimiterTest {
     Path credentialsDirectory = directory.resolve("own");
     Authority.create(directory.resolve("ca"), tomorrow)
         .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, credentialsDirectory);
-    return new TrustSettings(Credentials.in(credentialsDirectory), TlsMode.REQUIRE, List.of("coordinator-*"));
+    return new TrustSettings(
+        Credentials.in(credentialsDirectory), TlsMode.REQUIRE, List.of("coordinator-*"));
   }
 
   private void start(TrustSettings trust, Duration handshakeTimeout) throws IOException {

@@ -20,7 +20,8 @@ class RatisExitGuardTest {
     private ThrowingProcess() {}
 
     public static void main(String[] arguments) {
-      Thread.setDefaultUncaughtExceptionHandler((thread, e) -> Runtime.getRuntime().halt(HANDLER_EXIT_CODE));
+      Thread.setDefaultUncaughtExceptionHandler(
+          (thread, e) -> Runtime.getRuntime().halt(HANDLER_EXIT_CODE));
       RatisExitGuard.install();
       throw new IllegalStateException("uncaught on purpose");
     }

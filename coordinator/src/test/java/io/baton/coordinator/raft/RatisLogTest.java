@@ -63,7 +63,8 @@ class RatisLogTest {
 
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(() -> leader.callOnCore(() -> leader.replica.outcomes.keySet().containsAll(proposed)));
+        .until(
+            () -> leader.callOnCore(() -> leader.replica.outcomes.keySet().containsAll(proposed)));
     cluster.awaitEqualStates();
     LogStatus status = leader.log.status();
     assertThat(status.peers())
@@ -106,7 +107,8 @@ class RatisLogTest {
 
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(() -> alone.isStarted() && alone.callOnCore(() -> alone.replica.hash()).equals(hash));
+        .until(
+            () -> alone.isStarted() && alone.callOnCore(() -> alone.replica.hash()).equals(hash));
     assertThat(alone.log.status().leaderId()).isEmpty();
   }
 
@@ -114,9 +116,8 @@ class RatisLogTest {
   void anotherNodeTakesOverWhenTheLeaderStops() throws Exception {
     cluster.bootstrap("n1", "n2", "n3");
     cluster.createGroups("before-", 3);
-    cluster
-        .awaitEqualStates(); // a node with an empty log cannot help to elect a leader (Ratis
-                             // pitfall 28)
+    cluster.awaitEqualStates(); // a node with an empty log cannot help to elect a leader (Ratis
+    // pitfall 28)
     String stopped = cluster.leader().config.self();
     cluster.stop(stopped);
 
@@ -134,7 +135,9 @@ class RatisLogTest {
     TestNode first = cluster.leader();
 
     first.log.transferLeadership("test");
-    await().atMost(TestCluster.TIMEOUT).until(() -> first.callOnCore(() -> first.replica.readyTerm == 0));
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .until(() -> first.callOnCore(() -> first.replica.readyTerm == 0));
     RoundId late = first.proposeRound(List.of(), List.of());
 
     await()
@@ -203,7 +206,10 @@ class RatisLogTest {
 
     await()
         .atMost(TestCluster.TIMEOUT)
-        .until(() -> restarted.isStarted() && restarted.callOnCore(() -> restarted.replica.stateReplacements > 0));
+        .until(
+            () ->
+                restarted.isStarted()
+                    && restarted.callOnCore(() -> restarted.replica.stateReplacements > 0));
     cluster.awaitEqualStates();
     cluster.createGroups("more-", 1);
     cluster.awaitEqualStates();

@@ -87,10 +87,12 @@ final class SnapshotInstallReminderTest {
               () ->
                   lastIndex(leader) == lastIndex(follower)
                       && leader.callOnCore(() -> leader.replica.appliedIndex) == lastIndex(leader)
-                      && follower.callOnCore(() -> follower.replica.appliedIndex) == lastIndex(leader));
+                      && follower.callOnCore(() -> follower.replica.appliedIndex)
+                          == lastIndex(leader));
       snapshot =
           leader
-              .callOnCore(() -> leader.store.draft(leader.replica.state.unorderedEntities()).orElseThrow())
+              .callOnCore(
+                  () -> leader.store.draft(leader.replica.state.unorderedEntities()).orElseThrow())
               .publish()
               .orElseThrow();
     } while (snapshot.index() < lastIndex(leader));

@@ -160,7 +160,8 @@ final class TestCluster {
         .atMost(TIMEOUT)
         .failFast("a coordinator refused to start", this::hasStartupFailure)
         .until(
-            () -> nodes.values().stream().filter(TestNode::isReadyLeader).findFirst(), Optional::isPresent)
+            () -> nodes.values().stream().filter(TestNode::isReadyLeader).findFirst(),
+            Optional::isPresent)
         .orElseThrow();
   }
 
@@ -208,7 +209,11 @@ final class TestCluster {
       List<String> requested = missing;
       TestNode currentLeader = leader();
       missing =
-          currentLeader.callOnCore(() -> requested.stream().filter(n -> currentLeader.replica.state.group(n) == null).toList());
+          currentLeader.callOnCore(
+              () ->
+                  requested.stream()
+                      .filter(n -> currentLeader.replica.state.group(n) == null)
+                      .toList());
     }
   }
 
@@ -222,7 +227,10 @@ final class TestCluster {
         .atMost(TIMEOUT)
         .until(
             () ->
-                nodes.values().stream().map(n -> n.callOnCore(() -> n.replica.hash())).distinct().toList(),
+                nodes.values().stream()
+                    .map(n -> n.callOnCore(() -> n.replica.hash()))
+                    .distinct()
+                    .toList(),
             hashes -> hashes.size() == 1)
         .get(0);
   }

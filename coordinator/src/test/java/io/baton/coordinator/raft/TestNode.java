@@ -164,7 +164,9 @@ final class TestNode {
     Awaitility.await()
         .atMost(TestCluster.TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
-        .until(() -> callOnCore(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
+        .until(
+            () ->
+                callOnCore(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
     List<Outcome> outcomes = callOnCore(() -> replica.outcomes.getOrDefault(id, List.of()));
     if (outcomes.isEmpty()) {
       throw new IllegalStateException("the proposal of round " + id + " failed");

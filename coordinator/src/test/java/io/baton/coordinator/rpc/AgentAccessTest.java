@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what an agent may do and read while access control is enabled. */
-final class AgentAccessTest extends GuardedPort {
+final class AgentAccessTest extends SecuredApiFixture {
   AgentAccessTest(@TempDir Path directory) throws Exception {
     super(directory);
   }
@@ -44,7 +44,8 @@ final class AgentAccessTest extends GuardedPort {
               AccessServiceGrpc.newBlockingStub(channel)
                   .getAudience(GetAudienceRequest.getDefaultInstance());
 
-      assertThatThrownBy(getAudience).hasMessageContaining("has not caught up with the current accounts");
+      assertThatThrownBy(getAudience)
+          .hasMessageContaining("has not caught up with the current accounts");
       restarted.ready(true);
       assertRejected("PERMISSION_DENIED", "has no role", getAudience);
     }
@@ -56,7 +57,8 @@ final class AgentAccessTest extends GuardedPort {
     apply(new AgentCommand.OpenSession("a"));
     long otherSession = api.state.revision();
     apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(otherSession));
-    assertRejected("PERMISSION_DENIED", "may not act as member web-2", () -> session(otherSession, 0).read());
+    assertRejected(
+        "PERMISSION_DENIED", "may not act as member web-2", () -> session(otherSession, 0).read());
 
     var ownSession = session(0, 0);
     assertThat(ownSession.read().hasWelcome()).isTrue();
@@ -67,7 +69,8 @@ final class AgentAccessTest extends GuardedPort {
     assertThat(ownSession.read().getJoinAnswer().getRefused().getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_DENIED);
     ownSession.write(join("web", "web-1"));
-    assertThat(ownSession.read().getJoinAnswer().getRefused().getField()).isEqualTo("limits.members");
+    assertThat(ownSession.read().getJoinAnswer().getRefused().getField())
+        .isEqualTo("limits.members");
     assertThat(api.received).isEmpty();
 
     apply(new AgentCommand.OpenSession("b"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the per-client limits and the errors that a client gets when it exceeds them. */
-final class ClientLimitsTest extends GuardedPort {
+final class ClientLimitsTest extends SecuredApiFixture {
   ClientLimitsTest(@TempDir Path directory) throws Exception {
     super(directory);
   }

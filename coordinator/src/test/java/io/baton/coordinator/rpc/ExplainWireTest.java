@@ -65,7 +65,10 @@ final class ExplainWireTest extends AdminTest {
           failure(
               () ->
                   admin.explain(
-                      ExplainRequest.newBuilder().setGroup("g").setAtRevision(otherRevision).build()));
+                      ExplainRequest.newBuilder()
+                          .setGroup("g")
+                          .setAtRevision(otherRevision)
+                          .build()));
       assertThat(notFound.detail().getField()).isEqualTo("at_revision");
       assertThat(notFound.detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_NOT_FOUND);
     }

@@ -37,7 +37,7 @@ public final class FakeCoordinator implements CoreQueue, AutoCloseable {
             new AuthInterceptor(trust, limits, api.state::access, new Audit(audit::add)),
             api,
             this,
-            new FakeMembership(),
+            new FakeVoterChanges(),
             new OnlineBackupSource("prod", api, this),
             () -> 1,
             state -> "",

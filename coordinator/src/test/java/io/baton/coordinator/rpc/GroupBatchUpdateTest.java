@@ -88,7 +88,10 @@ class GroupBatchUpdateTest extends AdminTest {
                 "g", io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withTtlMillis(9_000), 0)));
 
     assertThat(
-            admin.applyGroups(request(toApply("g", ttl(6_000), revision))).getGroups(0).getRefusal())
+            admin
+                .applyGroups(request(toApply("g", ttl(6_000), revision)))
+                .getGroups(0)
+                .getRefusal())
         .extracting(refusal -> refusal.getCode())
         .isEqualTo(ErrorCode.ERROR_CODE_CONFLICT);
     assertThat(admin.applyGroups(request(toApply("g", ttl(9_000), revision))).getGroups(0))

@@ -31,14 +31,15 @@ import org.junit.jupiter.api.Test;
 final class GroupWatchWireTest extends WireTest {
   @Test
   void streamsTheGroupViewInPartsUntilTheClientCancels() {
-    Received<WatchGroupResponse> received = new Received<>();
+    ReceivedMessages<WatchGroupResponse> received = new ReceivedMessages<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> watches.watchGroup(watchGroup("g").build(), received));
     await().until(() -> api.groupWatches.size() == 1);
     GroupSpec spec = GroupSpec.of(GroupMode.SHARDED, 7);
     GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL);
     Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null);
-    GroupViewUpdate.MemberEntry a = new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
+    GroupViewUpdate.MemberEntry a =
+        new GroupViewUpdate.MemberEntry(member("a", Map.of("zone", "x")), true);
     core.execute(
         () -> {
           CoordinatorApi.GroupSink sink = api.groupWatches.get(0);
@@ -86,7 +87,8 @@ final class GroupWatchWireTest extends WireTest {
     String longest = "\u20ac".repeat(StateLimits.MAX_METADATA_CHARS - 1);
     List<GroupViewUpdate.MemberEntry> members =
         Collections.nCopies(
-            200, new GroupViewUpdate.MemberEntry(member("m".repeat(63), Map.of("k", longest)), true));
+            200,
+            new GroupViewUpdate.MemberEntry(member("m".repeat(63), Map.of("k", longest)), true));
     GroupViewUpdate part =
         new GroupViewUpdate.Snapshot(
             1, true, false, "", new GroupViewUpdate.Contents(null, List.of(), members));
@@ -125,7 +127,7 @@ final class GroupWatchWireTest extends WireTest {
 
   @Test
   void aRejectedWatchReportsTheReason() {
-    Received<WatchGroupResponse> received = new Received<>();
+    ReceivedMessages<WatchGroupResponse> received = new ReceivedMessages<>();
     watches.watchGroup(watchGroup("g").setFromRevision(1).build(), received);
     await().until(() -> api.groupWatches.size() == 1);
     core.execute(() -> api.groupWatches.get(0).compacted(77));
@@ -133,15 +135,15 @@ final class GroupWatchWireTest extends WireTest {
     assertThat(received.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
 
     api.injectedFailure = new RequestFailure.WrongCluster("c-1");
-    Received<WatchGroupResponse> other = new Received<>();
+    ReceivedMessages<WatchGroupResponse> other = new ReceivedMessages<>();
     watches.watchGroup(watchGroup("g").setClusterId("c-2").build(), other);
     assertThat(other.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_WRONG_CLUSTER);
     assertThat(other.failure().detail().getField()).isEqualTo("cluster_id");
 
-    Received<WatchGroupResponse> nameless = new Received<>();
+    ReceivedMessages<WatchGroupResponse> nameless = new ReceivedMessages<>();
     watches.watchGroup(watchGroup("").build(), nameless);
     assertThat(nameless.failure().detail().getField()).isEqualTo("group");
-    Received<WatchGroupResponse> negative = new Received<>();
+    ReceivedMessages<WatchGroupResponse> negative = new ReceivedMessages<>();
     watches.watchGroup(watchGroup("g").setFromRevision(-1).build(), negative);
     assertThat(negative.failure().detail().getField()).isEqualTo("from_revision");
   }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests agent session streams and watches over gRPC. */
 class SessionWireTest extends WireTest {
-  private final Received<CoordinatorMessage> responses = new Received<>();
+  private final ReceivedMessages<CoordinatorMessage> responses = new ReceivedMessages<>();
 
   private static AgentMessage open() {
     return AgentMessage.newBuilder().setOpen(validOpen()).build();
@@ -74,7 +74,7 @@ class SessionWireTest extends WireTest {
   }
 
   private void assertStreamFailsAsInvalid(String field, AgentMessage... messages) {
-    Received<CoordinatorMessage> received = new Received<>();
+    ReceivedMessages<CoordinatorMessage> received = new ReceivedMessages<>();
     StreamObserver<AgentMessage> out = sessions.session(received);
     for (AgentMessage message : messages) {
       out.onNext(message);
@@ -90,10 +90,13 @@ class SessionWireTest extends WireTest {
   void rejectsAnInvalidOpen() {
     assertStreamFailsAsInvalid("open", keepAlive(1));
     assertStreamFailsAsInvalid("open", AgentMessage.getDefaultInstance());
-    assertStreamFailsAsInvalid("open.protocol_min", openMessage(validOpen().setProtocolMin(2).setProtocolMax(3)));
-    assertStreamFailsAsInvalid("open.protocol_min", openMessage(validOpen().setProtocolMin(0).setProtocolMax(0)));
+    assertStreamFailsAsInvalid(
+        "open.protocol_min", openMessage(validOpen().setProtocolMin(2).setProtocolMax(3)));
+    assertStreamFailsAsInvalid(
+        "open.protocol_min", openMessage(validOpen().setProtocolMin(0).setProtocolMax(0)));
     assertStreamFailsAsInvalid("open.agent_id", openMessage(validOpen().setAgentId("")));
-    assertStreamFailsAsInvalid("open.agent_id", openMessage(validOpen().setAgentId("x".repeat(513))));
+    assertStreamFailsAsInvalid(
+        "open.agent_id", openMessage(validOpen().setAgentId("x".repeat(513))));
     assertStreamFailsAsInvalid("open.stream_number", openMessage(validOpen().setStreamNumber(0)));
     assertStreamFailsAsInvalid("open.session", openMessage(validOpen().setSession(-5)));
     assertThat(api.opened).isEmpty();
@@ -141,7 +144,8 @@ class SessionWireTest extends WireTest {
     await().until(() -> api.received.size() == 1);
   }
 
-  private void assertJoinRejected(String field, StreamObserver<AgentMessage> out, Join.Builder join) {
+  private void assertJoinRejected(
+      String field, StreamObserver<AgentMessage> out, Join.Builder join) {
     int before = responses.values.size();
     out.onNext(AgentMessage.newBuilder().setJoin(join).build());
     await().until(() -> responses.values.size() > Math.max(before, 1));
@@ -218,7 +222,7 @@ class SessionWireTest extends WireTest {
     assertThat(responses.failure().detail().getLeader().getClusterId()).isEqualTo("c-1");
 
     api.injectedFailure = new RequestFailure.WrongCluster("c-1");
-    Received<CoordinatorMessage> wrong = new Received<>();
+    ReceivedMessages<CoordinatorMessage> wrong = new ReceivedMessages<>();
     sessions.session(wrong).onNext(open());
     assertThat(wrong.failure().status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     assertThat(wrong.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_WRONG_CLUSTER);
@@ -311,7 +315,7 @@ class SessionWireTest extends WireTest {
         CommandRequest.of(
             new ClusterCommand.RegisterCoordinator(
                 new CoordinatorInfo("n1", "d", "h1:7000", "h1:7002", "h1:7001", false))));
-    Received<io.baton.proto.v1.LeaderHint> hints = new Received<>();
+    ReceivedMessages<io.baton.proto.v1.LeaderHint> hints = new ReceivedMessages<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> sessions.watchLeader(WatchLeaderRequest.getDefaultInstance(), hints));
     await().until(() -> hints.values.size() == 1);
@@ -332,7 +336,7 @@ class SessionWireTest extends WireTest {
   @Test
   void aWatchDeliversEventsAndHeartbeatsUntilCancelled() {
     api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
-    Received<WatchResponse> received = new Received<>();
+    ReceivedMessages<WatchResponse> received = new ReceivedMessages<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> watches.watch(WatchRequest.getDefaultInstance(), received));
     await().until(() -> api.watches.size() == 1);
@@ -341,7 +345,8 @@ class SessionWireTest extends WireTest {
     await().until(() -> received.values.size() == 2);
 
     assertThat(received.values.get(0).getEventsList()).hasSize(2);
-    assertThat(received.values.get(0).getEvents(1).getText()).isEqualTo("Agent x opened session 2.");
+    assertThat(received.values.get(0).getEvents(1).getText())
+        .isEqualTo("Agent x opened session 2.");
     assertThat(received.values.get(1).getEventsList()).isEmpty();
     assertThat(received.values.get(1).getRevision()).isEqualTo(9);
     call.cancel(null);
@@ -350,7 +355,7 @@ class SessionWireTest extends WireTest {
 
   @Test
   void aWatchFromACompactedRevisionFails() {
-    Received<WatchResponse> received = new Received<>();
+    ReceivedMessages<WatchResponse> received = new ReceivedMessages<>();
     watches.watch(WatchRequest.newBuilder().setFromRevision(1).build(), received);
     await().until(() -> api.watches.size() == 1);
     core.execute(() -> api.watches.get(0).compacted(77));
@@ -362,16 +367,16 @@ class SessionWireTest extends WireTest {
 
   @Test
   void rejectsAnInvalidWatch() {
-    Received<WatchResponse> received = new Received<>();
+    ReceivedMessages<WatchResponse> received = new ReceivedMessages<>();
     watches.watch(WatchRequest.newBuilder().setGroup("NO").build(), received);
     assertThat(received.failure().detail().getField()).isEqualTo("group");
-    Received<WatchResponse> negative = new Received<>();
+    ReceivedMessages<WatchResponse> negative = new ReceivedMessages<>();
     watches.watch(WatchRequest.newBuilder().setFromRevision(-1).build(), negative);
     assertThat(negative.failure().detail().getField()).isEqualTo("from_revision");
   }
 
   /** A client that reads only the first message until the test requests more. */
-  private static final class SlowReader extends Received<CoordinatorMessage>
+  private static final class SlowReader extends ReceivedMessages<CoordinatorMessage>
       implements ClientResponseObserver<AgentMessage, CoordinatorMessage> {
     private volatile @Nullable ClientCallStreamObserver<AgentMessage> call;
 

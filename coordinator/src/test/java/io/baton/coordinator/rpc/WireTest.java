@@ -35,7 +35,7 @@ public abstract class WireTest {
   static final long TIMEOUT_SECONDS = 10;
 
   public final FakeApi api = new FakeApi().bootstrapped();
-  final FakeMembership voterChanges = new FakeMembership();
+  final FakeVoterChanges voterChanges = new FakeVoterChanges();
   final ExecutorService core = Executors.newSingleThreadExecutor();
   volatile boolean coreFull;
   ApiServer server;
@@ -60,7 +60,9 @@ public abstract class WireTest {
             List.of());
     server.startServing();
     channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
-    admin = AdminServiceGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    admin =
+        AdminServiceGrpc.newBlockingStub(channel)
+            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     sessions = SessionServiceGrpc.newStub(channel);
     watches = WatchServiceGrpc.newStub(channel);
   }

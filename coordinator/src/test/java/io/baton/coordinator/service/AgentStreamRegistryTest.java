@@ -328,7 +328,9 @@ final class AgentStreamRegistryTest {
   private Set<Long> sessionsWithoutStream() {
     RecordedReply<Set<Long>> reply = new RecordedReply<>();
     first.node.read(
-        false, view -> Set.copyOf(((CoreStateView) view).renewalTimes().disconnected().keySet()), reply);
+        false,
+        view -> Set.copyOf(((CoreStateView) view).renewalTimes().disconnected().keySet()),
+        reply);
     return Objects.requireNonNull(reply.answer());
   }
 

@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.PictureReader.View;
+import io.baton.coordinator.service.GroupViewReader.View;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
@@ -10,7 +10,7 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.invariants.Walk;
+import io.baton.coordinator.state.invariants.RandomWalk;
 import java.util.List;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
@@ -50,10 +50,10 @@ final class GroupFeedPropertyTest {
 
   /** The state of one run: a client, its watch, and the coordinator that serves it. */
   private static final class Run {
-    private final Walk walk = new Walk();
+    private final RandomWalk walk = new RandomWalk();
     private final MemoryStore store = new MemoryStore();
     private final WatchRegistry watches = new WatchRegistry(store);
-    private PictureReader reader = new PictureReader();
+    private GroupViewReader reader = new GroupViewReader();
     private CoordinatorApi.Subscription subscription;
     private long seed;
     private long index;
@@ -138,8 +138,8 @@ final class GroupFeedPropertyTest {
     /** Breaks the stream, and resumes from the client's last complete view. */
     private void resume() {
       subscription.cancel();
-      PictureReader before = reader;
-      reader = PictureReader.resumingFrom(before);
+      GroupViewReader before = reader;
+      reader = GroupViewReader.resumingFrom(before);
       checked = reader.views.size();
       subscription = open(before.views.isEmpty() ? 0 : before.latest().revision() + 1);
       check();
@@ -147,7 +147,7 @@ final class GroupFeedPropertyTest {
 
     private void restartWatch() {
       subscription.cancel();
-      reader = new PictureReader();
+      reader = new GroupViewReader();
       checked = 0;
       subscription = open(0);
       check();

@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.PictureReader.View;
+import io.baton.coordinator.service.GroupViewReader.View;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
@@ -27,7 +27,7 @@ final class GroupFeedTest {
   private final Cluster cluster = new Cluster(2);
   private final MemoryCoordinator leader = cluster.servers.get(0);
   private final MemoryCoordinator follower = cluster.servers.get(1);
-  private final PictureReader reader = new PictureReader();
+  private final GroupViewReader reader = new GroupViewReader();
 
   private CoordinatorApi.Subscription watch(long from) {
     return leader.node.watchGroup(Cluster.GROUP, from, "", reader);
@@ -113,7 +113,7 @@ final class GroupFeedTest {
     join(Cluster.GROUP, "b", "");
     openSessions(3);
 
-    PictureReader later = PictureReader.resumingFrom(reader);
+    GroupViewReader later = GroupViewReader.resumingFrom(reader);
     leader.node.watchGroup(Cluster.GROUP, seen + 1, Cluster.ID, later);
 
     assertThat(later.updates).hasSize(1);
@@ -151,7 +151,7 @@ final class GroupFeedTest {
     openSessions(10_050);
     long floor = leader.state().cluster().compactedRevision();
 
-    PictureReader late = new PictureReader();
+    GroupViewReader late = new GroupViewReader();
     leader.node.watchGroup(Cluster.GROUP, from, "", late);
     reader.capacity = Integer.MAX_VALUE;
     slow.resume();
@@ -198,7 +198,7 @@ final class GroupFeedTest {
       tiny.put(String.valueOf((char) (0x4e00 + c)), "");
     }
     cluster.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
-    PictureReader incremental = new PictureReader();
+    GroupViewReader incremental = new GroupViewReader();
     CoordinatorApi.Subscription later = leader.node.watchGroup("all", 0, "", incremental);
     incremental.capacity = 0;
     for (int i = 0; i < 210; i++) {
@@ -209,7 +209,7 @@ final class GroupFeedTest {
     later.resume();
     cluster.run(1_000);
 
-    for (PictureReader each : List.of(reader, incremental)) {
+    for (GroupViewReader each : List.of(reader, incremental)) {
       assertThat(each.latest()).isEqualTo(View.of(leader.state(), "all"));
       assertThat(each.updates).allSatisfy(update -> assertThat(bytes(update)).isLessThan(4 << 20));
       assertThat(each.updates).as("the chunks are not needlessly small").hasSizeLessThan(20);

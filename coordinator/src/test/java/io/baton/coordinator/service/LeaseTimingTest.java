@@ -30,11 +30,16 @@ final class LeaseTimingTest {
 
   @Test
   void rule9_graceIsTwoKeepalivesAndHalfASecondAndNeverMoreThanTheTtl() {
-    assertThat(LeaseTiming.reconnectGraceNanos(ttl(5_000), true)).isEqualTo(MILLISECONDS.toNanos(2_500));
-    assertThat(LeaseTiming.reconnectGraceNanos(ttl(60_000), true)).isEqualTo(MILLISECONDS.toNanos(4_500));
-    assertThat(LeaseTiming.reconnectGraceNanos(ttl(1_000), true)).isEqualTo(MILLISECONDS.toNanos(900));
-    assertThat(LeaseTiming.reconnectGraceNanos(ttl(500), true)).isEqualTo(MILLISECONDS.toNanos(500));
-    assertThat(LeaseTiming.reconnectGraceNanos(ttl(3_000), false)).isEqualTo(MILLISECONDS.toNanos(2_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(5_000), true))
+        .isEqualTo(MILLISECONDS.toNanos(2_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(60_000), true))
+        .isEqualTo(MILLISECONDS.toNanos(4_500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(1_000), true))
+        .isEqualTo(MILLISECONDS.toNanos(900));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(500), true))
+        .isEqualTo(MILLISECONDS.toNanos(500));
+    assertThat(LeaseTiming.reconnectGraceNanos(ttl(3_000), false))
+        .isEqualTo(MILLISECONDS.toNanos(2_500));
   }
 
   @Test

@@ -23,15 +23,25 @@ final class LockHoldTimesTest {
     "the coordinator restarts, PT20H, PT3H1M",
     "the hold time ended long ago, PT48H, PT0S"
   })
-  void aLockIsHeldForTheRequestedMinimumTime(String description, Duration appliedAfter, Duration remaining) {
+  void aLockIsHeldForTheRequestedMinimumTime(
+      String description, Duration appliedAfter, Duration remaining) {
     LockHoldTimes holdTimes = new LockHoldTimes(() -> START_MILLIS + appliedAfter.toMillis());
     LockClaimState claim =
         new LockClaimState(
-            "g", "daily", 7, 0, 0, 1, MIN_HOLD_MILLIS, START_MILLIS + MIN_HOLD_MILLIS, LockClaimState.Phase.RESTING);
+            "g",
+            "daily",
+            7,
+            0,
+            0,
+            1,
+            MIN_HOLD_MILLIS,
+            START_MILLIS + MIN_HOLD_MILLIS,
+            LockClaimState.Phase.RESTING);
 
     holdTimes.observe(Map.of(claim.key(), Optional.of(claim)), 0);
 
     assertThat(holdTimes.due(remaining.toNanos(), 10)).as(description).isEmpty();
-    assertThat(holdTimes.due(remaining.toNanos() + 1, 10)).containsExactly(new LockCommand.Rested(7));
+    assertThat(holdTimes.due(remaining.toNanos() + 1, 10))
+        .containsExactly(new LockCommand.Rested(7));
   }
 }

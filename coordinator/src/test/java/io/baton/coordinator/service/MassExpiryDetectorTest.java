@@ -105,7 +105,9 @@ final class MassExpiryDetectorTest {
     renewed(1, 12);
     assertThat(evaluate(sessions(1, 12), 0)).isEqualTo(Advice.SUSPECT);
     renewed(1, 12);
-    assertThat(evaluate(Set.of(), 1)).as("all sessions have renewed again").isEqualTo(Advice.EXPIRE);
+    assertThat(evaluate(Set.of(), 1))
+        .as("all sessions have renewed again")
+        .isEqualTo(Advice.EXPIRE);
     assertThat(evaluate(sessions(1, 12), 100 * TTL)).isEqualTo(Advice.SUSPECT);
   }
 

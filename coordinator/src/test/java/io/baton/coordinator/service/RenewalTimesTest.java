@@ -145,7 +145,9 @@ final class RenewalTimesTest {
     apply(2, new AgentCommand.CloseSession(session));
     assertThat(renewalTimes.renewed(session)).isNull();
     renew(3, session);
-    assertThat(renewalTimes.renewed(session)).as("a renewal of an ended session is ignored").isNull();
+    assertThat(renewalTimes.renewed(session))
+        .as("a renewal of an ended session is ignored")
+        .isNull();
   }
 
   @Test
@@ -182,7 +184,8 @@ final class RenewalTimesTest {
     long session = open(1);
     join(2, session, "m");
     long epoch = revoke(7, session);
-    assertThat(renewalTimes.revocations()).containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
+    assertThat(renewalTimes.revocations())
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
     apply(9, new AgentCommand.Stopped(session, "g", 0, epoch));
     assertThat(renewalTimes.revocations()).isEmpty();
   }
@@ -194,7 +197,8 @@ final class RenewalTimesTest {
     join(2, session, "m");
     long epoch = revoke(7, session);
     renewalTimes.adopt(state, 900);
-    assertThat(renewalTimes.revocations()).containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
+    assertThat(renewalTimes.revocations())
+        .containsExactly(new RenewalTimes.Revocation("g", 0, epoch, 7));
     RenewalTimes restarted = new RenewalTimes();
     restarted.adopt(state, 900);
     assertThat(restarted.revocations())

@@ -176,11 +176,13 @@ final class GroupsTest {
     long other = cluster.open("agent-2");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
-    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(other, "orders", "db-2").build());
+    cluster.assertRejected(
+        Code.NOT_FOUND, "group", JoinBuilder.of(other, "orders", "db-2").build());
     cluster.assertRejected(
         Code.NOT_FOUND, "name", new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0));
     cluster.assertRejected(Code.NOT_FOUND, "name", new GroupCommand.DeleteGroup("orders", 0));
-    cluster.assertRejected(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("orders", 0, "", "", 0));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "group", new OperatorCommand.Switchover("orders", 0, "", "", 0));
   }
 
   @Test

@@ -141,7 +141,8 @@ final class HistoryTest {
     assertThat(cluster.state().cluster().compactedRevision())
         .isGreaterThan(before.oldest().revision());
     assertThat(retention()).isEqualTo(before);
-    HistoryRetention shards = Objects.requireNonNull(cluster.state().historyRetentions().get("shards"));
+    HistoryRetention shards =
+        Objects.requireNonNull(cluster.state().historyRetentions().get("shards"));
     assertThat(shards.pages()).hasSize(1);
   }
 

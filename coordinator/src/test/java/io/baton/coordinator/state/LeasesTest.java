@@ -58,12 +58,15 @@ final class LeasesTest {
     long e = lease.epoch();
     cluster.create("mail");
 
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s + 1, "orders", 0, e));
     cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "mail", 0, e));
     cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "nowhere", 0, e));
     cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 1, e));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e - 1));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Stopped(s, "orders", 0, e + 1));
     cluster.accept(new AgentCommand.Stopped(s, "orders", 0, e));
   }
 
@@ -72,8 +75,10 @@ final class LeasesTest {
     long s = lease.session();
     long e = lease.epoch();
 
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1));
-    cluster.assertRejected(Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s, "orders", 0, e + 1));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
     cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Lapsed(s, "orders", 0, e + 1, Cause.LAPSED, ""));
     cluster.assertRejected(

@@ -233,7 +233,8 @@ final class LocksTest {
     cluster.assertRejected(Code.INVALID, "name", acquire(a, 2, "", 1, 0, false));
     cluster.assertRejected(Code.INVALID, "name", acquire(a, 2, "a\nb", 1, 0, false));
     cluster.assertRejected(Code.INVALID, "permits", acquire(a, 2, NAME, 0, 0, false));
-    cluster.assertRejected(Code.INVALID, "rest_millis", acquire(a, 2, NAME, 1, Long.MAX_VALUE, false));
+    cluster.assertRejected(
+        Code.INVALID, "rest_millis", acquire(a, 2, NAME, 1, Long.MAX_VALUE, false));
   }
 
   private Command tryAcquire(long session, long number) {

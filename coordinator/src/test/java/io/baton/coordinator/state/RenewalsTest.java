@@ -58,7 +58,8 @@ final class RenewalsTest {
 
   @Test
   void renewingAnUnknownSessionReportsItAsGone() {
-    assertThat(cluster.round(List.of(new Renewal(99, 1))).renewals().get(0).isSessionGone()).isTrue();
+    assertThat(cluster.round(List.of(new Renewal(99, 1))).renewals().get(0).isSessionGone())
+        .isTrue();
   }
 
   @Test
@@ -74,7 +75,8 @@ final class RenewalsTest {
   void aRejectedJoinDoesNotCountAsARenewal() {
     long session = cluster.open("agent-1");
 
-    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
+    cluster.assertRejected(
+        Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
 
     assertThat(cluster.session(session).renewalNumber()).isZero();
   }

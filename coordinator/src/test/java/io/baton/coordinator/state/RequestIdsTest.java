@@ -145,12 +145,14 @@ final class RequestIdsTest {
     int many = StateLimits.RESPONSES_KEPT + 1_000;
     CommandRequest[] requests =
         IntStream.range(0, many)
-            .mapToObj(i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
+            .mapToObj(
+                i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, openSession()))
             .toArray(CommandRequest[]::new);
 
     List<Outcome> responses = cluster.round(List.of(), requests).outcomes();
 
-    assertThat(cluster.send(new RequestId("cli-1", 0, 0), openSession())).isEqualTo(responses.get(0));
+    assertThat(cluster.send(new RequestId("cli-1", 0, 0), openSession()))
+        .isEqualTo(responses.get(0));
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
     // Each round of the fixture advances the time by one second.

@@ -151,7 +151,8 @@ final class RestartsTest {
     long joined = lease.joinRevision();
 
     assertThat(cluster.renew(old)).isZero();
-    cluster.assertRejected(Code.NOT_FOUND, "session", JoinBuilder.of(old, "orders", "db-1").build());
+    cluster.assertRejected(
+        Code.NOT_FOUND, "session", JoinBuilder.of(old, "orders", "db-1").build());
     cluster.assertRejected(Code.NOT_FOUND, "session", new AgentCommand.CloseSession(old));
     cluster.assertRejected(
         Code.NOT_FOUND,

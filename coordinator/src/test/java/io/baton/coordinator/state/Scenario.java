@@ -309,7 +309,9 @@ final class Scenario {
   private Command overdue(ScenarioWords words) {
     String group = words.word(1);
     PendingDelay delay =
-        cluster.state().pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.RELEASE, slot(words)));
+        cluster
+            .state()
+            .pendingDelay(PendingDelay.keyOf(group, PendingDelay.Kind.RELEASE, slot(words)));
     return new LeaderCommand.ReleaseOverdue(
         group,
         slot(words),
@@ -323,7 +325,8 @@ final class Scenario {
     PendingDelay deadline =
         cluster
             .state()
-            .pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+            .pendingDelay(
+                PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
     return "  "
         + lease.member()
         + " epoch="
@@ -433,7 +436,8 @@ final class Scenario {
     }
     event
         .details()
-        .forEach((name, value) -> line.add(OMITTED_DETAILS.contains(name) ? "" : name + "=" + value));
+        .forEach(
+            (name, value) -> line.add(OMITTED_DETAILS.contains(name) ? "" : name + "=" + value));
     if (event.cause() != null) {
       line.add(event.cause().name());
     }

@@ -21,7 +21,8 @@ public final class SpecWords {
 
   public static GroupSpec spec(ScenarioWords words, GroupSpec current) {
     GroupMode mode = GroupMode.valueOf(enumName(words, "mode", current.mode().name()));
-    GroupSpec base = mode == current.mode() ? current : GroupSpec.of(mode, mode.hasSlotPerMember() ? 0 : 1);
+    GroupSpec base =
+        mode == current.mode() ? current : GroupSpec.of(mode, mode.hasSlotPerMember() ? 0 : 1);
     return new GroupSpec(
         mode,
         (int) words.option("slots", base.slots()),
@@ -81,7 +82,8 @@ public final class SpecWords {
                 members.merge(
                     member,
                     new MemberPreference(Integer.parseInt(value), 0),
-                    (existing, update) -> new MemberPreference(update.priority(), existing.weight())));
+                    (existing, update) ->
+                        new MemberPreference(update.priority(), existing.weight())));
     words
         .optionsWithPrefix("weight.")
         .forEach(
@@ -89,7 +91,8 @@ public final class SpecWords {
                 members.merge(
                     member,
                     new MemberPreference(0, Integer.parseInt(value)),
-                    (existing, update) -> new MemberPreference(existing.priority(), update.weight())));
+                    (existing, update) ->
+                        new MemberPreference(existing.priority(), update.weight())));
     return new Preference(
         zones.isEmpty() ? List.of() : List.of(zones.split(",")),
         words.option("max-lag", current.maxLag()),

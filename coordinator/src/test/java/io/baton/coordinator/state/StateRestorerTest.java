@@ -38,7 +38,8 @@ final class StateRestorerTest {
   private static void endAllDelays(StateFixture cluster) {
     for (PendingDelay delay : List.copyOf(cluster.state().pendingDelays())) {
       cluster.accept(
-          new LeaderCommand.WaitOver(delay.group(), delay.kind(), delay.number(), delay.revision()));
+          new LeaderCommand.WaitOver(
+              delay.group(), delay.kind(), delay.number(), delay.revision()));
     }
   }
 

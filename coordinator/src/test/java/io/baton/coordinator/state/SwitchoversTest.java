@@ -96,9 +96,12 @@ final class SwitchoversTest {
 
   @Test
   void groupAndSlotMustExist() {
-    cluster.assertRejected(Code.NOT_FOUND, "group", new OperatorCommand.Switchover("mail", 0, "", "", 0));
-    cluster.assertRejected(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", 1, "", "", 0));
-    cluster.assertRejected(Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", -1, "", "", 0));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "group", new OperatorCommand.Switchover("mail", 0, "", "", 0));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", 1, "", "", 0));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "slot", new OperatorCommand.Switchover("orders", -1, "", "", 0));
   }
 
   @Test

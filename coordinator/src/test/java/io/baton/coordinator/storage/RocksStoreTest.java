@@ -192,7 +192,8 @@ final class RocksStoreTest extends StoreOnDisk {
     Path unfinished = Files.createDirectory(directory.resolve("snapshots/7_3-taken.tmp"));
     DiskSpaceGuard.Gauge fullUntilDeleted = () -> Files.exists(unfinished) ? 0 : Long.MAX_VALUE;
 
-    try (DiskSpaceGuard disk = new DiskSpaceGuard(fullUntilDeleted, DiskSpaceGuard.Bounds.DEFAULT)) {
+    try (DiskSpaceGuard disk =
+        new DiskSpaceGuard(fullUntilDeleted, DiskSpaceGuard.Bounds.DEFAULT)) {
       store = new RocksStore(directory, disk, FAULTS);
     }
 
@@ -256,7 +257,8 @@ final class RocksStoreTest extends StoreOnDisk {
 
   @Test
   void retainedEventsAreIndexedByGroupAndExpireWithTheirPage() throws IOException {
-    List<HistoryEvent> retained = List.of(event(1, "a"), event(2, "b"), event(3, "a"), event(5, ""));
+    List<HistoryEvent> retained =
+        List.of(event(1, "a"), event(2, "b"), event(3, "a"), event(5, ""));
     Map<Entity.Key, Optional<Entity>> retentions = new TreeMap<>(retention("a", 1));
     retentions.putAll(retention("b", 2));
     retentions.putAll(retention("", 5));

@@ -21,7 +21,8 @@ final class SnapshotCheckTest {
 
   @BeforeEach
   void takeSnapshot() throws IOException {
-    try (RocksStore store = new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
+    try (RocksStore store =
+        new RocksStore(directory, Disks.UNLIMITED, IllegalStateException::new)) {
       store.reload();
       store.write(7, 3, Map.of(), StoreOnDisk.events(1, 30), List.of(), 0);
       store.draft(Stream.of()).orElseThrow().publish();

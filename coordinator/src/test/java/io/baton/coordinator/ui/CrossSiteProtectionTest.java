@@ -41,6 +41,7 @@ final class CrossSiteProtectionTest {
 
     assertThat(protection.rejection(request, false).map(RouteResponse::status).orElse(200))
         .isEqualTo(fileStatus);
-    assertThat(protection.rejection(request, true).map(RouteResponse::status).orElse(200)).isEqualTo(apiStatus);
+    assertThat(protection.rejection(request, true).map(RouteResponse::status).orElse(200))
+        .isEqualTo(apiStatus);
   }
 }

@@ -62,7 +62,9 @@ final class PageApiHandlerTest {
 
     for (String limit : LARGE_LIMITS) {
       JsonObject page = post("ListEvents", "{limit:" + limit + "}", System.nanoTime());
-      assertThat(page.getAsJsonArray("events").size()).as(limit).isEqualTo(LocalStateReader.PAGE_SIZE);
+      assertThat(page.getAsJsonArray("events").size())
+          .as(limit)
+          .isEqualTo(LocalStateReader.PAGE_SIZE);
       assertThat(page.keySet()).contains("nextRevision");
     }
     assertThat(post("ListEvents", "{limit:3}", System.nanoTime()).getAsJsonArray("events"))
@@ -75,7 +77,9 @@ final class PageApiHandlerTest {
 
     for (String limit : LARGE_LIMITS) {
       JsonObject page = members("limit:" + limit);
-      assertThat(page.getAsJsonArray("members").size()).as(limit).isEqualTo(LocalStateReader.PAGE_SIZE);
+      assertThat(page.getAsJsonArray("members").size())
+          .as(limit)
+          .isEqualTo(LocalStateReader.PAGE_SIZE);
       assertThat(members("token:" + page.get("next")).getAsJsonArray("members")).hasSize(1);
     }
     assertThat(members("limit:3").getAsJsonArray("members")).hasSize(3);
@@ -84,7 +88,8 @@ final class PageApiHandlerTest {
   @Test
   void rejectsACommandThatWasQueuedTooLong() {
     String drainRequest = "{id:{client:'%s',sequence:1},host:'app-1'}".formatted(UUID.randomUUID());
-    long longAgo = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ApiTimeouts.TIMEOUT_MILLIS + 1);
+    long longAgo =
+        System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ApiTimeouts.TIMEOUT_MILLIS + 1);
 
     assertThatThrownBy(() -> post("Drain", drainRequest, longAgo))
         .hasMessageContainingAll("UNAVAILABLE", "nothing was done");

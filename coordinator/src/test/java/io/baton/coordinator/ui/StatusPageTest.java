@@ -145,7 +145,8 @@ final class StatusPageTest {
     assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "requires the role operator");
     assertThat(drain(operator, "Origin: https://other.example\r\n"))
         .contains(" 403 ", "cross-site requests");
-    assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", drainRequest())).contains(" 415 ");
+    assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", drainRequest()))
+        .contains(" 415 ");
     assertThat(get(operator, "/ui/api/Drain")).contains(" 405 ");
     assertThat(post(operator, "DeleteGroup", JSON, "{}")).contains(" 404 ");
     assertThat(post(operator, "Drain", JSON, "[".repeat(10_000))).contains(" 400 ");
@@ -223,12 +224,14 @@ final class StatusPageTest {
             new HttpServerPort(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Duration.ofMinutes(1),
-                new PageAuthorizer(pageTrust.credentials(), (name, page) -> true, new Audit(line -> {})),
+                new PageAuthorizer(
+                    pageTrust.credentials(), (name, page) -> true, new Audit(line -> {})),
                 (method, uri) -> new HttpServerPort.JsonResponse(404, "")));
     http.route(
         "/ui",
         closeLater(
-            new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, pageTrust, List.of())));
+            new StatusPage(
+                coordinator.server.inProcess(), (id, at) -> toLeader, pageTrust, List.of())));
     port = http.portNumber();
   }
 

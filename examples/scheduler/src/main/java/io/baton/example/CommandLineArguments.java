@@ -5,9 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parsed {@code --name value} pairs of a command line.
- */
+/** The parsed {@code --name value} pairs of a command line. */
 final class CommandLineArguments {
   private final Map<String, String> values;
 
@@ -17,6 +15,7 @@ final class CommandLineArguments {
 
   /**
    * Parses a command line.
+   *
    * @throws IllegalArgumentException if an option is not in {@code known}, or has no value
    */
   static CommandLineArguments parse(String[] args, Set<String> known) {
@@ -52,6 +51,7 @@ final class CommandLineArguments {
 
   /**
    * Returns the value of an integer option, or {@code fallback} if the option is absent.
+   *
    * @throws IllegalArgumentException if the value is not a non-negative integer
    */
   int number(String name, int fallback) {
@@ -64,6 +64,7 @@ final class CommandLineArguments {
     } catch (NumberFormatException notANumber) {
       // Fall through to the same error as for a negative number.
     }
-    throw new IllegalArgumentException(name + " must be a non-negative integer, but is '" + value + "'");
+    throw new IllegalArgumentException(
+        name + " must be a non-negative integer, but is '" + value + "'");
   }
 }

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.h2.tools.Server;
 
 /**
- * Runs the example's database in a separate process: an H2 server on the loopback interface, and a client that submits jobs at a steady rate.
+ * Runs the example's database in a separate process: an H2 server on the loopback interface, and a
+ * client that submits jobs at a steady rate.
  *
  * <ul>
  *   <li>{@code --port}: the TCP port (default 9092), or 0 for any free port

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Injects faults into a node, to demonstrate how the cluster reacts. Each fault is enabled by creating a file in a directory. A real service has its own health check, work loop and data copy in place of these.
+ * Injects faults into a node, to demonstrate how the cluster reacts. Each fault is enabled by
+ * creating a file in a directory. A real service has its own health check, work loop and data copy
+ * in place of these.
  *
  * <ul>
  *   <li>{@code ill}: the health check fails, with the file's text as the reason
@@ -23,9 +25,7 @@ record InjectedFaults(Path dir) {
   private static final long STEP_MILLIS = 20;
   private static final long POLL_MILLIS = 50;
 
-  /**
-   * Returns a health check that fails while a fault is injected. Each run prints an event.
-   */
+  /** Returns a health check that fails while a fault is injected. Each run prints an event. */
   Check check() {
     return () -> {
       try {
@@ -47,16 +47,12 @@ record InjectedFaults(Path dir) {
     }
   }
 
-  /**
-   * Blocks while the {@code hung} file exists. Like a real hung loop, it ignores interrupts.
-   */
+  /** Blocks while the {@code hung} file exists. Like a real hung loop, it ignores interrupts. */
   void hangIfInjected() {
     waitWhile("hung");
   }
 
-  /**
-   * Simulates the data copy that brings a member up to date.
-   */
+  /** Simulates the data copy that brings a member up to date. */
   void copy(Resync.Progress progress) throws InterruptedException {
     EventOutput.print("copying", "steps=" + COPY_STEPS);
     for (int step = 1; step <= COPY_STEPS; step++) {

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An audit of the jobs up to a given id: how many ran twice, how many were lost, and which members ran them in which order.
+ * An audit of the jobs up to a given id: how many ran twice, how many were lost, and which members
+ * ran them in which order.
+ *
  * @param jobs the id of the last audited job; every job from 1 to this id was submitted
  * @param runs the total number of runs of these jobs
  * @param ranTwice the number of jobs with more than one run
@@ -19,32 +21,24 @@ import java.util.stream.Collectors;
  */
 record JobAudit(long jobs, long runs, long ranTwice, long lost, List<EpochSpan> epochSpans) {
 
-  /**
-   * A sequence of consecutive runs by one member under one epoch.
-   */
+  /** A sequence of consecutive runs by one member under one epoch. */
   record EpochSpan(long epoch, String member, long runs) {}
 
   JobAudit {
     epochSpans = List.copyOf(epochSpans);
   }
 
-  /**
-   * Returns the id of the newest job, or 0 if there are no jobs.
-   */
+  /** Returns the id of the newest job, or 0 if there are no jobs. */
   static long newestJob(Connection connection) throws SQLException {
     return count(connection, "SELECT COALESCE(MAX(id), 0) FROM jobs WHERE id > ?", 0);
   }
 
-  /**
-   * Returns how many of the jobs up to {@code last} are not done yet.
-   */
+  /** Returns how many of the jobs up to {@code last} are not done yet. */
   static long countPending(Connection connection, long last) throws SQLException {
     return count(connection, "SELECT COUNT(*) FROM jobs WHERE state <> 'DONE' AND id <= ?", last);
   }
 
-  /**
-   * Audits the jobs from 1 to {@code last}.
-   */
+  /** Audits the jobs from 1 to {@code last}. */
   static JobAudit read(Connection connection, long last) throws SQLException {
     long runs = count(connection, "SELECT COUNT(*) FROM runs WHERE job_id <= ?", last);
     long ranTwice =
@@ -66,9 +60,7 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<EpochSpan> 
     return new JobAudit(last, runs, ranTwice, last - done, epochSpans(connection, last));
   }
 
-  /**
-   * Returns true if the epochs strictly increased, and no epoch was used by two members.
-   */
+  /** Returns true if the epochs strictly increased, and no epoch was used by two members. */
   boolean epochsIncrease() {
     for (int i = 1; i < epochSpans.size(); i++) {
       if (epochSpans.get(i).epoch <= epochSpans.get(i - 1).epoch) {
@@ -78,9 +70,7 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<EpochSpan> 
     return true;
   }
 
-  /**
-   * Returns the number of distinct members that ran jobs.
-   */
+  /** Returns the number of distinct members that ran jobs. */
   int members() {
     Set<String> names = epochSpans.stream().map(EpochSpan::member).collect(Collectors.toSet());
     return names.size();

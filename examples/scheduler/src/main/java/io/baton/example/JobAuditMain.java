@@ -6,7 +6,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks the database for jobs that ran twice, were lost, or ran under an outdated epoch. The exit code is 0 if the audit passes, 1 if it fails or the jobs did not finish in time, and 2 for invalid arguments.
+ * Checks the database for jobs that ran twice, were lost, or ran under an outdated epoch. The exit
+ * code is 0 if the audit passes, 1 if it fails or the jobs did not finish in time, and 2 for
+ * invalid arguments.
  *
  * <ul>
  *   <li>{@code --database-url}: the JDBC URL (required)
@@ -21,9 +23,7 @@ public final class JobAuditMain {
 
   private JobAuditMain() {}
 
-  /**
-   * Prints the result of the audit and exits.
-   */
+  /** Prints the result of the audit and exits. */
   public static void main(String[] args) throws Exception {
     JobDatabase database;
     int waitSeconds;
@@ -60,8 +60,7 @@ public final class JobAuditMain {
     System.out.printf("jobs that were lost       %6d%n", audit.lost());
     System.out.printf("epochs always increased   %6s%n", audit.epochsIncrease() ? "yes" : "NO");
     for (JobAudit.EpochSpan span : audit.epochSpans()) {
-      System.out.printf(
-          "  epoch %-6d %-12s %6d jobs%n", span.epoch(), span.member(), span.runs());
+      System.out.printf("  epoch %-6d %-12s %6d jobs%n", span.epoch(), span.member(), span.runs());
     }
     System.out.println(audit.isSuccessful() ? "audit passed" : "AUDIT FAILED");
   }

@@ -9,7 +9,11 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 
 /**
- * The scheduler's database, which all nodes share and identify by its JDBC URL. <p>The table {@code jobs} holds the work to do, and {@code runs} records which member ran each job under which epoch. The schema deliberately has no constraint that stops a job from running twice, so that {@link JobAudit} tests the fence alone.
+ * The scheduler's database, which all nodes share and identify by its JDBC URL.
+ *
+ * <p>The table {@code jobs} holds the work to do, and {@code runs} records which member ran each
+ * job under which epoch. The schema deliberately has no constraint that stops a job from running
+ * twice, so that {@link JobAudit} tests the fence alone.
  */
 record JobDatabase(String url, DataSource pool) {
   private static final String LOCK_TIMEOUT_MILLIS = "500";
@@ -34,16 +38,12 @@ record JobDatabase(String url, DataSource pool) {
     this(url, JdbcConnectionPool.create(url, "sa", ""));
   }
 
-  /**
-   * Returns the fence of a group. Every write of the active member goes through it.
-   */
+  /** Returns the fence of a group. Every write of the active member goes through it. */
   Fence fence(String group, String member) {
     return new Fence(pool, group, member);
   }
 
-  /**
-   * Opens a connection that waits at most half a second for a lock.
-   */
+  /** Opens a connection that waits at most half a second for a lock. */
   Connection connect() throws SQLException {
     Connection connection = DriverManager.getConnection(url, "sa", "");
     try (Statement set = connection.createStatement()) {
@@ -52,9 +52,7 @@ record JobDatabase(String url, DataSource pool) {
     return connection;
   }
 
-  /**
-   * Creates any missing tables.
-   */
+  /** Creates any missing tables. */
   void createSchema() throws SQLException {
     try (Connection connection = connect();
         Statement create = connection.createStatement()) {

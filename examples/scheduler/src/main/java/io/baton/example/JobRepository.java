@@ -13,16 +13,15 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 
-/**
- * The SQL operations on jobs. Each method runs in its caller's transaction.
- */
+/** The SQL operations on jobs. Each method runs in its caller's transaction. */
 final class JobRepository {
   private static final int HASH_ROUNDS = 1_000;
 
   private JobRepository() {}
 
   /**
-   * Inserts a job with the next free id. Only one submitter may run at a time, so that the ids have no gaps.
+   * Inserts a job with the next free id. Only one submitter may run at a time, so that the ids have
+   * no gaps.
    */
   static void submit(Connection connection) throws SQLException {
     try (Statement insert = connection.createStatement()) {
@@ -34,9 +33,7 @@ final class JobRepository {
     }
   }
 
-  /**
-   * Returns the id of the oldest pending job, or empty if there is none.
-   */
+  /** Returns the id of the oldest pending job, or empty if there is none. */
   static OptionalLong next(Connection connection) throws SQLException {
     try (Statement select = connection.createStatement();
         ResultSet row =
@@ -46,9 +43,7 @@ final class JobRepository {
     }
   }
 
-  /**
-   * Executes a job, and records which member ran it under which epoch.
-   */
+  /** Executes a job, and records which member ran it under which epoch. */
   static void execute(Connection connection, long job, long epoch, String member)
       throws SQLException {
     String outcome = compute(job);
@@ -71,9 +66,7 @@ final class JobRepository {
     }
   }
 
-  /**
-   * Does the job's work, which is short and has no side effect outside the transaction.
-   */
+  /** Does the job's work, which is short and has no side effect outside the transaction. */
   private static String compute(long job) {
     byte[] hash = Long.toString(job).getBytes(StandardCharsets.US_ASCII);
     for (int round = 0; round < HASH_ROUNDS; round++) {
@@ -86,7 +79,8 @@ final class JobRepository {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is unavailable, although every Java platform must provide it", e);
+      throw new IllegalStateException(
+          "SHA-256 is unavailable, although every Java platform must provide it", e);
     }
   }
 }

@@ -11,7 +11,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs jobs sequentially on a dedicated thread, for the duration of one lease. <p>Each job is one fenced transaction. Selecting the job, executing it and marking it done either all commit under this lease's epoch, or do not commit at all.
+ * Runs jobs sequentially on a dedicated thread, for the duration of one lease.
+ *
+ * <p>Each job is one fenced transaction. Selecting the job, executing it and marking it done either
+ * all commit under this lease's epoch, or do not commit at all.
  */
 final class JobRunner {
   private static final Duration IDLE_DELAY = Duration.ofMillis(10);
@@ -24,9 +27,7 @@ final class JobRunner {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
 
-  /**
-   * Whether a coordinator has confirmed the lease in time. Only the worker thread uses this.
-   */
+  /** Whether a coordinator has confirmed the lease in time. Only the worker thread uses this. */
   private boolean confirmed = true;
 
   private JobRunner(Fence fence, Lease lease, String member, LoopMonitor monitor) {
@@ -39,6 +40,7 @@ final class JobRunner {
 
   /**
    * Advances the fence to the lease's epoch, and starts the worker thread.
+   *
    * @param monitor receives a heartbeat for each iteration, and is notified if the worker fails
    * @throws FencedException if the fence has already seen a newer epoch
    */
@@ -53,7 +55,9 @@ final class JobRunner {
 
   /**
    * Stops the worker, and waits until it has finished its current job.
-   * @throws InterruptedException if the job outlasted the lease; the fence then rejects further writes
+   *
+   * @throws InterruptedException if the job outlasted the lease; the fence then rejects further
+   *     writes
    */
   void stop() throws InterruptedException {
     stopped.countDown();
@@ -61,7 +65,8 @@ final class JobRunner {
   }
 
   /**
-   * Runs the job loop. An unexpected failure is reported to the monitor, because a member must not keep its lease after its worker has died.
+   * Runs the job loop. An unexpected failure is reported to the monitor, because a member must not
+   * keep its lease after its worker has died.
    */
   private void work() {
     try {
@@ -92,7 +97,9 @@ final class JobRunner {
   }
 
   /**
-   * Requires the lease to be held, but not necessarily confirmed. The group's spec may let the active member keep working without coordinators. That is safe here, because the fence rejects this member as soon as a successor has started.
+   * Requires the lease to be held, but not necessarily confirmed. The group's spec may let the
+   * active member keep working without coordinators. That is safe here, because the fence rejects
+   * this member as soon as a successor has started.
    */
   private void assertHeld() {
     boolean confirmedNow = lease.isActive();
@@ -103,9 +110,7 @@ final class JobRunner {
     }
   }
 
-  /**
-   * Runs the oldest pending job. Returns false if there is none.
-   */
+  /** Runs the oldest pending job. Returns false if there is none. */
   private boolean runNext() throws SQLException {
     return fence.inTransaction(
         lease.epoch(),

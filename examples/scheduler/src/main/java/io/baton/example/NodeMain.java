@@ -7,7 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node of the job scheduler: a process that embeds the agent and runs jobs while it is active. <p>It takes the {@linkplain NodeOptions common options} and {@code --database-url}, which defaults to the H2 server on this machine.
+ * One node of the job scheduler: a process that embeds the agent and runs jobs while it is active.
+ *
+ * <p>It takes the {@linkplain NodeOptions common options} and {@code --database-url}, which
+ * defaults to the H2 server on this machine.
  */
 public final class NodeMain {
   private static final Set<String> OWN_OPTIONS = Set.of("--database-url");
@@ -60,11 +63,8 @@ public final class NodeMain {
     }
   }
 
-  /**
-   * Sends heartbeats while the node is passive, because the job loop is not running then.
-   */
-  private static void standBy(SchedulerRole role, LoopMonitor monitor)
-      throws InterruptedException {
+  /** Sends heartbeats while the node is passive, because the job loop is not running then. */
+  private static void standBy(SchedulerRole role, LoopMonitor monitor) throws InterruptedException {
     while (true) {
       if (!role.isActive()) {
         monitor.heartbeat();
@@ -74,7 +74,8 @@ public final class NodeMain {
   }
 
   /**
-   * Forwards heartbeats to the agent, which marks the member UNHEALTHY if they stop. If the loop fails, the member resigns.
+   * Forwards heartbeats to the agent, which marks the member UNHEALTHY if they stop. If the loop
+   * fails, the member resigns.
    */
   private record AgentLoopMonitor(CompletableFuture<Agent> agent, NodeOptions options)
       implements LoopMonitor {

@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * <ul>
  *   <li>{@code --member}: the member id (required)
  *   <li>{@code --group}: the group (default {@code jobs})
- *   <li>{@code --endpoints}: the coordinators (default: {@code BATON_ENDPOINTS}, or else a coordinator on this machine)
+ *   <li>{@code --endpoints}: the coordinators (default: {@code BATON_ENDPOINTS}, or else a
+ *       coordinator on this machine)
  *   <li>{@code --address}: the address that clients connect to
  *   <li>{@code --host}, {@code --zone}: the location of the node
  *   <li>{@code --weight}: the member's share of a sharded group (default 1)
@@ -25,9 +26,7 @@ import java.util.TreeSet;
  * </ul>
  */
 record NodeOptions(CommandLineArguments arguments) {
-  /**
-   * The name of the loop that must report progress; see {@link AgentBuilder#progress}.
-   */
+  /** The name of the loop that must report progress; see {@link AgentBuilder#progress}. */
   static final String LOOP = "work";
 
   private static final Set<String> NAMES =
@@ -44,14 +43,17 @@ record NodeOptions(CommandLineArguments arguments) {
           "--trouble-dir");
 
   /**
-   * The longest allowed gap between heartbeats. It tolerates a short pause of the machine; after a much longer one, the lease has expired anyway.
+   * The longest allowed gap between heartbeats. It tolerates a short pause of the machine; after a
+   * much longer one, the lease has expired anyway.
    */
   private static final Duration LOOP_MAX_AGE = Duration.ofSeconds(5);
 
-  private static final CheckSettings CHECK_SETTINGS = CheckSettings.DEFAULT.every(Duration.ofMillis(500));
+  private static final CheckSettings CHECK_SETTINGS =
+      CheckSettings.DEFAULT.every(Duration.ofMillis(500));
 
   /**
    * Parses the common options, and the additional ones of this kind of node.
+   *
    * @throws IllegalArgumentException if an option is unknown, or has no value
    */
   static NodeOptions parse(String[] args, Set<String> extraOptions) {
@@ -68,9 +70,7 @@ record NodeOptions(CommandLineArguments arguments) {
     return arguments.orElse("--group", "jobs");
   }
 
-  /**
-   * Returns an agent builder that is fully configured except for the listener.
-   */
+  /** Returns an agent builder that is fully configured except for the listener. */
   AgentBuilder agent() {
     AgentBuilder builder =
         Agent.builder()
@@ -98,9 +98,7 @@ record NodeOptions(CommandLineArguments arguments) {
     return builder;
   }
 
-  /**
-   * Blocks while a hang is injected. Loops call this on each iteration, before their heartbeat.
-   */
+  /** Blocks while a hang is injected. Loops call this on each iteration, before their heartbeat. */
   void hangIfInjected() {
     faults().ifPresent(InjectedFaults::hangIfInjected);
   }

@@ -8,7 +8,12 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts and stops the scheduler when the role changes. An ACTIVE member has advanced the fence and runs jobs; a PASSIVE member has stopped. The agent calls {@code onActive} and {@code onPassive} in pairs on one thread, so this class needs no lock. Any thread may call {@link #isActive}. <p>It prints an event before and after each change: {@code activating} and {@code active}, or {@code passivating} and {@code passive}.
+ * Starts and stops the scheduler when the role changes. An ACTIVE member has advanced the fence and
+ * runs jobs; a PASSIVE member has stopped. The agent calls {@code onActive} and {@code onPassive}
+ * in pairs on one thread, so this class needs no lock. Any thread may call {@link #isActive}.
+ *
+ * <p>It prints an event before and after each change: {@code activating} and {@code active}, or
+ * {@code passivating} and {@code passive}.
  */
 final class SchedulerRole implements RoleListener {
   private final JobDatabase database;
@@ -19,6 +24,7 @@ final class SchedulerRole implements RoleListener {
 
   /**
    * Creates a listener in the PASSIVE role.
+   *
    * @param monitor monitors the job loop, and is called on the worker thread
    */
   SchedulerRole(JobDatabase database, String member, LoopMonitor monitor) {
@@ -29,6 +35,7 @@ final class SchedulerRole implements RoleListener {
 
   /**
    * Advances the fence, and then starts running jobs.
+   *
    * @throws SQLException if the database is unreachable; the lease then moves to another member
    * @throws FencedException if the fence has already seen a newer epoch
    */
@@ -39,9 +46,7 @@ final class SchedulerRole implements RoleListener {
     EventOutput.print("active", fields(lease));
   }
 
-  /**
-   * Stops running jobs, and returns when the current job has finished.
-   */
+  /** Stops running jobs, and returns when the current job has finished. */
   @Override
   public void onPassive(Lease lease, Cause cause) throws InterruptedException {
     EventOutput.print("passivating", fields(lease) + " cause=" + cause);
@@ -58,9 +63,7 @@ final class SchedulerRole implements RoleListener {
     throw new UnsupportedOperationException("the agent calls onPassive(Lease, Cause) instead");
   }
 
-  /**
-   * Returns whether the job runner has been started and not stopped.
-   */
+  /** Returns whether the job runner has been started and not stopped. */
   boolean isActive() {
     return runner != null;
   }

@@ -5,7 +5,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node of a sharded service, in which each node serves the slots that are assigned to it. It needs no database, and runs in a group of any mode. <p>It takes the {@linkplain NodeOptions common options}.
+ * One node of a sharded service, in which each node serves the slots that are assigned to it. It
+ * needs no database, and runs in a group of any mode.
+ *
+ * <p>It takes the {@linkplain NodeOptions common options}.
  */
 public final class SlotNodeMain {
   private static final int PAUSE_MILLIS = 100;

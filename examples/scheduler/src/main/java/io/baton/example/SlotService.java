@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A sharded service that serves exactly the slots that are assigned to it. The agent's thread assigns and revokes slots while another thread serves them, so the map is concurrent. <p>It prints an event for each slot that is assigned ({@code active}) or revoked ({@code passive}).
+ * A sharded service that serves exactly the slots that are assigned to it. The agent's thread
+ * assigns and revokes slots while another thread serves them, so the map is concurrent.
+ *
+ * <p>It prints an event for each slot that is assigned ({@code active}) or revoked ({@code
+ * passive}).
  */
 final class SlotService implements ShardListener {
   private final String member;
@@ -26,9 +30,7 @@ final class SlotService implements ShardListener {
     }
   }
 
-  /**
-   * Waits for the work in progress, because no work on these slots may run after this returns.
-   */
+  /** Waits for the work in progress, because no work on these slots may run after this returns. */
   @Override
   public void onRevoked(List<Lease> leases, Cause cause) {
     for (Lease lease : leases) {
@@ -61,7 +63,8 @@ final class SlotService implements ShardListener {
   }
 
   /**
-   * One slot under one lease. The methods are synchronized, so that {@link #end} waits for the work in progress.
+   * One slot under one lease. The methods are synchronized, so that {@link #end} waits for the work
+   * in progress.
    */
   private static final class Slot {
     private final Lease lease;

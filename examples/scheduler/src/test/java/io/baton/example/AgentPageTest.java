@@ -50,7 +50,8 @@ class AgentPageTest {
 
   @Test
   void theSnippetsCompile() throws IOException {
-    assertCompiles("Piece", SNIPPET_TEMPLATE.formatted("builder" + findCodeBlock("new RoleListener()") + ";"));
+    assertCompiles(
+        "Piece", SNIPPET_TEMPLATE.formatted("builder" + findCodeBlock("new RoleListener()") + ";"));
     assertCompiles("Piece", SNIPPET_TEMPLATE.formatted(findCodeBlock("agent.runIfActive(")));
   }
 
@@ -85,7 +86,8 @@ class AgentPageTest {
             classes.toString(),
             "-classpath",
             System.getProperty("java.class.path"));
-    boolean compiled = compiler.getTask(diagnostics, null, null, options, null, List.of(file)).call();
+    boolean compiled =
+        compiler.getTask(diagnostics, null, null, options, null, List.of(file)).call();
 
     assertThat(compiled).as(diagnostics + "\n" + source).isTrue();
   }

@@ -34,7 +34,8 @@ class JobAuditTest {
     assertThat(audit.isSuccessful()).isTrue();
     assertThat(audit.members()).isEqualTo(2);
     assertThat(audit.epochSpans())
-        .containsExactly(new JobAudit.EpochSpan(17, "node-a", 2), new JobAudit.EpochSpan(20, "node-b", 1));
+        .containsExactly(
+            new JobAudit.EpochSpan(17, "node-a", 2), new JobAudit.EpochSpan(20, "node-b", 1));
   }
 
   @Test

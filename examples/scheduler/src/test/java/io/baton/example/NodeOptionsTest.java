@@ -11,7 +11,8 @@ class NodeOptionsTest {
 
   @Test
   void acceptsAnExtraOptionOnlyIfItIsDeclared() {
-    NodeOptions options = parse(EXTRA_OPTIONS, "--member", "node-1", "--database-url", "jdbc:h2:mem:x");
+    NodeOptions options =
+        parse(EXTRA_OPTIONS, "--member", "node-1", "--database-url", "jdbc:h2:mem:x");
 
     assertThat(options.member()).isEqualTo("node-1");
     assertThat(options.group()).isEqualTo("jobs");

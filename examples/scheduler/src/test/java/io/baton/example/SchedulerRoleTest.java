@@ -18,7 +18,7 @@ class SchedulerRoleTest {
 
   private final ManualLease first = new ManualLease(17);
   private final ManualLease second = new ManualLease(18);
-  private final NotedSupervision monitor = new NotedSupervision();
+  private final RecordingLoopMonitor monitor = new RecordingLoopMonitor();
   private JobDatabase database;
   private SchedulerRole nodeA;
   private SchedulerRole nodeB;

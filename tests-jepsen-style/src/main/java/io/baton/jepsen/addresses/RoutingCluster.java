@@ -134,10 +134,13 @@ public final class RoutingCluster implements AutoCloseable {
     } else {
       Path socket = directory.resolve(method.name());
       routingProcesses.add(
-          startProcess(method + ", HAProxy", List.of(haproxy(), "-db", "-f", configure(method, port, socket))));
+          startProcess(
+              method + ", HAProxy",
+              List.of(haproxy(), "-db", "-f", configure(method, port, socket))));
       Await.until("HAProxy's socket", TIMEOUT, () -> Files.exists(socket));
       if (method == RoutingMethod.PUSHED) {
-        routingProcesses.add(startBaton(method, "lb", "haproxy", GROUP, "--socket", socket.toString()));
+        routingProcesses.add(
+            startBaton(method, "lb", "haproxy", GROUP, "--socket", socket.toString()));
       }
     }
     Await.until("the port of " + method, TIMEOUT, () -> isOpen(port));
@@ -177,7 +180,8 @@ public final class RoutingCluster implements AutoCloseable {
   }
 
   private ChildProcess startBaton(RoutingMethod method, String... arguments) {
-    List<String> commandLine = new ArrayList<>(List.of(plan.home().resolve("bin/baton").toString()));
+    List<String> commandLine =
+        new ArrayList<>(List.of(plan.home().resolve("bin/baton").toString()));
     commandLine.addAll(List.of(arguments));
     commandLine.addAll(List.of("--endpoints", endpoints()));
     return startProcess(method + ", baton", commandLine);

@@ -28,6 +28,8 @@ public enum RoutingMethod {
         this == PROXY
             || Stream.of("/usr/sbin/haproxy", "/usr/local/sbin/haproxy", "/usr/bin/haproxy")
                 .anyMatch(path -> Files.isExecutable(Path.of(path)));
-    return available ? Optional.empty() : Optional.of("HAProxy is not installed: apt install haproxy");
+    return available
+        ? Optional.empty()
+        : Optional.of("HAProxy is not installed: apt install haproxy");
   }
 }

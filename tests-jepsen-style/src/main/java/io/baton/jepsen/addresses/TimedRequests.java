@@ -130,7 +130,8 @@ public final class TimedRequests implements AutoCloseable {
     List<Response> failed = all.stream().filter(response -> !response.succeeded()).toList();
     long first = failed.stream().mapToLong(Response::sentNanos).min().orElse(0);
     long last = failed.stream().mapToLong(Response::sentNanos).max().orElse(0);
-    double slowest = all.stream().filter(Response::succeeded).mapToLong(Response::latencyNanos).max().orElse(0);
+    double slowest =
+        all.stream().filter(Response::succeeded).mapToLong(Response::latencyNanos).max().orElse(0);
     return new Totals(all.size(), failed.size(), (last - first) / 1e6, slowest / 1e6);
   }
 

@@ -37,7 +37,8 @@ public final class BatonCliBenchmark {
     results.accept(BenchmarkMetric.VERSION, CommandCost.cpuSeconds(commandLine("version")));
     String endpoints = String.join(",", nodes.cluster().harnessEndpoints());
     results.accept(
-        BenchmarkMetric.STATUS, CommandCost.cpuSeconds(commandLine("status", "--endpoints", endpoints)));
+        BenchmarkMetric.STATUS,
+        CommandCost.cpuSeconds(commandLine("status", "--endpoints", endpoints)));
   }
 
   private double devSeconds() throws InterruptedException {

@@ -7,7 +7,8 @@ public enum BenchmarkMetric {
   PAUSE_KILLED("longest write pause, leader killed", "s", Better.LESS, 1 / 3.0, Reference.BEST),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", Better.LESS, 1 / 3.0, Reference.BEST),
   LOST("sessions lost in the two leader tests, of 200", "", Better.LESS, 0, Reference.NOBODY),
-  RESTART("time to first write after kill -9 of all nodes", "s", Better.LESS, 1, Reference.ZOOKEEPER),
+  RESTART(
+      "time to first write after kill -9 of all nodes", "s", Better.LESS, 1, Reference.ZOOKEEPER),
   RESTART_LONG(
       "time to first write after kill -9 of all nodes, after a million writes",
       "s",

@@ -34,7 +34,9 @@ final class BenchmarkResults {
     double etcd = median(metric, "etcd");
     double zooKeeper = median(metric, "ZooKeeper");
     double best =
-        metric.better == BenchmarkMetric.Better.LESS ? Math.min(etcd, zooKeeper) : Math.max(etcd, zooKeeper);
+        metric.better == BenchmarkMetric.Better.LESS
+            ? Math.min(etcd, zooKeeper)
+            : Math.max(etcd, zooKeeper);
     return switch (metric.reference) {
       case ETCD -> etcd;
       case ZOOKEEPER -> zooKeeper;

@@ -75,8 +75,10 @@ public final class BenchmarkSequence {
     String name = system.name();
     runLoads(system);
     measureIdle(system);
-    new FailoverBenchmark(system, options, (metric, value) -> recordResult(metric, name, value)).run();
-    new SessionBenchmark(system, options, (metric, value) -> recordResult(metric, name, value)).run();
+    new FailoverBenchmark(system, options, (metric, value) -> recordResult(metric, name, value))
+        .run();
+    new SessionBenchmark(system, options, (metric, value) -> recordResult(metric, name, value))
+        .run();
     restart(system);
     system.measureSpecificMetrics((metric, value) -> recordResult(metric, name, value));
   }

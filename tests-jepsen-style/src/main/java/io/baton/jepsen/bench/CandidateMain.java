@@ -26,8 +26,8 @@ import org.apache.curator.retry.RetryForever;
  */
 public final class CandidateMain {
   /**
-   * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_TTL_SECONDS} is the
-   * minimum for etcd with its defaults.
+   * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_TTL_SECONDS} is
+   * the minimum for etcd with its defaults.
    */
   private static final int ZOOKEEPER_TIMEOUT_MILLIS = 4_000;
 

@@ -16,7 +16,8 @@ import java.util.function.IntFunction;
  * a short delay, and is not counted.
  */
 final class ClosedLoopLoad {
-  private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+  private static final Executor RETRY_DELAY =
+      CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
   private final IntFunction<CompletableFuture<?>> request;
   private final Queue<Latencies.Sample> responses = new ConcurrentLinkedQueue<>();

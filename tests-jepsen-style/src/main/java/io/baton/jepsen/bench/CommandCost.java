@@ -19,7 +19,8 @@ final class CommandCost {
     for (int i = 0; i < REPETITIONS; i++) {
       int status = start(commandLine).process().waitFor();
       if (status != 0) {
-        throw new IllegalStateException(String.join(" ", commandLine) + " exited with status " + status);
+        throw new IllegalStateException(
+            String.join(" ", commandLine) + " exited with status " + status);
       }
     }
     return (ProcessUsage.exitedChildrenCpuMillis() - before) / 1e3 / REPETITIONS;

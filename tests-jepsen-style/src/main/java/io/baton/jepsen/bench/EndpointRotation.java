@@ -21,7 +21,8 @@ public final class EndpointRotation {
    *
    * @param initialNode returns the initial node for a client number
    */
-  public EndpointRotation(int clients, int nodes, IntUnaryOperator initialNode, Duration attemptTimeout) {
+  public EndpointRotation(
+      int clients, int nodes, IntUnaryOperator initialNode, Duration attemptTimeout) {
     this.nodes = nodes;
     this.attemptTimeout = attemptTimeout;
     this.positions = new AtomicIntegerArray(clients);

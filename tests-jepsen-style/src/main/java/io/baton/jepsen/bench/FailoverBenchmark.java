@@ -31,9 +31,7 @@ final class FailoverBenchmark {
   private final BiConsumer<BenchmarkMetric, Double> results;
 
   FailoverBenchmark(
-      SystemUnderTest system,
-      PeersOptions options,
-      BiConsumer<BenchmarkMetric, Double> results) {
+      SystemUnderTest system, PeersOptions options, BiConsumer<BenchmarkMetric, Double> results) {
     this.system = system;
     this.options = options;
     this.results = results;
@@ -47,14 +45,17 @@ final class FailoverBenchmark {
       int killed = system.leader();
       results.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> system.kill(killed)));
       system.start();
-      Await.until("the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
+      Await.until(
+          "the killed node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(killed));
 
       int frozen = system.leader();
       CompletableFuture<ProcessSuspension> suspension = new CompletableFuture<>();
       results.accept(
-          BenchmarkMetric.PAUSE_FROZEN, pauseSeconds(() -> suspension.complete(system.freeze(frozen))));
+          BenchmarkMetric.PAUSE_FROZEN,
+          pauseSeconds(() -> suspension.complete(system.freeze(frozen))));
       suspension.join().release();
-      Await.until("the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
+      Await.until(
+          "the frozen node to serve again", RECOVERY_TIMEOUT, () -> system.isServing(frozen));
       if (system.hasFailover()) {
         results.accept(BenchmarkMetric.LOST, (double) members.lostSessions());
       }
@@ -84,8 +85,10 @@ final class FailoverBenchmark {
     try (LoadClients clients = system.connect(CLIENTS, ATTEMPT_TIMEOUT)) {
       CompletableFuture<Void> injected =
           CompletableFuture.runAsync(
-              outage, CompletableFuture.delayedExecutor(OUTAGE_DELAY.toMillis(), TimeUnit.MILLISECONDS));
-      double pause = ClosedLoopLoad.run(clients::write, CLIENTS, LOAD_DURATION).longestPauseSeconds();
+              outage,
+              CompletableFuture.delayedExecutor(OUTAGE_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+      double pause =
+          ClosedLoopLoad.run(clients::write, CLIENTS, LOAD_DURATION).longestPauseSeconds();
       injected.join();
       return pause;
     }

@@ -31,8 +31,6 @@ final class IdleBenchmark {
   }
 
   private static double megabytes(SystemUnderTest system) {
-    return system.pids().stream()
-        .mapToLong(pid -> ProcessUsage.of(pid).residentMegabytes())
-        .sum();
+    return system.pids().stream().mapToLong(pid -> ProcessUsage.of(pid).residentMegabytes()).sum();
   }
 }

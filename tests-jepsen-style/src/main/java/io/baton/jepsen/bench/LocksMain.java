@@ -52,7 +52,8 @@ public final class LocksMain {
           measure(system.getKey(), locks);
         }
       }
-      System.out.printf("%nThe highest scheduling delay was %.0f ms.%n", delayProbe.maxDelayMillis());
+      System.out.printf(
+          "%nThe highest scheduling delay was %.0f ms.%n", delayProbe.maxDelayMillis());
     }
     System.exit(0);
   }
@@ -102,7 +103,9 @@ public final class LocksMain {
 
   private static List<Double> work(LockService locks, int client, long endNanos) throws Exception {
     List<Double> millis = new ArrayList<>();
-    for (long startNanos = System.nanoTime(); startNanos - endNanos < 0; startNanos = System.nanoTime()) {
+    for (long startNanos = System.nanoTime();
+        startNanos - endNanos < 0;
+        startNanos = System.nanoTime()) {
       Optional<AutoCloseable> lock =
           locks.tryLock(client, "Report_" + ThreadLocalRandom.current().nextInt(NAMES));
       if (lock.isPresent()) {

@@ -48,7 +48,10 @@ public final class PeersMain {
       for (int round = 1; round <= options.rounds(); round++) {
         BenchmarkSequence sequence =
             new BenchmarkSequence(
-                results, series, round == 1 ? options : options.forLaterRounds(), System.out::println);
+                results,
+                series,
+                round == 1 ? options : options.forLaterRounds(),
+                System.out::println);
         for (String name : names) {
           try (SystemUnderTest system = system(name, options)) {
             sequence.run(system);

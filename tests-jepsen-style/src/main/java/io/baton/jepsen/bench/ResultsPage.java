@@ -12,10 +12,7 @@ import java.util.stream.Stream;
  * because all of it comes from this program.
  */
 record ResultsPage(
-    BenchmarkResults results,
-    ThroughputSeries series,
-    List<String> systems,
-    ResultsTable table) {
+    BenchmarkResults results, ThroughputSeries series, List<String> systems, ResultsTable table) {
   private static final List<String> COLOURS =
       List.of("#0b6e4f", "#c1440e", "#3a5fcd", "#8a6d00", "#7a3e9d");
   private static final double MIN_VALUE = 1e-3;
@@ -87,7 +84,10 @@ record ResultsPage(
       marks.append(
           "<text x=\"%d\" y=\"%d\">%s %s</text>"
               .formatted(
-                  WIDTH - 90, y + 4, ResultsTable.text(results.median(metric, system)), metric.unit));
+                  WIDTH - 90,
+                  y + 4,
+                  ResultsTable.text(results.median(metric, system)),
+                  metric.unit));
     }
     return "<figure><figcaption>%s</figcaption>%s</figure>"
         .formatted(metric.title, svg(8 + 18 * systems.size(), marks));
@@ -138,8 +138,7 @@ record ResultsPage(
         .rounds()
         .forEach(
             (system, loads) ->
-                loads.forEach(
-                    load -> curves.append(curve(heights.apply(load), colour(system)))));
+                loads.forEach(load -> curves.append(curve(heights.apply(load), colour(system)))));
     return svg(HEIGHT, curves.append("<text x=\"0\" y=\"12\">%s</text>".formatted(top)));
   }
 

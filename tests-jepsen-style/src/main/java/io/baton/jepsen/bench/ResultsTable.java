@@ -23,7 +23,9 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
     for (BenchmarkMetric metric : BenchmarkMetric.values()) {
       text.append("| ").append(metric.title).append(", ").append(metric.unit).append(" | ");
       text.append(
-          systems.stream().map(name -> measurement(metric, name)).collect(Collectors.joining(" | ")));
+          systems.stream()
+              .map(name -> measurement(metric, name))
+              .collect(Collectors.joining(" | ")));
       text.append(" | ").append(verdict(metric)).append(" |");
       baseline().forEach(name -> text.append(' ').append(change(metric, name)).append(" |"));
       text.append('\n');
@@ -68,7 +70,8 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
         };
     String target =
         "%s %.2g%s"
-            .formatted(metric.better == BenchmarkMetric.Better.LESS ? "≤" : "≥", metric.factor, reference);
+            .formatted(
+                metric.better == BenchmarkMetric.Better.LESS ? "≤" : "≥", metric.factor, reference);
     double measurement = results.median(metric, "Baton");
     double referenceValue = results.referenceValue(metric);
     if (Double.isNaN(measurement) || Double.isNaN(referenceValue)) {

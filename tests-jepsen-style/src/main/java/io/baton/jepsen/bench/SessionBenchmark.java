@@ -23,9 +23,7 @@ final class SessionBenchmark {
   private final BiConsumer<BenchmarkMetric, Double> results;
 
   SessionBenchmark(
-      SystemUnderTest system,
-      PeersOptions options,
-      BiConsumer<BenchmarkMetric, Double> results) {
+      SystemUnderTest system, PeersOptions options, BiConsumer<BenchmarkMetric, Double> results) {
     this.system = system;
     this.options = options;
     this.results = results;
@@ -53,7 +51,8 @@ final class SessionBenchmark {
           BulkJoin.joinAll(sessions);
           TimeUnit.MILLISECONDS.sleep(HOLD_TTLS * sessions.ttlMillis());
           renewer.checkNoStall();
-          results.accept(BenchmarkMetric.LOST_OF_MOST, (double) (sessions.size() - sessions.remaining()));
+          results.accept(
+              BenchmarkMetric.LOST_OF_MOST, (double) (sessions.size() - sessions.remaining()));
         }
         double unused = expirySeconds(sessions);
       }

@@ -20,7 +20,8 @@ public final class ActiveIntervals {
    * @param fromNanos the first time that the member found the lease valid
    * @param untilNanos the last time that the member found the lease valid
    */
-  public record Interval(SlotName slot, String member, long epoch, long fromNanos, long untilNanos) {
+  public record Interval(
+      SlotName slot, String member, long epoch, long fromNanos, long untilNanos) {
     private Interval extendedTo(long nanos) {
       return new Interval(
           slot, member, epoch, Math.min(fromNanos, nanos), Math.max(untilNanos, nanos));

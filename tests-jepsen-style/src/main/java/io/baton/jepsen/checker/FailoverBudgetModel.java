@@ -79,12 +79,16 @@ final class FailoverBudgetModel {
    */
   boolean onGrant(ObservedEvent grant, HandoverModel handovers) {
     Optional<HandoverModel.LostLease> loss = handovers.loss(grant);
-    if (!FAILURES.contains(grant.cause()) || handovers.isApprovedOrResumed(grant) || loss.isEmpty()) {
+    if (!FAILURES.contains(grant.cause())
+        || handovers.isApprovedOrResumed(grant)
+        || loss.isEmpty()) {
       return false;
     }
     String group = grant.group();
     boolean alreadyCounted = mayHaveCounted(group, loss.get());
-    lastRegrantRevisions.computeIfAbsent(group, g -> new HashMap<>()).put(loss.get().session(), grant.revision());
+    lastRegrantRevisions
+        .computeIfAbsent(group, g -> new HashMap<>())
+        .put(loss.get().session(), grant.revision());
     if (alreadyCounted) {
       return false;
     }
@@ -109,7 +113,8 @@ final class FailoverBudgetModel {
 
   /** Returns whether the loss of this lease may belong to a failover that was already counted. */
   boolean mayHaveCounted(String group, HandoverModel.LostLease lease) {
-    return lease.epoch() < lastRegrantRevisions.getOrDefault(group, Map.of()).getOrDefault(lease.session(), 0L);
+    return lease.epoch()
+        < lastRegrantRevisions.getOrDefault(group, Map.of()).getOrDefault(lease.session(), 0L);
   }
 
   private FailoverPolicy policy(String group) {

@@ -48,6 +48,7 @@ public final class FenceChecker {
   public synchronized String describe() {
     return staleWrites == 0
         ? "0"
-        : "%d, up to %.0f ms after the successor's first write".formatted(staleWrites, longestNanos / 1e6);
+        : "%d, up to %.0f ms after the successor's first write"
+            .formatted(staleWrites, longestNanos / 1e6);
   }
 }

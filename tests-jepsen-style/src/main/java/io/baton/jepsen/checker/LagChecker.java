@@ -17,7 +17,8 @@ final class LagChecker {
    * does not apply to this grant.
    */
   long lagAtGrant(ObservedEvent grant, boolean byOperator) {
-    Optional<ObservedEvent.Candidate> chosen = grant.chosen().filter(c -> isLagLimited(c, byOperator));
+    Optional<ObservedEvent.Candidate> chosen =
+        grant.chosen().filter(c -> isLagLimited(c, byOperator));
     if (chosen.isEmpty()) {
       positions.remove(grant.name());
       return 0;

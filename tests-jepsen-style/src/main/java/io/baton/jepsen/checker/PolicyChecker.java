@@ -221,7 +221,8 @@ public final class PolicyChecker {
               + change.cause()
               + ") although the flap budget is exhausted");
     }
-    boolean byOperator = handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
+    boolean byOperator =
+        handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
     checkLag(change, lags.lagAtGrant(change, byOperator), "another");
   }
 

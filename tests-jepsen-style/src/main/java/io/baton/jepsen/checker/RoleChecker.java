@@ -43,15 +43,18 @@ public final class RoleChecker {
     lifetimes.forEach(lifetime -> lifetime.events().forEach(event -> slots.add(event.slot())));
     List<String> violations = new ArrayList<>();
     for (int slot : slots) {
-      List<ProcessLifetime> ofSlot = lifetimes.stream().map(lifetime -> lifetime.forSlot(slot)).toList();
-      findViolations(ofSlot).forEach(violation -> violations.add("slot " + slot + ": " + violation));
+      List<ProcessLifetime> ofSlot =
+          lifetimes.stream().map(lifetime -> lifetime.forSlot(slot)).toList();
+      findViolations(ofSlot)
+          .forEach(violation -> violations.add("slot " + slot + ": " + violation));
     }
     return violations;
   }
 
   private void compare(ActivePeriod before, ActivePeriod after) {
     if (after.from() < before.until()) {
-      violations.add(describe(before) + " and " + describe(after) + " were active at the same time");
+      violations.add(
+          describe(before) + " and " + describe(after) + " were active at the same time");
     }
     if (after.epoch() <= before.epoch()) {
       violations.add(describe(after) + " became active after " + describe(before));
@@ -91,14 +94,18 @@ public final class RoleChecker {
   }
 
   private static void endPeriod(
-      ProcessLifetime lifetime, @Nullable AgentEvent activation, long nanos, List<ActivePeriod> periods) {
+      ProcessLifetime lifetime,
+      @Nullable AgentEvent activation,
+      long nanos,
+      List<ActivePeriod> periods) {
     if (activation != null) {
       long until =
           lifetime.freezeNanos().stream()
               .filter(frozen -> frozen >= activation.nanos() && frozen < nanos)
               .min(Comparator.naturalOrder())
               .orElse(nanos);
-      periods.add(new ActivePeriod(lifetime.member(), activation.epoch(), activation.nanos(), until));
+      periods.add(
+          new ActivePeriod(lifetime.member(), activation.epoch(), activation.nanos(), until));
     }
   }
 

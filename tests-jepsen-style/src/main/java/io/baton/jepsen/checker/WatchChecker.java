@@ -113,7 +113,8 @@ public final class WatchChecker {
    */
   public List<String> findLostChanges(long newest) {
     return acknowledged.entrySet().stream()
-        .filter(change -> change.getKey() <= newest && !isInHistory(change.getKey(), change.getValue()))
+        .filter(
+            change -> change.getKey() <= newest && !isInHistory(change.getKey(), change.getValue()))
         .map(
             change ->
                 "the change to "

@@ -59,7 +59,8 @@ public final class AgentMain {
     run(args, (arguments, register) -> AgentExtension.NONE);
   }
 
-  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
+  static void run(
+      String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extensionFactory)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Standard output is reserved for events, so redirect anything that libraries print.

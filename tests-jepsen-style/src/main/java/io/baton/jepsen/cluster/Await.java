@@ -15,13 +15,16 @@ public final class Await {
   /**
    * Polls the condition every 10 ms until it is true.
    *
-   * @param description the awaited condition, which completes the message "timed out after 10 ms waiting
-   *     for: "
+   * @param description the awaited condition, which completes the message "timed out after 10 ms
+   *     waiting for: "
    * @throws IllegalStateException if the timeout expires
    */
   public static void until(String description, Duration timeout, BooleanSupplier condition)
       throws InterruptedException {
-    value(description, timeout, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    value(
+        description,
+        timeout,
+        () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
   /** Polls the source like {@link #until}, and returns the first value that is present. */

@@ -36,12 +36,7 @@ public final class FencedRegister implements AutoCloseable {
    *     did not check
    */
   public record Attempt(
-      long arrivedNanos,
-      String writer,
-      int slot,
-      long epoch,
-      long validAtNanos,
-      boolean accepted) {
+      long arrivedNanos, String writer, int slot, long epoch, long validAtNanos, boolean accepted) {
     /** Returns the host part of the writer's name. */
     public String host() {
       return writer.substring(0, writer.indexOf(PID_SEPARATOR));

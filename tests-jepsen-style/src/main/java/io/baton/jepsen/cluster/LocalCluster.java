@@ -300,7 +300,8 @@ public final class LocalCluster implements AutoCloseable {
   public Optional<GetStatusResponse> localStatus(int index) {
     try {
       return Optional.of(
-          admin(index, LOCAL_STATUS_TIMEOUT).getStatus(GetStatusRequest.newBuilder().setLocal(true).build()));
+          admin(index, LOCAL_STATUS_TIMEOUT)
+              .getStatus(GetStatusRequest.newBuilder().setLocal(true).build()));
     } catch (StatusRuntimeException unavailable) {
       return Optional.empty();
     }
@@ -407,7 +408,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private void writeConfig() {
-    boolean exposed = nodes.stream().anyMatch(node -> !node.location().bindHost().startsWith("127."));
+    boolean exposed =
+        nodes.stream().anyMatch(node -> !node.location().bindHost().startsWith("127."));
     StringBuilder text = new StringBuilder("cluster: trials\n");
     text.append("insecure: ").append(exposed).append("\ncoordinators:\n");
     nodes.forEach(node -> text.append(node.configuration()));

@@ -26,6 +26,6 @@ final class ShardService implements ShardListener {
   }
 
   private static String slots(List<Lease> leases) {
-    return SlotRanges.text(leases.stream().map(Lease::slot).toList());
+    return SlotRangeFormat.text(leases.stream().map(Lease::slot).toList());
   }
 }

@@ -38,7 +38,8 @@ final class SimulatedReplica implements Runnable {
       while (true) {
         long head = bootMillis();
         position =
-            Math.max(position, active.getAsBoolean() ? head : head - random.nextInt(MAX_NORMAL_LAG));
+            Math.max(
+                position, active.getAsBoolean() ? head : head - random.nextInt(MAX_NORMAL_LAG));
         report.accept(position);
         boolean stalls = !active.getAsBoolean() && random.nextInt(STALL_ONE_IN) == 0;
         TimeUnit.MILLISECONDS.sleep(

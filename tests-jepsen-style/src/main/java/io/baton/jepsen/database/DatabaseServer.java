@@ -59,7 +59,9 @@ public final class DatabaseServer implements AutoCloseable {
             case MARIADB -> findProgram("mariadbd").isPresent();
             case H2 -> true;
           };
-      return available ? Optional.empty() : Optional.of(title + " is not installed: " + installCommand);
+      return available
+          ? Optional.empty()
+          : Optional.of(title + " is not installed: " + installCommand);
     }
   }
 

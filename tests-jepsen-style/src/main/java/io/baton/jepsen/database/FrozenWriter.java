@@ -38,8 +38,8 @@ public final class FrozenWriter implements AutoCloseable {
    * The result of one freeze.
    *
    * @param claimMillis the time that the successor waited for the fence
-   * @param lateWrites the number of rows with the old epoch that were committed after the successor had
-   *     claimed the fence
+   * @param lateWrites the number of rows with the old epoch that were committed after the successor
+   *     had claimed the fence
    */
   public record Result(double claimMillis, int lateWrites) {}
 
@@ -114,7 +114,8 @@ public final class FrozenWriter implements AutoCloseable {
     int writesBefore = writeCount.get();
     suspension.release();
     if (fenced) {
-      Await.until("the fence to reject the writer", TIMEOUT, () -> rejectionCount.get() > rejectionsBefore);
+      Await.until(
+          "the fence to reject the writer", TIMEOUT, () -> rejectionCount.get() > rejectionsBefore);
     } else {
       Await.until("more writes", TIMEOUT, () -> writeCount.get() > writesBefore + 1);
     }
@@ -134,7 +135,8 @@ public final class FrozenWriter implements AutoCloseable {
   private int countRows(long writeEpoch) throws SQLException {
     try (Connection connection = database.connect();
         Statement select = connection.createStatement();
-        ResultSet row = select.executeQuery("SELECT COUNT(*) FROM ledger WHERE epoch = " + writeEpoch)) {
+        ResultSet row =
+            select.executeQuery("SELECT COUNT(*) FROM ledger WHERE epoch = " + writeEpoch)) {
       row.next();
       return row.getInt(1);
     }

@@ -143,6 +143,7 @@ final class ActiveOverrides {
   }
 
   private void undrain(DrainRequest.Builder builder) {
-    var unused = admin.command((stub, id) -> stub.drain(builder.setId(id).setUndrain(true).build()));
+    var unused =
+        admin.command((stub, id) -> stub.drain(builder.setId(id).setUndrain(true).build()));
   }
 }

@@ -142,7 +142,8 @@ public final class GroupFilledCheck {
       int slotCount = held.getOrDefault(member.getId(), 0);
       double share = spec.getSlots() * weight(member) / weights;
       if (Math.abs(slotCount - share) >= 1) {
-        return "has %d slots on %s, whose share is %.2f".formatted(slotCount, member.getId(), share);
+        return "has %d slots on %s, whose share is %.2f"
+            .formatted(slotCount, member.getId(), share);
       }
     }
     return "";

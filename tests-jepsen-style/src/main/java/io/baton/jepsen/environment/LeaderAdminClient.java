@@ -77,7 +77,8 @@ public final class LeaderAdminClient {
     return callWithRetries(request, false);
   }
 
-  private <T> T callWithRetries(Function<AdminServiceBlockingStub, T> request, boolean retryUnknown) {
+  private <T> T callWithRetries(
+      Function<AdminServiceBlockingStub, T> request, boolean retryUnknown) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     String last = "";
     while (System.nanoTime() - deadline < 0) {

@@ -209,7 +209,8 @@ public final class MemberProcess {
     if (!process.isRunning()) {
       recordExit();
       synchronized (past) {
-        past.add(new ProcessLifetime(config.host(), process.events(), System.nanoTime(), List.of()));
+        past.add(
+            new ProcessLifetime(config.host(), process.events(), System.nanoTime(), List.of()));
       }
       process = launch();
       config.outages().recordRunning(host());

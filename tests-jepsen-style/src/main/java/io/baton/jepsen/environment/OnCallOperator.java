@@ -25,7 +25,8 @@ public final class OnCallOperator implements AutoCloseable {
       while (!Thread.currentThread().isInterrupted()) {
         TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
         try {
-          overrides.resolvePending(admin.read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())));
+          overrides.resolvePending(
+              admin.read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())));
         } catch (LeaderAdminClient.FailedException unavailable) {
           // The cluster may have recovered by the next check.
         }

@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param stillFrozen returns whether another suspension still keeps the process frozen
  */
-record RecordedHold(ProcessSuspension delegate, BooleanSupplier stillFrozen, OutageLog outages, String host)
+record RecordedHold(
+    ProcessSuspension delegate, BooleanSupplier stillFrozen, OutageLog outages, String host)
     implements ProcessSuspension {
   @Override
   public void release() {

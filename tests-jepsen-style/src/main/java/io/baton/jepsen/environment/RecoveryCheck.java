@@ -35,7 +35,8 @@ final class RecoveryCheck {
     try {
       Await.until("the cluster to recover", timeout, () -> findProblem().isEmpty());
     } catch (IllegalStateException timedOut) {
-      NotRecoveredException reported = new NotRecoveredException(last.member, last.description, timeout);
+      NotRecoveredException reported =
+          new NotRecoveredException(last.member, last.description, timeout);
       reported.addSuppressed(timedOut);
       throw reported;
     }
@@ -99,7 +100,9 @@ final class RecoveryCheck {
 
   private Optional<Problem> checkGroup(GroupPlan groupPlan, GetStatusResponse status) {
     Optional<Group> group =
-        status.getGroupsList().stream().filter(g -> g.getName().equals(groupPlan.name())).findFirst();
+        status.getGroupsList().stream()
+            .filter(g -> g.getName().equals(groupPlan.name()))
+            .findFirst();
     if (group.isEmpty()) {
       return serviceProblem(groupPlan.name() + " does not exist");
     }
@@ -127,7 +130,8 @@ final class RecoveryCheck {
             .filter(lease -> lease.getMember().equals(member.id()))
             .forEach(lease -> held.put(lease.getSlot(), lease.getEpoch()));
         if (!reported.equals(held)) {
-          return serviceProblem(member.id() + " considers itself active in " + reported + ", but holds " + held);
+          return serviceProblem(
+              member.id() + " considers itself active in " + reported + ", but holds " + held);
         }
       }
     }

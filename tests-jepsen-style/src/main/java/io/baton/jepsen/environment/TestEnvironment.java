@@ -127,7 +127,12 @@ public final class TestEnvironment implements AutoCloseable {
       for (GroupPlan.MemberPlan memberPlan : groupPlan.members()) {
         number++;
         members.add(
-            new MemberProcess(memberConfig(groupPlan, memberPlan, memberPlan.member(), stateDirectory(groupPlan, number))));
+            new MemberProcess(
+                memberConfig(
+                    groupPlan,
+                    memberPlan,
+                    memberPlan.member(),
+                    stateDirectory(groupPlan, number))));
       }
     }
     // The bound is for the recovery from one fault. A cold start of all JVMs at once takes longer.
@@ -253,7 +258,8 @@ public final class TestEnvironment implements AutoCloseable {
    */
   public MemberProcess startTwin(MemberProcess member) {
     MemberProcess twin =
-        new MemberProcess(memberConfig(member.groupPlan(), member.memberPlan(), member.id() + "t", ""));
+        new MemberProcess(
+            memberConfig(member.groupPlan(), member.memberPlan(), member.id() + "t", ""));
     twins.add(twin);
     return twin;
   }
@@ -345,12 +351,12 @@ public final class TestEnvironment implements AutoCloseable {
   public List<String> compareReplicas(Duration timeout) throws InterruptedException {
     members.forEach(MemberProcess::close);
     Await.until(
-        "the members to exit",
-        timeout,
-        () -> members.stream().noneMatch(MemberProcess::isRunning));
+        "the members to exit", timeout, () -> members.stream().noneMatch(MemberProcess::isRunning));
     List<GetStatusResponse> statuses =
         ReplicaComparator.atSameIndex(cluster, coordinators.present(), timeout);
-    return ReplicaComparator.areEqual(statuses) ? List.of() : List.of(ReplicaComparator.describe(statuses));
+    return ReplicaComparator.areEqual(statuses)
+        ? List.of()
+        : List.of(ReplicaComparator.describe(statuses));
   }
 
   /** Keeps the processes' files when the environment is closed. */

@@ -58,12 +58,15 @@ final class LockClient {
     while (!board.isIn(Stage.GATHER)) {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
-    for (int number = client * LOCKS_PER_CLIENT; number < (client + 1) * LOCKS_PER_CLIENT; number++) {
+    for (int number = client * LOCKS_PER_CLIENT;
+        number < (client + 1) * LOCKS_PER_CLIENT;
+        number++) {
       acquire(number, Duration.ZERO).ifPresent(any -> board.add(process, Count.GATHERED));
     }
   }
 
-  private Optional<Acquisition> acquire(int number, Duration waitTimeout) throws InterruptedException {
+  private Optional<Acquisition> acquire(int number, Duration waitTimeout)
+      throws InterruptedException {
     try {
       return locks
           .acquire(LockRequest.of("Tenants/" + number + "/Report").waitTimeout(waitTimeout))

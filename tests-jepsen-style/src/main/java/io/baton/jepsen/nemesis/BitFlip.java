@@ -46,7 +46,8 @@ final class BitFlip implements Nemesis {
                   description + " to be detected",
                   TIMEOUT,
                   () ->
-                      !env.cluster().isRunning(victim) || (!mustBeDetected && isResponding(env, victim)));
+                      !env.cluster().isRunning(victim)
+                          || (!mustBeDetected && isResponding(env, victim)));
               replacement.run(stop);
             });
     return ActiveFault.settling(description + "; " + replacement.describe(), work::close);

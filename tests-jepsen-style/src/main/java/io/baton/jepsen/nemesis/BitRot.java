@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * A bit to flip on the disk of a stopped coordinator. It is in an open or closed log segment, or in
  * a snapshot. RocksDB's OPTIONS files are excluded, because they are never read.
  *
- * @param mustBeDetected whether the next start must detect the corruption; false for snapshots other
- *     than the newest
+ * @param mustBeDetected whether the next start must detect the corruption; false for snapshots
+ *     other than the newest
  */
 record BitRot(Path file, int position, int bit, boolean mustBeDetected) {
   private static final Pattern SNAPSHOT =

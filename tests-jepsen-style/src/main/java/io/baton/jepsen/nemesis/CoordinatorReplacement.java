@@ -79,7 +79,8 @@ final class CoordinatorReplacement {
   /**
    * Retries a step until it succeeds, and runs {@code betweenAttempts} after each failed attempt.
    */
-  static void retry(String description, Step step, Runnable betweenAttempts) throws InterruptedException {
+  static void retry(String description, Step step, Runnable betweenAttempts)
+      throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     String lastError = "";
     while (System.nanoTime() - deadline < 0) {
@@ -93,7 +94,8 @@ final class CoordinatorReplacement {
       betweenAttempts.run();
       TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
     }
-    throw new IllegalStateException(description + " did not succeed within " + TIMEOUT + ": " + lastError);
+    throw new IllegalStateException(
+        description + " did not succeed within " + TIMEOUT + ": " + lastError);
   }
 
   private boolean start() {
@@ -102,8 +104,7 @@ final class CoordinatorReplacement {
   }
 
   private List<Coordinator> listed() {
-    return env
-        .admin()
+    return env.admin()
         .read(stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()))
         .getCoordinatorsList();
   }
@@ -141,12 +142,10 @@ final class CoordinatorReplacement {
   private boolean catchUp() {
     env.coordinators().ensureRunning(newIndex);
     long newest =
-        env
-            .admin()
+        env.admin()
             .read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()))
             .getAppliedIndex();
-    return env
-        .cluster()
+    return env.cluster()
         .localStatus(newIndex)
         .map(status -> newest - status.getAppliedIndex() < CAUGHT_UP_LAG)
         .orElse(false);
@@ -156,7 +155,8 @@ final class CoordinatorReplacement {
     if (listed().stream().noneMatch(c -> c.getId().equals(id(oldIndex)))) {
       return true;
     }
-    RemoveCoordinatorRequest request = RemoveCoordinatorRequest.newBuilder().setId(id(oldIndex)).build();
+    RemoveCoordinatorRequest request =
+        RemoveCoordinatorRequest.newBuilder().setId(id(oldIndex)).build();
     var unused = env.admin().commandOnce(stub -> stub.removeCoordinator(request));
     return false;
   }

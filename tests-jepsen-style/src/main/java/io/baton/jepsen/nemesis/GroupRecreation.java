@@ -33,12 +33,14 @@ final class GroupRecreation {
 
   private void delete() {
     var unused =
-        env
-            .admin()
+        env.admin()
             .command(
                 (stub, id) ->
                     stub.deleteGroup(
-                        DeleteGroupRequest.newBuilder().setId(id).setName(groupPlan.name()).build()));
+                        DeleteGroupRequest.newBuilder()
+                            .setId(id)
+                            .setName(groupPlan.name())
+                            .build()));
   }
 
   private boolean exists() {
@@ -54,7 +56,8 @@ final class GroupRecreation {
     try {
       attempt.run();
     } catch (LeaderAdminClient.FailedException refused) {
-      env.history().add("note", System.nanoTime(), BackgroundTask.noteFields(groupPlan.name(), refused));
+      env.history()
+          .add("note", System.nanoTime(), BackgroundTask.noteFields(groupPlan.name(), refused));
     }
   }
 }

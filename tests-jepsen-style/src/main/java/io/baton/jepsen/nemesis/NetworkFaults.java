@@ -116,7 +116,8 @@ final class NetworkFaults {
     String member = VictimPicker.active(env, random).id();
     boolean outbound = random.nextBoolean();
     FaultRepair repair = cut(env, member, coordinators(env), !outbound);
-    return ActiveFault.until(member + (outbound ? " cannot send" : " cannot receive"), repair::repair);
+    return ActiveFault.until(
+        member + (outbound ? " cannot send" : " cannot receive"), repair::repair);
   }
 
   /** Blocks the host's inbound or outbound traffic to the other hosts. */

@@ -28,7 +28,8 @@ import java.util.random.RandomGenerator;
  */
 final class PolicyActions {
   /** The modes in which an operator can move a lease to a named member. */
-  private static final Set<Mode> SWITCHOVER_MODES = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
+  private static final Set<Mode> SWITCHOVER_MODES =
+      Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
 
   private static final Actor ACTOR =
       Actor.newBuilder().setName("operator").setReason("torture").build();
@@ -221,8 +222,7 @@ final class PolicyActions {
     GetGroupRequest read = GetGroupRequest.newBuilder().setName(group).build();
     long revision = env.admin().read(stub -> stub.getGroup(read)).getGroup().getSpecRevision();
     var unused =
-        env
-            .admin()
+        env.admin()
             .command(
                 (stub, id) ->
                     stub.updateGroup(

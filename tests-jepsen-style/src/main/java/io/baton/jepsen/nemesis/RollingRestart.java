@@ -21,7 +21,8 @@ final class RollingRestart implements Nemesis {
     return ActiveFault.until(String.join(" ", VictimPicker.names(env, order)), work::close);
   }
 
-  private static void restart(TestEnvironment env, List<Integer> order, BackgroundTask.StopSignal stop)
+  private static void restart(
+      TestEnvironment env, List<Integer> order, BackgroundTask.StopSignal stop)
       throws InterruptedException {
     for (int next : order) {
       if (stop.isRequested()) {
@@ -33,8 +34,7 @@ final class RollingRestart implements Nemesis {
         env.cluster().awaitServing(next, TIMEOUT);
       } catch (IllegalStateException e) {
         // Another fault interfered. Coordinators that are still down are restarted after the storm.
-        env
-            .history()
+        env.history()
             .add("note", System.nanoTime(), BackgroundTask.noteFields("rolling-restart", e));
       }
     }

@@ -60,8 +60,7 @@ final class ShimFaults {
   }
 
   private static ShimControl shim(TestEnvironment env, String host) {
-    return env
-        .hosts()
+    return env.hosts()
         .shim(host)
         .orElseThrow(() -> new IllegalStateException(host + " has no fault injection shim"));
   }
@@ -129,7 +128,8 @@ final class ShimFaults {
             stop -> {
               long millis = 200L + random.nextInt(MAX_SUSPEND_MILLIS);
               TimeUnit.MILLISECONDS.sleep(millis);
-              suspension.runWhileFrozen(() -> shim(env, member.id()).convertStopToSuspend(frozenDuration(startNanos)));
+              suspension.runWhileFrozen(
+                  () -> shim(env, member.id()).convertStopToSuspend(frozenDuration(startNanos)));
               suspension.release();
             });
     return ActiveFault.until(member.id(), sleep::close);

@@ -54,8 +54,7 @@ final class VictimPicker {
 
   /** Returns a random running member, or any member if none is running. */
   static MemberProcess member(TestEnvironment env, RandomGenerator random) {
-    List<MemberProcess> running =
-        env.members().stream().filter(MemberProcess::isRunning).toList();
+    List<MemberProcess> running = env.members().stream().filter(MemberProcess::isRunning).toList();
     return pick(running.isEmpty() ? env.members() : running, random);
   }
 

@@ -9,7 +9,8 @@ package io.baton.jepsen.net;
  * @param lossPercent the percentage of chunks that are delayed as if lost and retransmitted, in
  *     both directions
  */
-public record LinkFaults(boolean cutForward, boolean cutBackward, long delayMillis, int lossPercent) {
+public record LinkFaults(
+    boolean cutForward, boolean cutBackward, long delayMillis, int lossPercent) {
   /** A link without faults. */
   public static final LinkFaults NONE = new LinkFaults(false, false, 0, 0);
 

@@ -83,7 +83,15 @@ public final class ProxyNetwork implements TestNetwork {
     }
     String bindAddress = bindAddress(host);
     return new ProcessLocation(
-        bindAddress, host, bindAddress, ports.get(0), ports.get(1), ports.get(2), List.of(), Map.of(), resolverOptions(host));
+        bindAddress,
+        host,
+        bindAddress,
+        ports.get(0),
+        ports.get(1),
+        ports.get(2),
+        List.of(),
+        Map.of(),
+        resolverOptions(host));
   }
 
   @Override
@@ -94,7 +102,8 @@ public final class ProxyNetwork implements TestNetwork {
       writeHostsFiles();
     }
     String loopback = "127.0.0.1";
-    return new ProcessLocation(loopback, host, loopback, 0, 0, 0, List.of(), Map.of(), resolverOptions(host));
+    return new ProcessLocation(
+        loopback, host, loopback, 0, 0, 0, List.of(), Map.of(), resolverOptions(host));
   }
 
   @Override
@@ -182,15 +191,13 @@ public final class ProxyNetwork implements TestNetwork {
 
   @Override
   public FaultRepair cut(String from, String to) {
-    return addFault(
-        new Fault(pair -> new LinkFaults(pair.is(from, to), pair.is(to, from), 0, 0)));
+    return addFault(new Fault(pair -> new LinkFaults(pair.is(from, to), pair.is(to, from), 0, 0)));
   }
 
   @Override
   public FaultRepair slow(String host) {
     return addFault(
-        new Fault(
-            pair -> new LinkFaults(false, false, pair.touches(host) ? SLOW_MILLIS : 0, 0)));
+        new Fault(pair -> new LinkFaults(false, false, pair.touches(host) ? SLOW_MILLIS : 0, 0)));
   }
 
   @Override

@@ -54,7 +54,8 @@ public final class SchedulerDemoMain {
       try (Connection connection = database.connect()) {
         JobLedger.createTables(connection);
       }
-      try (RoutingCluster cluster = RoutingCluster.open(port -> runArguments(port, database.url()))) {
+      try (RoutingCluster cluster =
+          RoutingCluster.open(port -> runArguments(port, database.url()))) {
         String unused = cluster.settle();
         int port = cluster.startRouting(RoutingMethod.POLLED);
         Set<String> accepted;
@@ -64,7 +65,8 @@ public final class SchedulerDemoMain {
           runEvent(out, clients, "none", () -> {});
           runEvent(out, clients, "switchover", cluster::switchover);
           runEvent(out, clients, "kill -9 of the scheduler", () -> cluster.kill(cluster.settle()));
-          runEvent(out, clients, "the active node is frozen", () -> cluster.freeze(cluster.settle()));
+          runEvent(
+              out, clients, "the active node is frozen", () -> cluster.freeze(cluster.settle()));
           runEvent(out, clients, "PostgreSQL is restarted", database::restart);
           accepted = clients.accepted();
         }

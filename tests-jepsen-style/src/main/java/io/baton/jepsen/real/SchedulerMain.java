@@ -89,8 +89,8 @@ public final class SchedulerMain {
     server.start();
   }
 
-  private static void handleSubmission(HttpExchange exchange, Scheduler scheduler, OneTimeTask<Void> task)
-      throws IOException {
+  private static void handleSubmission(
+      HttpExchange exchange, Scheduler scheduler, OneTimeTask<Void> task) throws IOException {
     int status = ACCEPTED;
     try {
       String name = exchange.getRequestURI().getPath().substring(1);

@@ -8,6 +8,6 @@ package io.baton.jepsen.report;
  */
 public record Bar(long fromNanos, long untilNanos, BarKind kind, String label, String tooltip) {
   public Bar {
-    Timeline.requireOrder(fromNanos, untilNanos);
+    RunTimeline.requireOrder(fromNanos, untilNanos);
   }
 }

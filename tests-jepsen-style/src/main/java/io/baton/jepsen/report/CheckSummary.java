@@ -7,7 +7,8 @@ package io.baton.jepsen.report;
  * @param count the number of items that were checked; a check of no items proves nothing
  * @param details additional text for the report; may be empty
  */
-public record CheckSummary(String name, String description, long count, Verdict verdict, String details) {
+public record CheckSummary(
+    String name, String description, long count, CheckerVerdict verdict, String details) {
   /**
    * Returns the result of a checker that ran. The check also fails if it covered too few items,
    * because the absence of violations then proves nothing.
@@ -20,12 +21,13 @@ public record CheckSummary(String name, String description, long count, Verdict 
     boolean enough = count >= Math.max(1, minCount);
     String details =
         violations > 0 ? violations + " violations" : enough ? "" : "too few items were checked";
-    Verdict verdict = violations == 0 && enough ? Verdict.PASSED : Verdict.FAILED;
+    CheckerVerdict verdict =
+        violations == 0 && enough ? CheckerVerdict.PASSED : CheckerVerdict.FAILED;
     return new CheckSummary(name, description, count, verdict, details);
   }
 
   /** Returns the result of a checker that did not run. */
   public static CheckSummary skipped(String name, String description) {
-    return new CheckSummary(name, description, 0, Verdict.SKIPPED, "");
+    return new CheckSummary(name, description, 0, CheckerVerdict.SKIPPED, "");
   }
 }

@@ -8,6 +8,6 @@ package io.baton.jepsen.report;
  */
 public record FaultBand(String fault, String detail, long fromNanos, long untilNanos) {
   public FaultBand {
-    Timeline.requireOrder(fromNanos, untilNanos);
+    RunTimeline.requireOrder(fromNanos, untilNanos);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Renders a {@link Timeline} as a self-contained HTML page that needs no other files and no
+ * Renders a {@link RunTimeline} as a self-contained HTML page that needs no other files and no
  * network. The template is a class path resource. All text from the run is embedded as JSON, which
  * the page's script displays as text and never as HTML. Stateless.
  */
@@ -19,7 +19,7 @@ public final class HtmlReport {
   private HtmlReport() {}
 
   /** Returns the page, which must be written as UTF-8. */
-  public static String render(Timeline timeline) {
+  public static String render(RunTimeline timeline) {
     String scripts = SCRIPTS.stream().map(HtmlReport::resource).collect(Collectors.joining("\n"));
     // Insert the data last, so that nothing in it is mistaken for a placeholder.
     return resource("report.html")

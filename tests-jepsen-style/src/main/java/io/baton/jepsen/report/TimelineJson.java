@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts a {@link Timeline} to the JSON that the report's script reads. */
+/** Converts a {@link RunTimeline} to the JSON that the report's script reads. */
 final class TimelineJson {
   private TimelineJson() {}
 
-  static String of(Timeline timeline) {
+  static String of(RunTimeline timeline) {
     return JsonWriter.of(
         object(
             "title", timeline.title(),

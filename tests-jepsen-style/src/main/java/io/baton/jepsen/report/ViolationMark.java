@@ -9,6 +9,6 @@ package io.baton.jepsen.report;
  */
 public record ViolationMark(String checker, String text, long atNanos, long untilNanos) {
   public ViolationMark {
-    Timeline.requireOrder(atNanos, untilNanos);
+    RunTimeline.requireOrder(atNanos, untilNanos);
   }
 }

@@ -104,7 +104,8 @@ public record Shim(Path library) {
    */
   private static Optional<Path> source() {
     try {
-      Path classes = Path.of(Shim.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      Path classes =
+          Path.of(Shim.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       for (Path directory = classes; directory != null; directory = directory.getParent()) {
         if (Files.isRegularFile(directory.resolve(SOURCE))) {
           return Optional.of(directory.resolve(SOURCE));

@@ -78,8 +78,8 @@ public final class ShimControl {
 
   /**
    * Steps boot time and {@code /proc/uptime} ahead of monotonic time, as if the machine had just
-   * been suspended for that long. No real time passes. Use {@link #convertStopToSuspend} for a process that was
-   * really stopped.
+   * been suspended for that long. No real time passes. Use {@link #convertStopToSuspend} for a
+   * process that was really stopped.
    *
    * @throws IllegalArgumentException if the length is negative
    */

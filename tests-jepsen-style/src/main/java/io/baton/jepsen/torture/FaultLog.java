@@ -30,7 +30,8 @@ final class FaultLog {
   /** Describes each nemesis that was selected several times but never injected a fault. */
   List<String> findIneffectiveNemeses() {
     return failedAttempts.entrySet().stream()
-        .filter(kind -> kind.getValue() >= MIN_FAILED_ATTEMPTS && !counts.containsKey(kind.getKey()))
+        .filter(
+            kind -> kind.getValue() >= MIN_FAILED_ATTEMPTS && !counts.containsKey(kind.getKey()))
         .map(
             kind ->
                 kind.getKey()
@@ -46,7 +47,9 @@ final class FaultLog {
   }
 
   void recordEnd(String name, String detail, long fromNanos, long untilNanos) {
-    faults.add(new LoggedFault(name, detail, history.sinceStart(fromNanos), history.sinceStart(untilNanos)));
+    faults.add(
+        new LoggedFault(
+            name, detail, history.sinceStart(fromNanos), history.sinceStart(untilNanos)));
     history.add("fault", untilNanos, Map.of("name", name, "detail", detail, "is", "ended"));
   }
 

@@ -92,8 +92,7 @@ final class FaultStorm {
     } catch (IllegalStateException | UncheckedIOException e) {
       // Another fault is already affecting the target.
       log.recordFailedAttempt(next.nemesis.name());
-      env
-          .history()
+      env.history()
           .add(
               "note",
               nanos,
@@ -113,7 +112,8 @@ final class FaultStorm {
 
   private void end(RunningFault fault) {
     fault.active.end().run();
-    log.recordEnd(fault.planned.nemesis.name(), fault.active.detail(), fault.nanos, System.nanoTime());
+    log.recordEnd(
+        fault.planned.nemesis.name(), fault.active.detail(), fault.nanos, System.nanoTime());
   }
 
   private void sleepUntil(long millis) throws InterruptedException {

@@ -63,7 +63,9 @@ final class LeaderLog implements AutoCloseable {
   private synchronized void recordLeader(LeaderAddress leader) {
     if (!leader.getId().isEmpty() && !terms.containsKey(leader.getTerm())) {
       long now = System.nanoTime();
-      terms.put(leader.getTerm(), new LeaderTerm(leader.getTerm(), leader.getId(), history.sinceStart(now)));
+      terms.put(
+          leader.getTerm(),
+          new LeaderTerm(leader.getTerm(), leader.getId(), history.sinceStart(now)));
       history.add("leader", now, Map.of("term", leader.getTerm(), "coordinator", leader.getId()));
     }
   }

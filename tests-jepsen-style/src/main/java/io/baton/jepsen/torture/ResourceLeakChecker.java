@@ -71,7 +71,11 @@ final class ResourceLeakChecker {
   /** Describes the peak usage of any coordinator. */
   String peakUsage() {
     return "%d threads, %d descriptors, %d MB resident, %d MB on disk"
-        .formatted(peakUsage.threads(), peakUsage.descriptors(), peakUsage.residentMegabytes(), peakDiskMegabytes);
+        .formatted(
+            peakUsage.threads(),
+            peakUsage.descriptors(),
+            peakUsage.residentMegabytes(),
+            peakDiskMegabytes);
   }
 
   /** Samples all processes, and describes each limit that is exceeded. */
@@ -117,7 +121,8 @@ final class ResourceLeakChecker {
     } else if (now.threads() > baseline.threads + MAX_THREAD_GROWTH) {
       violations.add(threads(name, now, pid) + ", up from " + baseline.threads);
     } else if (now.descriptors() > baseline.descriptors + MAX_DESCRIPTOR_GROWTH) {
-      violations.add(name + " has " + now.descriptors() + " descriptors, up from " + baseline.descriptors);
+      violations.add(
+          name + " has " + now.descriptors() + " descriptors, up from " + baseline.descriptors);
     }
     if (hasTooManyThreads(now.threads(), limits, pid, time)) {
       violations.add(threads(name, now, pid));
@@ -132,7 +137,8 @@ final class ResourceLeakChecker {
   }
 
   private boolean hasTooManyThreads(int threads, Limits limits, long pid, long now) {
-    return threadCounts.isOverLimitTooLong(pid, threads > limits.threads, now) || threads > limits.burst;
+    return threadCounts.isOverLimitTooLong(pid, threads > limits.threads, now)
+        || threads > limits.burst;
   }
 
   private static String threads(String name, ProcessUsage now, long pid) {

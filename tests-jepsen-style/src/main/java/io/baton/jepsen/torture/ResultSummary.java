@@ -38,7 +38,11 @@ final class ResultSummary {
                 result.activeIntervals().count(),
                 storms),
         check(
-            exclusion, TortureRun.FENCE, "leases under which a database was written", activeIntervalCount(), 1),
+            exclusion,
+            TortureRun.FENCE,
+            "leases under which a database was written",
+            activeIntervalCount(),
+            1),
         check(
             true,
             TortureRun.CALLBACKS,
@@ -138,7 +142,8 @@ final class ResultSummary {
    *
    * @param enabled whether the workload that the checker needs was enabled
    */
-  private CheckSummary check(boolean enabled, String name, String description, long count, long minCount) {
+  private CheckSummary check(
+      boolean enabled, String name, String description, long count, long minCount) {
     int found = result.findings().count(name);
     return enabled || found > 0
         ? CheckSummary.of(name, description, count, minCount, found)
@@ -166,7 +171,8 @@ final class ResultSummary {
         new SummaryLine("groups", GroupPlans.describe(result.env().groupPlans())),
         new SummaryLine("network", network),
         new SummaryLine(
-            "skipped", selection.skipped().isEmpty() ? "none" : String.join("; ", selection.skipped())),
+            "skipped",
+            selection.skipped().isEmpty() ? "none" : String.join("; ", selection.skipped())),
         new SummaryLine("duration", "%.1f min".formatted(result.durationNanos() / 60e9)),
         new SummaryLine(
             "operations",
@@ -182,8 +188,7 @@ final class ResultSummary {
         new SummaryLine("failovers left to operators", operatorDecisions()),
         new SummaryLine(
             "leader changes", Integer.toString(Math.max(0, result.leaderTerms().size() - 1))),
-        new SummaryLine(
-            "lease changes", writes ? Long.toString(result.handovers()) : NOT_MEASURED),
+        new SummaryLine("lease changes", writes ? Long.toString(result.handovers()) : NOT_MEASURED),
         new SummaryLine(
             "longest gap without an active member",
             writes ? "%.1f s".formatted(result.longestGapNanos() / 1e9) : NOT_MEASURED),
@@ -193,9 +198,11 @@ final class ResultSummary {
             writes ? result.env().fencing().describe() : NOT_MEASURED),
         new SummaryLine(
             "watches interrupted by compaction", Long.toString(result.workloads().compactions())),
-        new SummaryLine("longest recovery", "%.1f s".formatted(result.longestRecoveryNanos() / 1e9)),
         new SummaryLine(
-            "maximum harness scheduling delay", "%.0f ms".formatted(result.maxSchedulingDelayMillis())),
+            "longest recovery", "%.1f s".formatted(result.longestRecoveryNanos() / 1e9)),
+        new SummaryLine(
+            "maximum harness scheduling delay",
+            "%.0f ms".formatted(result.maxSchedulingDelayMillis())),
         new SummaryLine("peak usage of a coordinator", result.resources().peakUsage()));
   }
 }

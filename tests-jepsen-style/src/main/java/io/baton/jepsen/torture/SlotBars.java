@@ -2,7 +2,7 @@ package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
-import io.baton.jepsen.cluster.SlotRanges;
+import io.baton.jepsen.cluster.SlotRangeFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -17,7 +17,7 @@ final class SlotBars {
    */
   record Interval(long fromNanos, long untilNanos, List<Integer> slots) {
     String describe() {
-      return SlotRanges.text(slots);
+      return SlotRangeFormat.text(slots);
     }
   }
 

@@ -9,9 +9,9 @@ import io.baton.jepsen.net.NamespaceNetwork;
 import io.baton.jepsen.net.ProxyNetwork;
 import io.baton.jepsen.net.TestNetwork;
 import io.baton.jepsen.report.CheckSummary;
+import io.baton.jepsen.report.CheckerVerdict;
 import io.baton.jepsen.report.HtmlReport;
 import io.baton.jepsen.report.SummaryLine;
-import io.baton.jepsen.report.Verdict;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -118,11 +118,14 @@ public final class TortureMain {
     List<SummaryLine> summaryLines = summary.summaryLines(network, selection);
     List<CheckSummary> checks = summary.checks();
     Path page = options.folder().resolve("report.html");
-    Files.writeString(page, HtmlReport.render(TorturePage.of(result, history, summaryLines, checks)));
-    summaryLines.forEach(summaryLine -> out.printf("%-36s %s%n", summaryLine.name(), summaryLine.value()));
+    Files.writeString(
+        page, HtmlReport.render(TorturePage.of(result, history, summaryLines, checks)));
+    summaryLines.forEach(
+        summaryLine -> out.printf("%-36s %s%n", summaryLine.name(), summaryLine.value()));
     for (CheckSummary check : checks) {
       out.printf(
-          "%-8s %-24s %,12d %s%n", check.verdict(), check.name(), check.count(), check.description());
+          "%-8s %-24s %,12d %s%n",
+          check.verdict(), check.name(), check.count(), check.description());
     }
     result
         .findings()
@@ -130,6 +133,6 @@ public final class TortureMain {
         .forEach(v -> out.printf("violation of %s: %s%n", v.checker(), v.text()));
     out.println("report: " + page.toAbsolutePath());
     return result.findings().isEmpty()
-        && checks.stream().noneMatch(check -> check.verdict() == Verdict.FAILED);
+        && checks.stream().noneMatch(check -> check.verdict() == CheckerVerdict.FAILED);
   }
 }

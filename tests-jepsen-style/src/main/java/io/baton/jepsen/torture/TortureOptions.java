@@ -136,7 +136,8 @@ public record TortureOptions(
         case "--workload" -> workloads = workloads(value);
         case "--coordinators" -> coordinators = (int) number(name, value, 3, 5);
         case "--members" -> members = (int) number(name, value, 2, 5);
-        case "--bound-seconds" -> recoveryTimeout = Duration.ofSeconds((long) number(name, value, 1, 3_600));
+        case "--bound-seconds" ->
+            recoveryTimeout = Duration.ofSeconds((long) number(name, value, 1, 3_600));
         case "--folder" -> folder = Path.of(value);
         default -> throw new IllegalArgumentException("unknown option " + name);
       }

@@ -12,16 +12,16 @@ import io.baton.jepsen.report.BarKind;
 import io.baton.jepsen.report.CheckSummary;
 import io.baton.jepsen.report.FaultBand;
 import io.baton.jepsen.report.Lane;
+import io.baton.jepsen.report.RunTimeline;
 import io.baton.jepsen.report.SummaryLine;
-import io.baton.jepsen.report.Timeline;
 import io.baton.jepsen.report.ViolationMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Builds the {@link Timeline} of a run, which shows the leaders, the active members, the faults and
- * the violations over time. Performs no I/O.
+ * Builds the {@link RunTimeline} of a run, which shows the leaders, the active members, the faults
+ * and the violations over time. Performs no I/O.
  */
 final class TorturePage {
   private final TortureResult result;
@@ -33,7 +33,7 @@ final class TorturePage {
     this.history = history;
   }
 
-  static Timeline of(
+  static RunTimeline of(
       TortureResult result,
       HistoryFile history,
       List<SummaryLine> summaryLines,
@@ -42,7 +42,7 @@ final class TorturePage {
     page.addCoordinatorLanes();
     result.env().members().forEach(page::addMemberLane);
     result.env().twins().forEach(page::addMemberLane);
-    return new Timeline(
+    return new RunTimeline(
         "Baton torture test",
         result.durationNanos(),
         summaryLines,
@@ -115,7 +115,10 @@ final class TorturePage {
     if (lifetime.events().isEmpty()) {
       return;
     }
-    long end = lifetime.endNanos() == Long.MAX_VALUE ? result.durationNanos() : sinceStart(lifetime.endNanos());
+    long end =
+        lifetime.endNanos() == Long.MAX_VALUE
+            ? result.durationNanos()
+            : sinceStart(lifetime.endNanos());
     bars.add(bar(sinceStart(lifetime.events().get(0).nanos()), end, BarKind.WAITING, "", ""));
     if (groupPlan.isSharded()) {
       addShardBars(lifetime, bars);
@@ -172,7 +175,9 @@ final class TorturePage {
         sinceStart(startEvent.nanos()),
         until,
         kind,
-        (startEvent.slot() == 0 ? "" : "slot " + startEvent.slot() + ", ") + "epoch " + startEvent.epoch(),
+        (startEvent.slot() == 0 ? "" : "slot " + startEvent.slot() + ", ")
+            + "epoch "
+            + startEvent.epoch(),
         startEvent.kind() + " " + startEvent.detail("cause"));
   }
 

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * @param recovered whether the cluster recovered after the last storm
  * @param longestRecoveryNanos the longest time from the end of a storm until recovery
  * @param durationNanos the duration of the whole run
- * @param maxSchedulingDelayMillis the harness's maximum scheduling delay, which indicates how busy the machine
- *     was
+ * @param maxSchedulingDelayMillis the harness's maximum scheduling delay, which indicates how busy
+ *     the machine was
  */
 record TortureResult(
     TortureOptions options,
@@ -41,7 +41,9 @@ record TortureResult(
    * Returns how often a slot got a new lease after its first one, for the same or another holder.
    */
   long handovers() {
-    return activeIntervals.slots().stream().mapToLong(s -> activeIntervals.intervals(s).size() - 1L).sum();
+    return activeIntervals.slots().stream()
+        .mapToLong(s -> activeIntervals.intervals(s).size() - 1L)
+        .sum();
   }
 
   /**
@@ -52,7 +54,9 @@ record TortureResult(
   long longestGapNanos() {
     Set<String> relevantGroups =
         env.groupPlans().stream()
-            .filter(groupPlan -> groupPlan.mode() != Mode.MODE_ALL_ACTIVE && !groupPlan.mayWaitForOperator())
+            .filter(
+                groupPlan ->
+                    groupPlan.mode() != Mode.MODE_ALL_ACTIVE && !groupPlan.mayWaitForOperator())
             .map(GroupPlan::name)
             .collect(Collectors.toSet());
     return activeIntervals.slots().stream()

@@ -124,14 +124,18 @@ public final class TortureRun {
             options.recoveryTimeout());
     ActiveIntervals activeIntervals = new ActiveIntervals(TOLERANCE_NANOS);
     try (UncaughtExceptions uncaught = new UncaughtExceptions();
-        TestEnvironment env = TestEnvironment.open(topology, network, hosts, history, activeIntervals)) {
+        TestEnvironment env =
+            TestEnvironment.open(topology, network, hosts, history, activeIntervals)) {
       return new TortureRun(options, nemeses, env, activeIntervals, uncaught, out).run();
     }
   }
 
   private static PolicyChecker policyOf(List<GroupPlan> groupPlans) {
     Map<String, String> hosts = new HashMap<>();
-    groupPlans.forEach(t -> t.members().forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
+    groupPlans.forEach(
+        t ->
+            t.members()
+                .forEach(memberPlan -> hosts.put(memberPlan.member(), memberPlan.machine())));
     return new PolicyChecker(
         hosts, groupPlans.stream().collect(Collectors.toMap(GroupPlan::name, GroupPlan::spec)));
   }
@@ -196,7 +200,8 @@ public final class TortureRun {
       }
       check(workloads);
       checkPolicy();
-      env.members().forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
+      env.members()
+          .forEach(member -> findings.add(STOPS, stops.findViolations(member.lifetimes())));
       findings.add(FAULTS, faults.findIneffectiveNemeses());
       if (recovered) {
         findings.add(REPLICAS, env.compareReplicas(options.recoveryTimeout()));
@@ -247,7 +252,11 @@ public final class TortureRun {
     checkPolicy();
     out.printf(
         "%5.1f min  storm %d: %s; recovered after %.1f s; %d violations%n",
-        history.now() / 60e9, storms, storm.describe(), recoveryNanos / 1e9, findings.violations().size());
+        history.now() / 60e9,
+        storms,
+        storm.describe(),
+        recoveryNanos / 1e9,
+        findings.violations().size());
     return true;
   }
 
@@ -277,8 +286,7 @@ public final class TortureRun {
     }
     findings.addNew(FENCE, "epochs of two", activeIntervals.sharedEpochs());
     findings.addNew(FENCE, "let through", env.fencing().acceptedStaleWrites());
-    env
-        .databases()
+    env.databases()
         .forEach((group, database) -> findings.addNew(FENCE, group, database.violations()));
     findings.add(PROCESSES, env.exits().drain());
     findings.add(HARNESS, uncaught.drain());

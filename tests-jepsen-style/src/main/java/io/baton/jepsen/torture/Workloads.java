@@ -87,7 +87,8 @@ final class Workloads {
     long revision = target.highestRevision().get();
     for (EventWatcher watcher : watchers) {
       try {
-        Await.until("a watcher to catch up", options.recoveryTimeout(), () -> watcher.next() > revision);
+        Await.until(
+            "a watcher to catch up", options.recoveryTimeout(), () -> watcher.next() > revision);
       } catch (IllegalStateException failure) {
         findings.add(
             TortureRun.WATCH,

@@ -12,10 +12,11 @@ import java.util.Optional;
  * @param ttl the group's TTL, or empty for the cluster's safe TTL
  * @param spec the rest of the group's spec
  * @param members the number of members
- * @param healthChecked whether the members have health checks, so that a trial can make them unhealthy;
- *     in a sharded group, the slots are then fenced as well
+ * @param healthChecked whether the members have health checks, so that a trial can make them
+ *     unhealthy; in a sharded group, the slots are then fenced as well
  */
-public record ClusterSetup(Optional<Duration> ttl, GroupSpec spec, int members, boolean healthChecked) {
+public record ClusterSetup(
+    Optional<Duration> ttl, GroupSpec spec, int members, boolean healthChecked) {
   /**
    * Returns the setup of an active-passive group with three members, in which only the TTL is set.
    */

@@ -53,6 +53,8 @@ public final class HandoverOrderCheck {
         }
       }
     }
-    since.forEach((slot, from) -> holdings.add(new Holding(lifetime.member(), slot, from, lifetime.endNanos())));
+    since.forEach(
+        (slot, from) ->
+            holdings.add(new Holding(lifetime.member(), slot, from, lifetime.endNanos())));
   }
 }

@@ -23,7 +23,8 @@ public final class ReplicaComparison {
     List<GetStatusResponse> statuses = ReplicaComparator.atSameIndex(cluster, nodes, timeout);
     String summary = ReplicaComparator.describe(statuses);
     if (!ReplicaComparator.areEqual(statuses)) {
-      log.recordViolation("states differ at entry %d: %s", statuses.get(0).getAppliedIndex(), summary);
+      log.recordViolation(
+          "states differ at entry %d: %s", statuses.get(0).getAppliedIndex(), summary);
     }
     log.print(
         "  state hashes at entry %d, revision %d: %s",

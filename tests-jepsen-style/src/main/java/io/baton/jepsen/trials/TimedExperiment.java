@@ -42,7 +42,8 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
         TrialCluster trialCluster = TrialCluster.open(setup.withTtl(options.ttl()))) {
       int worst = PASSED;
       for (Variant variant : variants) {
-        worst = Experiment.worse(worst, run(variant, options.trials(), trialCluster, delayProbe, out));
+        worst =
+            Experiment.worse(worst, run(variant, options.trials(), trialCluster, delayProbe, out));
       }
       if (worst == FAILED) {
         trialCluster.keepFiles();
@@ -53,15 +54,22 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
   }
 
   private static int run(
-      Variant variant, int trials, TrialCluster trialCluster, SchedulingDelayProbe delayProbe, PrintStream out)
+      Variant variant,
+      int trials,
+      TrialCluster trialCluster,
+      SchedulingDelayProbe delayProbe,
+      PrintStream out)
       throws InterruptedException {
     out.println(variant.title() + " (TTL " + trialCluster.ttlMillis() + " ms)");
     TrialEvaluation evaluation = new TrialEvaluation(variant.bounds().of(trialCluster.ttlMillis()));
     for (int i = 0; i < variant.warmUps() && !evaluation.hasViolations(); i++) {
-      out.println(evaluation.addWarmUp(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
+      out.println(
+          evaluation.addWarmUp(
+              runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
     }
     for (int i = 0; i < trials && !evaluation.hasViolations(); i++) {
-      out.println(evaluation.add(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
+      out.println(
+          evaluation.add(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
     }
     evaluation.summary().forEach(out::println);
     out.println();

@@ -37,10 +37,12 @@ public final class TrialEvaluation {
     if (counts) {
       counted.add(result.millis());
     }
-    return line("trial " + trials, result, schedulingDelayMillis, counts ? "counted" : "too busy to count");
+    return line(
+        "trial " + trials, result, schedulingDelayMillis, counts ? "counted" : "too busy to count");
   }
 
-  private String line(String label, TrialResult result, double schedulingDelayMillis, String counts) {
+  private String line(
+      String label, TrialResult result, double schedulingDelayMillis, String counts) {
     result.violations().forEach(violation -> violations.add(label + ": " + violation));
     return String.format(
         Locale.ROOT,
@@ -50,7 +52,9 @@ public final class TrialEvaluation {
         schedulingDelayMillis,
         counts,
         result.note().isEmpty() ? "" : "  " + result.note(),
-        result.violations().isEmpty() ? "" : "  VIOLATION: " + String.join("; ", result.violations()));
+        result.violations().isEmpty()
+            ? ""
+            : "  VIOLATION: " + String.join("; ", result.violations()));
   }
 
   /** Returns whether a guarantee was violated. */
@@ -80,7 +84,8 @@ public final class TrialEvaluation {
         switch (exitStatus()) {
           case Experiment.PASSED -> "passed";
           case Experiment.TOO_BUSY -> "machine too busy to judge";
-          default -> violations.isEmpty() ? "a time bound was exceeded" : "a guarantee was violated";
+          default ->
+              violations.isEmpty() ? "a time bound was exceeded" : "a guarantee was violated";
         });
     return lines;
   }

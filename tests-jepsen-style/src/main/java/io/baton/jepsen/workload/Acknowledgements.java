@@ -11,7 +11,8 @@ public final class Acknowledgements {
   public record SentRequest(Kind kind, String node, long nanos, long floor) {}
 
   private final ConcurrentLinkedQueue<SentRequest> requests = new ConcurrentLinkedQueue<>();
-  private final ConcurrentLinkedQueue<AcknowledgedResponse> responses = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<AcknowledgedResponse> responses =
+      new ConcurrentLinkedQueue<>();
   private final AtomicLong highestRevision = new AtomicLong();
 
   /**

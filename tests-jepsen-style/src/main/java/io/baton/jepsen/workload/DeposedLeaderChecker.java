@@ -49,7 +49,8 @@ public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos)
    * Returns the first command that was sent to another coordinator and acknowledged during the
    * partition.
    */
-  public Optional<AcknowledgedResponse> firstCommandElsewhere(List<AcknowledgedResponse> responses) {
+  public Optional<AcknowledgedResponse> firstCommandElsewhere(
+      List<AcknowledgedResponse> responses) {
     return responses.stream()
         .filter(a -> a.kind() == Kind.COMMAND && !a.node().equals(leader))
         .filter(a -> isDuringPartition(a.sentNanos()) && a.receivedNanos() - healNanos < 0)

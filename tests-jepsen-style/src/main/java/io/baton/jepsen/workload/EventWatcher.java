@@ -90,7 +90,9 @@ public final class EventWatcher implements AutoCloseable {
   }
 
   private void onEvent(Event event) {
-    next = watchChecker.delivered(name, next, new WatchChecker.ReceivedEvent(toObservedEvent(event), event.hashCode()));
+    next =
+        watchChecker.delivered(
+            name, next, new WatchChecker.ReceivedEvent(toObservedEvent(event), event.hashCode()));
   }
 
   private static ObservedEvent toObservedEvent(Event event) {

@@ -121,7 +121,8 @@ final class GroupClient {
     if (ifRevision == 0 && refusal(reply) == ErrorCode.ERROR_CODE_CONFLICT) {
       return; // The update kept losing to concurrent ones. It had no effect, and reveals nothing.
     }
-    recordWrite(register, called, "update", reply, at -> new GroupAction.Update(ttl, ifRevision, at));
+    recordWrite(
+        register, called, "update", reply, at -> new GroupAction.Update(ttl, ifRevision, at));
   }
 
   /** Deletes the group unconditionally. */
@@ -225,13 +226,15 @@ final class GroupClient {
 
   // ------------------------------------------------------------------ history
 
-  private void recordCompleted(GroupRegister register, long called, String operation, GroupAction action) {
+  private void recordCompleted(
+      GroupRegister register, long called, String operation, GroupAction action) {
     long returned = System.nanoTime();
     register.add(Operation.of(name, called, returned, action));
     appendToHistory(register, called, operation, "ok", action, returned);
   }
 
-  private void recordUnknown(GroupRegister register, long called, String operation, GroupAction action) {
+  private void recordUnknown(
+      GroupRegister register, long called, String operation, GroupAction action) {
     register.add(Operation.open(name, called, action));
     appendToHistory(register, called, operation, "unknown", action, System.nanoTime());
   }

@@ -67,7 +67,8 @@ public final class PinnedReaders implements AutoCloseable {
         for (TargetCoordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
               .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-              .getGroup(request, new ReadObserver(coordinator.id(), target.highestRevision().get()));
+              .getGroup(
+                  request, new ReadObserver(coordinator.id(), target.highestRevision().get()));
         }
         TimeUnit.MILLISECONDS.sleep(intervalMillis);
       }

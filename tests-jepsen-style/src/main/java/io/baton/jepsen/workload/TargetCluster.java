@@ -13,7 +13,9 @@ import java.util.function.Supplier;
  * @param highestRevision the highest revision that any client has seen
  */
 public record TargetCluster(
-    Supplier<List<TargetCoordinator>> coordinators, AtomicLong highestRevision, HistoryFile history) {
+    Supplier<List<TargetCoordinator>> coordinators,
+    AtomicLong highestRevision,
+    HistoryFile history) {
   /** Records a revision that a client received. */
   void recordRevision(long revision) {
     highestRevision.accumulateAndGet(revision, Math::max);

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A failure or an operator action, with its target and its duration or amount. The text form looks like {@code crash n1 for 3s}.
- * @param target a node ({@code n1}, {@code m2}), a role that is resolved when the fault is injected ({@code leader}, {@code holder}), or a link ({@code n1>n2} for one direction, {@code n1-n2} for both). An end of a link can also be all coordinators ({@code *}) or all {@code agents}.
+ * A failure or an operator action, with its target and its duration or amount. The text form looks
+ * like {@code crash n1 for 3s}.
+ *
+ * @param target a node ({@code n1}, {@code m2}), a role that is resolved when the fault is injected
+ *     ({@code leader}, {@code holder}), or a link ({@code n1>n2} for one direction, {@code n1-n2}
+ *     for both). An end of a link can also be all coordinators ({@code *}) or all {@code agents}.
  * @param amount the duration, TTL or count, in the unit of the fault's kind
  */
 public record Fault(Kind kind, String target, long amount) {
-  /**
-   * The meaning of a fault's amount, and the keyword that precedes the amount in the text form.
-   */
+  /** The meaning of a fault's amount, and the keyword that precedes the amount in the text form. */
   enum Unit {
     NONE(""),
     MILLIS(" for "),
@@ -32,9 +34,7 @@ public record Fault(Kind kind, String target, long amount) {
     }
   }
 
-  /**
-   * The type of target that a kind of fault applies to.
-   */
+  /** The type of target that a kind of fault applies to. */
   enum TargetType {
     NOBODY,
     PROCESS,
@@ -45,15 +45,14 @@ public record Fault(Kind kind, String target, long amount) {
   }
 
   /**
-   * The kinds of fault. Each has a target type, a unit, and a maximum duration in multiples of the scenario's TTL.
+   * The kinds of fault. Each has a target type, a unit, and a maximum duration in multiples of the
+   * scenario's TTL.
    */
   public enum Kind {
     PAUSE(TargetType.PROCESS, Unit.MILLIS, 3),
     SUSPEND(TargetType.PROCESS, Unit.MILLIS, 2),
     CRASH(TargetType.PROCESS, Unit.MILLIS, 3),
-    /**
-     * Crashes a coordinator and also discards the unsynced tail of its log.
-     */
+    /** Crashes a coordinator and also discards the unsynced tail of its log. */
     POWER_OFF(TargetType.COORDINATOR, Unit.MILLIS, 3),
     CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),
     UNPLUG(TargetType.AGENT_LINK, Unit.MILLIS, 2),
@@ -61,7 +60,8 @@ public record Fault(Kind kind, String target, long amount) {
     LAG(TargetType.NOBODY, Unit.MILLIS, 1),
     STALL(TargetType.COORDINATOR, Unit.MILLIS, 2),
     /**
-     * Starts a second process with the same member ID. Its proof of death, if any, comes from a different directory.
+     * Starts a second process with the same member ID. Its proof of death, if any, comes from a
+     * different directory.
      */
     TWIN(TargetType.AGENT, Unit.MILLIS, 3),
     SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
@@ -70,56 +70,34 @@ public record Fault(Kind kind, String target, long amount) {
     RESIGN(TargetType.AGENT, Unit.NONE, 0),
     CLOSE(TargetType.AGENT, Unit.MILLIS, 3),
     TRANSFER(TargetType.NOBODY, Unit.NONE, 0),
-    /**
-     * Changes the leader after each of the next log entries.
-     */
+    /** Changes the leader after each of the next log entries. */
     DEPOSE(TargetType.NOBODY, Unit.TIMES, 0),
-    /**
-     * Disrupts all coordinators at once.
-     */
+    /** Disrupts all coordinators at once. */
     BLACKOUT(TargetType.NOBODY, Unit.MILLIS, 2),
-    /**
-     * Makes a member's health checks fail.
-     */
+    /** Makes a member's health checks fail. */
     UNFIT(TargetType.AGENT, Unit.MILLIS, 3),
-    /**
-     * Makes the health checks of all members of one group fail.
-     */
+    /** Makes the health checks of all members of one group fail. */
     UNFIT_ALL(TargetType.NOBODY, Unit.MILLIS, 3),
-    /**
-     * Makes a member report that it is catching up on its data.
-     */
+    /** Makes a member report that it is catching up on its data. */
     CATCH_UP(TargetType.AGENT, Unit.MILLIS, 3),
     DRAIN(TargetType.AGENT, Unit.MILLIS, 3),
-    /**
-     * Drains an agent's host, including all other members on that host.
-     */
+    /** Drains an agent's host, including all other members on that host. */
     DRAIN_HOST(TargetType.AGENT, Unit.MILLIS, 3),
-    /**
-     * An operator pauses one group or the whole cluster.
-     */
+    /** An operator pauses one group or the whole cluster. */
     HOLD_STILL(TargetType.NOBODY, Unit.MILLIS, 4),
     FAILOVER(TargetType.NOBODY, Unit.NONE, 0),
     REVOKE(TargetType.NOBODY, Unit.NONE, 0),
-    /**
-     * Changes the policy of a group.
-     */
+    /** Changes the policy of a group. */
     POLICY(TargetType.NOBODY, Unit.NONE, 0),
-    /**
-     * Suspends an agent's machine and makes the clock that measures suspensions unreadable.
-     */
+    /** Suspends an agent's machine and makes the clock that measures suspensions unreadable. */
     LOSE_CLOCK(TargetType.AGENT, Unit.MILLIS, 2),
-    /**
-     * Makes thread creation fail for an agent's next callbacks.
-     */
+    /** Makes thread creation fail for an agent's next callbacks. */
     STARVE(TargetType.AGENT, Unit.TIMES, 0),
     /** An operator forces a pending handover, and starts one first if there is none. */
     FORCE(TargetType.NOBODY, Unit.NONE, 0),
     /** An operator aborts a pending handover, and starts one first if there is none. */
     ABORT(TargetType.NOBODY, Unit.NONE, 0),
-    /**
-     * An operator starts a switchover that does not wait for the holder.
-     */
+    /** An operator starts a switchover that does not wait for the holder. */
     FORCE_SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
     /** The service reports that it has failed. */
     FAIL(TargetType.AGENT, Unit.NONE, 0);
@@ -156,7 +134,8 @@ public record Fault(Kind kind, String target, long amount) {
     }
 
     /**
-     * Returns the possible targets in a scenario. Important targets are repeated so that they are chosen more often.
+     * Returns the possible targets in a scenario. Important targets are repeated so that they are
+     * chosen more often.
      */
     List<String> targets(Scenario scenario) {
       List<String> coordinators = names("n", scenario.coordinators());
@@ -226,8 +205,10 @@ public record Fault(Kind kind, String target, long amount) {
 
   /**
    * Creates a fault of the given kind.
+   *
    * @param choice an arbitrary number that selects the target
-   * @param permille the duration in permille of the kind's maximum, from 20 to 1020; it also selects a TTL or count
+   * @param permille the duration in permille of the kind's maximum, from 20 to 1020; it also
+   *     selects a TTL or count
    */
   static Fault of(Kind kind, Scenario scenario, int choice, int permille) {
     List<String> targets = kind.targets(scenario);
@@ -241,9 +222,7 @@ public record Fault(Kind kind, String target, long amount) {
     return new Fault(kind, targets.get(Math.floorMod(choice, targets.size())), amount);
   }
 
-  /**
-   * Returns the duration in milliseconds, or 0 if the fault has no duration.
-   */
+  /** Returns the duration in milliseconds, or 0 if the fault has no duration. */
   long durationMillis() {
     return kind.unit == Unit.MILLIS ? amount : 0;
   }

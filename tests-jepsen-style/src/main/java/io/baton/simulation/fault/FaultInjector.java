@@ -11,9 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Injects the faults of a schedule, and repairs the cluster when the schedule ends.
- */
+/** Injects the faults of a schedule, and repairs the cluster when the schedule ends. */
 public final class FaultInjector {
   private final SimulatedCluster cluster;
   private final SimScheduler scheduler;
@@ -35,9 +33,7 @@ public final class FaultInjector {
     }
   }
 
-  /**
-   * Stops injecting faults and repairs all links, disks and processes.
-   */
+  /** Stops injecting faults and repairs all links, disks and processes. */
   public void stop() {
     stopped = true;
     pendingLeaderChanges = 0;
@@ -57,9 +53,7 @@ public final class FaultInjector {
     cluster.administrator().undoDrainsAndPauses();
   }
 
-  /**
-   * Returns a random callback duration. It is usually short, but can exceed the lease's TTL.
-   */
+  /** Returns a random callback duration. It is usually short, but can exceed the lease's TTL. */
   public long callbackNanos() {
     if (stopped || !slowCallbacks || random.nextInt(12) != 0) {
       return (1 + random.nextInt(30)) * SimScheduler.MILLI;
@@ -67,9 +61,7 @@ public final class FaultInjector {
     return random.nextInt(9_000) * SimScheduler.MILLI;
   }
 
-  /**
-   * Returns whether tasks and graceful stops may take many TTLs.
-   */
+  /** Returns whether tasks and graceful stops may take many TTLs. */
   public boolean allowsSlowWork() {
     return slowCallbacks && !stopped;
   }
@@ -122,7 +114,8 @@ public final class FaultInjector {
   }
 
   /**
-   * Changes the TTL. Sometimes lowers it again shortly afterwards, before the first change has settled.
+   * Changes the TTL. Sometimes lowers it again shortly afterwards, before the first change has
+   * settled.
    */
   private void changeTtl(long millis) {
     cluster.operator().changeTtl(millis);
@@ -132,9 +125,7 @@ public final class FaultInjector {
     }
   }
 
-  /**
-   * Schedules leader changes, and sends several switchover commands while they happen.
-   */
+  /** Schedules leader changes, and sends several switchover commands while they happen. */
   private void depose(long times) {
     pendingLeaderChanges += times;
     for (int i = 0; i < 3; i++) {
@@ -154,12 +145,14 @@ public final class FaultInjector {
   }
 
   /**
-   * Crashes the agent again right after its restart, and delays some of the messages that it has sent.
+   * Crashes the agent again right after its restart, and delays some of the messages that it has
+   * sent.
    */
   private void crashAgain(SimAgent agent, long nanos) {
     long delayNanos = random.nextInt(4_000) * SimScheduler.MILLI;
     scheduler.after(
-        nanos + random.nextInt(10) * SimScheduler.MILLI, () -> cluster.network().holdUp(agent, delayNanos));
+        nanos + random.nextInt(10) * SimScheduler.MILLI,
+        () -> cluster.network().holdUp(agent, delayNanos));
     long crashAfterNanos = nanos + (10 + random.nextInt(100)) * SimScheduler.MILLI;
     scheduler.after(crashAfterNanos, agent::crash);
     scheduler.after(crashAfterNanos + random.nextInt(1_000) * SimScheduler.MILLI, agent::restart);
@@ -177,9 +170,7 @@ public final class FaultInjector {
     scheduler.after(nanos, () -> agent.report(Readiness.READY));
   }
 
-  /**
-   * Makes all members of a random group unhealthy, and revokes a lease halfway through.
-   */
+  /** Makes all members of a random group unhealthy, and revokes a lease halfway through. */
   private void makeGroupUnhealthy(long nanos) {
     List<String> groups = cluster.groups();
     String group = groups.get(random.nextInt(groups.size()));
@@ -202,7 +193,8 @@ public final class FaultInjector {
   }
 
   /**
-   * Pauses all coordinators, stalls all their disks, or cuts the power to all or all but one of them.
+   * Pauses all coordinators, stalls all their disks, or cuts the power to all or all but one of
+   * them.
    */
   private void blackout(long nanos) {
     cluster.observer().onBlackout(scheduler.now() + nanos);
@@ -220,7 +212,8 @@ public final class FaultInjector {
   }
 
   /**
-   * Handles the first application of a log entry. Changes the leader if a {@code depose} fault is pending.
+   * Handles the first application of a log entry. Changes the leader if a {@code depose} fault is
+   * pending.
    */
   public void onEntryApplied() {
     if (pendingLeaderChanges > 0) {

@@ -4,9 +4,7 @@ import io.baton.simulation.fault.Fault.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The kinds of fault in a scenario. A kind is repeated to make it more frequent.
- */
+/** The kinds of fault in a scenario. A kind is repeated to make it more frequent. */
 public record FaultMix(List<Kind> kinds) {
   private static final List<Kind> COMMON = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
 
@@ -23,9 +21,7 @@ public record FaultMix(List<Kind> kinds) {
           Kind.CLOSE,
           Kind.RESIGN);
 
-  /**
-   * The default mix of process, disk, network, clock and basic operator faults.
-   */
+  /** The default mix of process, disk, network, clock and basic operator faults. */
   public static final FaultMix ALL =
       of(
           COMMON,
@@ -36,21 +32,18 @@ public record FaultMix(List<Kind> kinds) {
           List.of(Kind.RECREATE, Kind.TRANSFER, Kind.DEPOSE, Kind.LOSE_CLOCK, Kind.STARVE),
           List.of(Kind.RESIGN, Kind.CLOSE, Kind.BLACKOUT));
 
-  /**
-   * Faults that affect only coordinators. Agents and their links stay healthy.
-   */
+  /** Faults that affect only coordinators. Agents and their links stay healthy. */
   public static final FaultMix COORDINATORS =
       of(
           List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.POWER_OFF, Kind.SUSPEND, Kind.STALL),
           List.of(Kind.CRASH, Kind.PAUSE, Kind.STALL, Kind.TRANSFER, Kind.BLACKOUT));
 
-  /**
-   * Faults that separate the leader from all agents.
-   */
+  /** Faults that separate the leader from all agents. */
   public static final FaultMix LEADERS_LINKS = of(List.of(Kind.UNPLUG, Kind.UNPLUG, Kind.TRANSFER));
 
   /**
-   * Everything in {@link #ALL}, plus operator commands and readiness changes for groups of any mode.
+   * Everything in {@link #ALL}, plus operator commands and readiness changes for groups of any
+   * mode.
    */
   public static final FaultMix OPERATED =
       of(
@@ -63,9 +56,7 @@ public record FaultMix(List<Kind> kinds) {
   public static final FaultMix HANDOVERS =
       of(OPERATED.kinds, PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
 
-  /**
-   * Returns whether the mix includes faults that target agents.
-   */
+  /** Returns whether the mix includes faults that target agents. */
   public boolean hasAgentFaults() {
     return kinds.stream().anyMatch(kind -> kind.targetType() == Fault.TargetType.AGENT);
   }

@@ -4,25 +4,19 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Parses faults in the format of {@link Fault#toString}, and rejects any other input.
- */
+/** Parses faults in the format of {@link Fault#toString}, and rejects any other input. */
 final class FaultParser {
   private static final Pattern SECONDS = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?s");
   private static final Pattern COUNT = Pattern.compile("\\d{1,6}");
 
-  /**
-   * A longer TTL would outlast the fault-free period at the end of a run.
-   */
+  /** A longer TTL would outlast the fault-free period at the end of a run. */
   private static final long MAX_TTL_MILLIS = 10_000;
 
   private static final long MIN_TTL_MILLIS = 1_000;
 
   private FaultParser() {}
 
-  /**
-   * Parses a time followed by a fault, such as {@code 12.5s crash n1 for 3s}.
-   */
+  /** Parses a time followed by a fault, such as {@code 12.5s crash n1 for 3s}. */
   static FaultSchedule.TimedFault parse(String text) {
     List<String> words = List.of(text.trim().split("\\s+", -1));
     if (words.size() < 2) {
@@ -47,9 +41,7 @@ final class FaultParser {
     return new Fault(kind, target, amount(kind, words.get(words.size() - 1)));
   }
 
-  /**
-   * Returns the syntax of a kind of fault, for error messages.
-   */
+  /** Returns the syntax of a kind of fault, for error messages. */
   private static String syntax(Fault.Kind kind, int targets) {
     String value =
         switch (kind.unit()) {

@@ -9,26 +9,21 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * A list of faults, ordered by time. Its one-line text form, such as {@code 12.5s crash n1 for 3s; 14s switchover}, can be parsed to reproduce a run.
+ * A list of faults, ordered by time. Its one-line text form, such as {@code 12.5s crash n1 for 3s;
+ * 14s switchover}, can be parsed to reproduce a run.
  */
 public record FaultSchedule(List<TimedFault> faults) {
-  /**
-   * The time between the end of the last fault and the repair of any remaining damage.
-   */
+  /** The time between the end of the last fault and the repair of any remaining damage. */
   private static final long AFTERMATH_MILLIS = 10_000;
 
-  /**
-   * The text form of a schedule without faults.
-   */
+  /** The text form of a schedule without faults. */
   private static final String NOTHING = "nothing";
 
   public FaultSchedule {
     faults = faults.stream().sorted(Comparator.comparingLong(TimedFault::atMillis)).toList();
   }
 
-  /**
-   * A fault and its time since the start of the run.
-   */
+  /** A fault and its time since the start of the run. */
   record TimedFault(long atMillis, Fault fault) {
     @Override
     public String toString() {
@@ -37,7 +32,8 @@ public record FaultSchedule(List<TimedFault> faults) {
   }
 
   /**
-   * Generates a schedule from a seed. Some faults are placed close together, because overlapping faults expose more bugs.
+   * Generates a schedule from a seed. Some faults are placed close together, because overlapping
+   * faults expose more bugs.
    */
   public static FaultSchedule generate(Scenario scenario, long seed, long millis) {
     SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L);
@@ -46,7 +42,8 @@ public record FaultSchedule(List<TimedFault> faults) {
     double mean = scenario.meanFaultMillis();
     double at = 0;
     while (true) {
-      boolean overlapping = !generated.isEmpty() && !scenario.oneAtATime() && random.nextInt(6) == 0;
+      boolean overlapping =
+          !generated.isEmpty() && !scenario.oneAtATime() && random.nextInt(6) == 0;
       at += overlapping ? random.nextInt(1_500) : 0.4 * mean + 1.6 * mean * random.nextDouble();
       if (at >= millis) {
         return new FaultSchedule(generated);
@@ -60,9 +57,7 @@ public record FaultSchedule(List<TimedFault> faults) {
     }
   }
 
-  /**
-   * Returns the time at which the fault phase of the run ends.
-   */
+  /** Returns the time at which the fault phase of the run ends. */
   public long endMillis() {
     long end = 0;
     for (TimedFault each : faults) {
@@ -71,9 +66,7 @@ public record FaultSchedule(List<TimedFault> faults) {
     return end + AFTERMATH_MILLIS;
   }
 
-  /**
-   * Parses the format of {@link #toString}.
-   */
+  /** Parses the format of {@link #toString}. */
   public static FaultSchedule parse(String text) {
     if (text.trim().equals(NOTHING)) {
       return new FaultSchedule(List.of());
@@ -87,6 +80,7 @@ public record FaultSchedule(List<TimedFault> faults) {
 
   /**
    * Validates the faults against a scenario and returns this schedule.
+   *
    * @throws IllegalArgumentException if the scenario does not support a fault's kind or target
    */
   public FaultSchedule validate(Scenario scenario) {

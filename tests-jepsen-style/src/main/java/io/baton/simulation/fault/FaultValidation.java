@@ -3,14 +3,16 @@ package io.baton.simulation.fault;
 import io.baton.simulation.Scenario;
 
 /**
- * Rejects faults that a scenario does not support, because their target does not exist or because they would violate the scenario's assumptions.
+ * Rejects faults that a scenario does not support, because their target does not exist or because
+ * they would violate the scenario's assumptions.
  */
 final class FaultValidation {
   private FaultValidation() {}
 
   static void check(Fault fault, Scenario scenario) {
     if (!scenario.mix().kinds().contains(fault.kind())) {
-      throw new IllegalArgumentException("the scenario does not support the fault " + fault.kind().keyword());
+      throw new IllegalArgumentException(
+          "the scenario does not support the fault " + fault.kind().keyword());
     }
     if (!hasValidTarget(fault, scenario)) {
       throw new IllegalArgumentException(

@@ -6,7 +6,9 @@ import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 
 /**
- * Simulates suspensions of an agent's machine. A suspension starts at the worst moment, right after a keepalive or join is sent. The response to that message must not confirm a lease after the machine resumes (protocol rule 12).
+ * Simulates suspensions of an agent's machine. A suspension starts at the worst moment, right after
+ * a keepalive or join is sent. The response to that message must not confirm a lease after the
+ * machine resumes (protocol rule 12).
  */
 public final class MachineSuspension {
   private static final long NONE = Long.MAX_VALUE;
@@ -26,29 +28,27 @@ public final class MachineSuspension {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns the number of suspensions so far.
-   */
+  /** Returns the number of suspensions so far. */
   public int count() {
     return suspensions;
   }
 
-  /**
-   * Returns the number of suspensions whose duration the agent could not measure.
-   */
+  /** Returns the number of suspensions whose duration the agent could not measure. */
   public int unmeasuredCount() {
     return unmeasuredCount;
   }
 
   /**
-   * Returns the latest time, on the agent's clock, until which a lease from before the suspension may be valid, or {@code Long.MAX_VALUE} if there is no such limit.
+   * Returns the latest time, on the agent's clock, until which a lease from before the suspension
+   * may be valid, or {@code Long.MAX_VALUE} if there is no such limit.
    */
   public long limit() {
     return limit;
   }
 
   /**
-   * Schedules a suspension of the given duration after the next keepalive or, if {@code whenJoining} is set, after the next join.
+   * Schedules a suspension of the given duration after the next keepalive or, if {@code
+   * whenJoining} is set, after the next join.
    */
   public void schedule(long nanos, boolean whenJoining) {
     scheduledNanos = nanos;
@@ -56,7 +56,8 @@ public final class MachineSuspension {
   }
 
   /**
-   * Records an outgoing message. Returns the duration of the suspension that must start now, or 0 if there is none.
+   * Records an outgoing message. Returns the duration of the suspension that must start now, or 0
+   * if there is none.
    */
   public long sent(OutboundMessage message) {
     if (message instanceof OutboundMessage.KeepAlive keepAlive) {
@@ -79,7 +80,8 @@ public final class MachineSuspension {
   }
 
   /**
-   * Records the end of a suspension of unknown duration. No lease may be considered valid until it is confirmed again.
+   * Records the end of a suspension of unknown duration. No lease may be considered valid until it
+   * is confirmed again.
    */
   public void onUnmeasuredResume(long now) {
     onResume();
@@ -88,7 +90,8 @@ public final class MachineSuspension {
   }
 
   /**
-   * Records the time until which the agent's leases are valid on resuming. Responses to earlier messages must not extend that time.
+   * Records the time until which the agent's leases are valid on resuming. Responses to earlier
+   * messages must not extend that time.
    */
   public void limitValidityTo(long end) {
     unconfirmed = sent;
@@ -97,7 +100,8 @@ public final class MachineSuspension {
   }
 
   /**
-   * Records a peer's response to a request that was sent after the given number of suspensions. Lifts the limit if there has been no suspension since.
+   * Records a peer's response to a request that was sent after the given number of suspensions.
+   * Lifts the limit if there has been no suspension since.
    */
   public void onPeerResponse(int suspensionsAtRequest) {
     if (suspensionsAtRequest == suspensions) {

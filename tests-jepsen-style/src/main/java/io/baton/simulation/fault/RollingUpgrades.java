@@ -29,9 +29,15 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents are replaced one by one, some are rolled back, and the feature level is raised once every coordinator supports the next one. Agents of all releases are mixed at every level.
- * <p>An old process runs the current code but is never exposed to newer features: {@code OlderMessages} filters its streams, and {@link OldCoordinatorsStayCompatible} checks its log.
- * <p>This class has its own random generator, so a seed produces the same faults under any upgrade plan.
+ * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents
+ * are replaced one by one, some are rolled back, and the feature level is raised once every
+ * coordinator supports the next one. Agents of all releases are mixed at every level.
+ *
+ * <p>An old process runs the current code but is never exposed to newer features: {@code
+ * OlderMessages} filters its streams, and {@link OldCoordinatorsStayCompatible} checks its log.
+ *
+ * <p>This class has its own random generator, so a seed produces the same faults under any upgrade
+ * plan.
  */
 public final class RollingUpgrades {
   private static final long MAX_STEP_INTERVAL_NANOS = 12 * SimScheduler.SECOND;
@@ -39,19 +45,13 @@ public final class RollingUpgrades {
   public static final long LONGEST_DEMOTE_MILLIS = 25_000;
   private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
 
-  /**
-   * The initial feature level of the cluster, and whether it changes.
-   */
+  /** The initial feature level of the cluster, and whether it changes. */
   private enum UpgradePlan {
     /** The cluster stays at the first level. */
     OLD,
-    /**
-     * The cluster is bootstrapped at a later level and stays there.
-     */
+    /** The cluster is bootstrapped at a later level and stays there. */
     NEW,
-    /**
-     * The cluster is bootstrapped at an older level and is upgraded in one or two steps.
-     */
+    /** The cluster is bootstrapped at an older level and is upgraded in one or two steps. */
     UPGRADED
   }
 
@@ -85,19 +85,22 @@ public final class RollingUpgrades {
     this.bootstrapLevel =
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
-          case NEW -> scenario.isHandoverScenario() ? newest : randomLevel(newest, FeatureLevel.SECOND);
+          case NEW ->
+              scenario.isHandoverScenario() ? newest : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
               hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
         };
     this.from = bootstrapLevel;
-    this.to = plan == UpgradePlan.UPGRADED ? randomLevel(newest, bootstrapLevel + 1) : bootstrapLevel;
+    this.to =
+        plan == UpgradePlan.UPGRADED ? randomLevel(newest, bootstrapLevel + 1) : bootstrapLevel;
   }
 
   private UpgradePlan choosePlan(Scenario scenario) {
     UpgradePlan candidate = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
-    } else if (scenario.usesLocks() || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
+    } else if (scenario.usesLocks()
+        || (scenario.isHandoverScenario() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;
     } else if (scenario.shapes() == GroupShapes.ANY) {
       return candidate;
@@ -107,15 +110,14 @@ public final class RollingUpgrades {
   }
 
   /**
-   * Returns {@code usual} with probability 2/3, and otherwise a lower level that is at least {@code least}.
+   * Returns {@code usual} with probability 2/3, and otherwise a lower level that is at least {@code
+   * least}.
    */
   private int randomLevel(int usual, int least) {
     return usual <= least || random.nextInt(3) > 0 ? usual : random.nextInt(least, usual);
   }
 
-  /**
-   * Returns whether any process may run a release that supports graceful handovers.
-   */
+  /** Returns whether any process may run a release that supports graceful handovers. */
   private boolean hasThirdRelease() {
     return newest >= FeatureLevel.THIRD;
   }
@@ -124,17 +126,15 @@ public final class RollingUpgrades {
     return compatibility;
   }
 
-  /**
-   * Returns the highest feature level that a process supports.
-   */
+  /** Returns the highest feature level that a process supports. */
   public int supportedLevel(String id) {
     return supportedLevel.computeIfAbsent(
-        id, unused -> id.startsWith("m") && hasThirdRelease() ? randomLevel(newest, oldest) : bootstrapLevel);
+        id,
+        unused ->
+            id.startsWith("m") && hasThirdRelease() ? randomLevel(newest, oldest) : bootstrapLevel);
   }
 
-  /**
-   * Returns the highest feature level that any coordinator has applied.
-   */
+  /** Returns the highest feature level that any coordinator has applied. */
   public int clusterLevel() {
     return cluster.coordinators().stream()
         .mapToInt(c -> c.state().cluster().featureLevel())
@@ -143,10 +143,13 @@ public final class RollingUpgrades {
   }
 
   /**
-   * Returns the commands that bootstrap a new cluster at the highest level that its initial coordinators support.
+   * Returns the commands that bootstrap a new cluster at the highest level that its initial
+   * coordinators support.
    */
   public List<Command> bootstrapCommands(ClusterCommand.Found found) {
-    return bootstrapLevel == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(bootstrapLevel));
+    return bootstrapLevel == FeatureLevel.FIRST
+        ? List.of(found)
+        : List.of(found, raiseTo(bootstrapLevel));
   }
 
   private static Command raiseTo(int level) {
@@ -162,14 +165,16 @@ public final class RollingUpgrades {
   }
 
   /**
-   * Randomly decides whether an agent announces on close that it will return. An agent at feature level 1 cannot announce this.
+   * Randomly decides whether an agent announces on close that it will return. An agent at feature
+   * level 1 cannot announce this.
    */
   public boolean announcesReturn(String agent) {
     return supportedLevel(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
   }
 
   /**
-   * Adds random settings to a group's spec, limited to those that the cluster's feature level allows.
+   * Adds random settings to a group's spec, limited to those that the cluster's feature level
+   * allows.
    */
   public GroupSpec withRandomSettings(GroupSpec spec) {
     int level = clusterLevel();
@@ -189,7 +194,8 @@ public final class RollingUpgrades {
   }
 
   /**
-   * Returns a random {@code demote-deadline}. Values above the TTL are only useful, and only chosen, at level 3.
+   * Returns a random {@code demote-deadline}. Values above the TTL are only useful, and only
+   * chosen, at level 3.
    */
   public long demoteMillis() {
     return DEMOTE_MILLIS[
@@ -217,7 +223,8 @@ public final class RollingUpgrades {
     cluster
         .scheduler()
         .after(
-            random.nextLong(hasThirdRelease() ? MAX_STEP_INTERVAL_NANOS / 2 : MAX_STEP_INTERVAL_NANOS),
+            random.nextLong(
+                hasThirdRelease() ? MAX_STEP_INTERVAL_NANOS / 2 : MAX_STEP_INTERVAL_NANOS),
             () -> {
               if (!stopped) {
                 step();
@@ -269,7 +276,8 @@ public final class RollingUpgrades {
   }
 
   /**
-   * Requests the next feature level. No process is rolled back after this, because the request may take effect even if no response arrives.
+   * Requests the next feature level. No process is rolled back after this, because the request may
+   * take effect even if no response arrives.
    */
   private void raiseLevel() {
     SimCoordinator leader = cluster.raft().leader();
@@ -292,9 +300,7 @@ public final class RollingUpgrades {
     leader.runStep(() -> leader.api().submit(request, new IgnoredResponse()));
   }
 
-  /**
-   * Ignores the response; the command's effect is observed in the history.
-   */
+  /** Ignores the response; the command's effect is observed in the history. */
   private static final class IgnoredResponse implements ResponseHandler<Outcome> {
     @Override
     public void onResponse(Outcome outcome) {}

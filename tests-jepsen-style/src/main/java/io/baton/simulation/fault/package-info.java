@@ -1,6 +1,4 @@
-/**
- * Defines, schedules and injects the faults of a simulation.
- */
+/** Defines, schedules and injects the faults of a simulation. */
 @NullMarked
 package io.baton.simulation.fault;
 

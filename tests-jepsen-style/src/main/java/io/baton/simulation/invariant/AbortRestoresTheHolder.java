@@ -12,20 +12,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that after an aborted handover the holder keeps its lease, or gets a new epoch as soon as it has stopped. The coordinators must not retry the move until an operator has drained, undrained or changed something.
+ * Checks that after an aborted handover the holder keeps its lease, or gets a new epoch as soon as
+ * it has stopped. The coordinators must not retry the move until an operator has drained, undrained
+ * or changed something.
  */
 public final class AbortRestoresTheHolder extends Invariant {
   private final Set<SimSlot> pinned = new HashSet<>();
   private final Set<String> ineligible = new HashSet<>();
 
   /**
-   * The ended lease whose holder must be granted the slot again by the next event, or null if there is none.
+   * The ended lease whose holder must be granted the slot again by the next event, or null if there
+   * is none.
    */
   private @Nullable LeaseHistory awaitingRegrant;
 
   /**
    * Checks a history event.
-   * @param lease the lease that the event refers to, in its state before the event, or null if there is none
+   *
+   * @param lease the lease that the event refers to, in its state before the event, or null if
+   *     there is none
    */
   public void onEvent(HistoryEvent event, @Nullable LeaseHistory lease, SimulatedCluster cluster) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
@@ -66,7 +71,8 @@ public final class AbortRestoresTheHolder extends Invariant {
             && event.session() == former.session;
     cluster.recordCase(CoverageCase.REGAINED_AFTER_ABORT, regained);
     if (!regained) {
-      recordViolation(former + " stopped after an abort, but its holder was not granted a new epoch");
+      recordViolation(
+          former + " stopped after an abort, but its holder was not granted a new epoch");
     }
     return regained;
   }
@@ -85,7 +91,8 @@ public final class AbortRestoresTheHolder extends Invariant {
     if (event.cause() == Cause.SWITCHOVER) {
       pinned.remove(slot);
     } else if (LeaseMoveClassifier.isPlanned(event.cause()) && pinned.contains(slot)) {
-      recordViolation(slot + " is moved again (" + event.cause() + ") after its handover was aborted");
+      recordViolation(
+          slot + " is moved again (" + event.cause() + ") after its handover was aborted");
     }
   }
 }

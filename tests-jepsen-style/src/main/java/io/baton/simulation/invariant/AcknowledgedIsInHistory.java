@@ -13,8 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that an acknowledged change is in the history, attributed to the requester, at the revision given in the response (guarantees 3 and 4: no stale responses and no lost acknowledgements).
- * <p>Each command has a unique actor, and the history is never rewritten (see {@link ReplicasAgree}), so one check when the response arrives is sufficient.
+ * Checks that an acknowledged change is in the history, attributed to the requester, at the
+ * revision given in the response (guarantees 3 and 4: no stale responses and no lost
+ * acknowledgements).
+ *
+ * <p>Each command has a unique actor, and the history is never rewritten (see {@link
+ * ReplicasAgree}), so one check when the response arrives is sufficient.
  */
 public final class AcknowledgedIsInHistory extends Invariant {
   private final SimHistory history;
@@ -23,13 +27,12 @@ public final class AcknowledgedIsInHistory extends Invariant {
     this.history = history;
   }
 
-  /**
-   * Checks the response to a command, and returns whether the command changed anything.
-   */
+  /** Checks the response to a command, and returns whether the command changed anything. */
   public boolean onResponse(CommandRequest request, Outcome.Applied response) {
     String mismatch = mismatch(request, response);
     if (mismatch != null) {
-      recordViolation(request.actor().name() + " received the response " + response + ", but " + mismatch);
+      recordViolation(
+          request.actor().name() + " received the response " + response + ", but " + mismatch);
     }
     return isCausedBy(request, history.event(response.revision()));
   }
@@ -85,12 +88,15 @@ public final class AcknowledgedIsInHistory extends Invariant {
   }
 
   /**
-   * Checks that the command's first event has one of the expected types. A command without events had nothing to change, which is valid.
+   * Checks that the command's first event has one of the expected types. A command without events
+   * had nothing to change, which is valid.
    */
   private @Nullable String checkFirstEvent(
       CommandRequest request, Set<HistoryEvent.Type> expected, Outcome.Applied response) {
     HistoryEvent first = first(request, response);
-    return first == null || expected.contains(first.type()) ? null : "the command's first event is " + first;
+    return first == null || expected.contains(first.type())
+        ? null
+        : "the command's first event is " + first;
   }
 
   private @Nullable HistoryEvent first(CommandRequest request, Outcome.Applied response) {
@@ -116,7 +122,8 @@ public final class AcknowledgedIsInHistory extends Invariant {
   }
 
   /**
-   * Returns whether the update was a no-op because another command had already stored the requested spec.
+   * Returns whether the update was a no-op because another command had already stored the requested
+   * spec.
    */
   private boolean isAlreadyStored(
       CommandRequest request, GroupCommand.UpdateGroup update, Outcome.Applied response) {
@@ -145,7 +152,8 @@ public final class AcknowledgedIsInHistory extends Invariant {
         : "the history contains " + history.event(response.revision());
   }
 
-  private @Nullable String checkHandoverBegun(CommandRequest request, String group, Outcome.Applied response) {
+  private @Nullable String checkHandoverBegun(
+      CommandRequest request, String group, Outcome.Applied response) {
     if (!(response.result() instanceof Outcome.HandoverBegun begun)) {
       return "the result should be HandoverBegun";
     }
@@ -163,7 +171,8 @@ public final class AcknowledgedIsInHistory extends Invariant {
   }
 
   /**
-   * Checks that the event at the response's revision belongs to the command. Automatic consequences of a command are attributed to its actor.
+   * Checks that the event at the response's revision belongs to the command. Automatic consequences
+   * of a command are attributed to its actor.
    */
   private @Nullable String checkLastEvent(CommandRequest request, Outcome.Applied response) {
     HistoryEvent last = history.event(response.revision());

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks that {@code onActive} and {@code onPassive} alternate for each slot within a process. Also checks that a holder has no callback running once it has reported a stop, because that report frees the slot (protocol rule 16).
+ * Checks that {@code onActive} and {@code onPassive} alternate for each slot within a process. Also
+ * checks that a holder has no callback running once it has reported a stop, because that report
+ * frees the slot (protocol rule 16).
  */
 public final class CallbacksArePaired extends Invariant {
   private record SlotOfProcess(SimProcess process, SimSlot slot) {}
@@ -21,13 +23,15 @@ public final class CallbacksArePaired extends Invariant {
     }
   }
 
-  /**
-   * Checks a lease that ended because its holder reported that it had stopped.
-   */
+  /** Checks a lease that ended because its holder reported that it had stopped. */
   public void onStopReported(long epoch, List<SimAgent> agents) {
     for (SimAgent agent : agents) {
       if (agent.isBusyWith(epoch)) {
-        recordViolation(agent.id() + " reported that epoch " + epoch + " had stopped, but its callbacks have not finished");
+        recordViolation(
+            agent.id()
+                + " reported that epoch "
+                + epoch
+                + " had stopped, but its callbacks have not finished");
       }
     }
   }

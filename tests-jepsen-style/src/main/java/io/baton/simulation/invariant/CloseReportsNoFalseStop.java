@@ -5,7 +5,8 @@ import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimAgent;
 
 /**
- * Checks that a closing agent neither reports a stop nor ends its session while work is still running. If the close times out, the agent's leases therefore last until their TTL expires.
+ * Checks that a closing agent neither reports a stop nor ends its session while work is still
+ * running. If the close times out, the agent's leases therefore last until their TTL expires.
  */
 public final class CloseReportsNoFalseStop extends Invariant {
   public void onSent(SimAgent agent, OutboundMessage message) {
@@ -17,7 +18,8 @@ public final class CloseReportsNoFalseStop extends Invariant {
           message instanceof OutboundMessage.Report report
               && report.stopped().stream().anyMatch(each -> each.epoch() == work.epoch());
       if (reported || message instanceof OutboundMessage.CloseSession) {
-        recordViolation(agent.id() + " sends " + message + " while epoch " + work.epoch() + " is in use");
+        recordViolation(
+            agent.id() + " sends " + message + " while epoch " + work.epoch() + " is in use");
       }
     }
   }

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a command retried with the same request ID has no further effect and receives the original response (protocol rule 4).
+ * Checks that a command retried with the same request ID has no further effect and receives the
+ * original response (protocol rule 4).
  */
 public final class CommandsTakeEffectOnce extends Invariant {
   private final Map<String, Long> effectRevisions = new HashMap<>();
@@ -18,11 +19,13 @@ public final class CommandsTakeEffectOnce extends Invariant {
   private final Map<String, Outcome.Applied> responses = new HashMap<>();
 
   /**
-   * Checks a response to a command or to one of its retries. Returns whether the command had already received a successful response.
+   * Checks a response to a command or to one of its retries. Returns whether the command had
+   * already received a successful response.
    */
   public boolean onResponse(String actor, Outcome outcome) {
     if (outcome instanceof Outcome.Rejected rejected && effectiveActors.contains(actor)) {
-      recordViolation(actor + " was rejected although its command took effect: " + rejected.message());
+      recordViolation(
+          actor + " was rejected although its command took effect: " + rejected.message());
     }
     Outcome.Applied first = responses.get(actor);
     if (first != null && !first.equals(outcome)) {
@@ -35,7 +38,8 @@ public final class CommandsTakeEffectOnce extends Invariant {
   }
 
   /**
-   * Checks a history event. Only events of operator commands count, since each of those has a unique actor.
+   * Checks a history event. Only events of operator commands count, since each of those has a
+   * unique actor.
    */
   public void onEvent(HistoryEvent event) {
     if (!event.actor().name().startsWith(SimOperator.ACTOR_PREFIX)) {

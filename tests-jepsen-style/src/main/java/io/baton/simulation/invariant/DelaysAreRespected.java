@@ -18,17 +18,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that configured delays are respected. A delay that the state machine started must not end early, even across leader changes. A slot must not be granted during its lock delay, and no optional move may start during the cool-down after a failover.
+ * Checks that configured delays are respected. A delay that the state machine started must not end
+ * early, even across leader changes. A slot must not be granted during its lock delay, and no
+ * optional move may start during the cool-down after a failover.
  */
 public final class DelaysAreRespected extends Invariant {
-  /**
-   * The tolerance for clocks, which run up to 0.5% fast.
-   */
+  /** The tolerance for clocks, which run up to 0.5% fast. */
   private static final double CLOCK_TOLERANCE = 0.99;
 
-  /**
-   * The time at which each revision was first applied.
-   */
+  /** The time at which each revision was first applied. */
   private final Map<Long, Long> appliedAt = new HashMap<>();
 
   private final Map<SimSlot, Long> lockDelayEnds = new HashMap<>();
@@ -37,20 +35,20 @@ public final class DelaysAreRespected extends Invariant {
   private final PendingHandovers unfinished = new PendingHandovers();
 
   /**
-   * The member that originally lost each slot that is being handed over. If a successor fails before it becomes active, the loss is still attributed to that member.
+   * The member that originally lost each slot that is being handed over. If a successor fails
+   * before it becomes active, the loss is still attributed to that member.
    */
   private final Map<SimSlot, Loss> losses = new HashMap<>();
 
   private record Loss(String member, long epoch) {}
 
   /**
-   * The revision at which a slot that a member lost was last granted again after a failure, by group and member.
+   * The revision at which a slot that a member lost was last granted again after a failure, by
+   * group and member.
    */
   private final Map<String, Map<String, Long>> failures = new HashMap<>();
 
-  /**
-   * Checks a command that a leader adds to a round.
-   */
+  /** Checks a command that a leader adds to a round. */
   public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
     if (command instanceof LeaderCommand.WaitOver over && cluster.isWithinDriftBound()) {
       for (PendingDelay wait : state.pendingDelays()) {
@@ -66,12 +64,18 @@ public final class DelaysAreRespected extends Invariant {
     long waited = cluster.scheduler().now() - begun;
     cluster.recordCase(CoverageCase.WAIT_OVER);
     if (waited < wait.millis() * SimScheduler.MILLI * CLOCK_TOLERANCE) {
-      recordViolation("the leader proposed to end " + wait + " after only " + waited / SimScheduler.MILLI + " ms");
+      recordViolation(
+          "the leader proposed to end "
+              + wait
+              + " after only "
+              + waited / SimScheduler.MILLI
+              + " ms");
     }
   }
 
   /**
    * Checks a history event when it is first applied.
+   *
    * @param spec the spec of the event's group
    */
   public void onEvent(HistoryEvent event, GroupSpec spec, SimulatedCluster cluster) {
@@ -79,7 +83,8 @@ public final class DelaysAreRespected extends Invariant {
     appliedAt.put(event.revision(), now);
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
-      case LEASE_ENDED -> onLeaseEnded(event, slot, now + minimumNanos(spec.failover().lockDelayMillis()));
+      case LEASE_ENDED ->
+          onLeaseEnded(event, slot, now + minimumNanos(spec.failover().lockDelayMillis()));
       case LEASE_GRANTED -> onLeaseGranted(event, slot, spec, cluster);
       case LEASE_STARTED -> losses.remove(slot);
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
@@ -100,22 +105,29 @@ public final class DelaysAreRespected extends Invariant {
   private void onLeaseEnded(HistoryEvent event, SimSlot slot, long until) {
     lockDelayEnds.remove(slot);
     lastEndedEpochs.put(slot, event.epoch());
-    boolean stopUnconfirmed = event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED;
+    boolean stopUnconfirmed =
+        event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED;
     if (stopUnconfirmed) {
       lockDelayEnds.put(slot, until);
     }
   }
 
-  private void onLeaseGranted(HistoryEvent event, SimSlot slot, GroupSpec spec, SimulatedCluster cluster) {
+  private void onLeaseGranted(
+      HistoryEvent event, SimSlot slot, GroupSpec spec, SimulatedCluster cluster) {
     long now = cluster.scheduler().now();
     Long from = lockDelayEnds.remove(slot);
     cluster.recordCase(CoverageCase.GRANTED_AFTER_LOCK_DELAY, from != null);
     if (from != null && now < from && cluster.isWithinDriftBound()) {
-      recordViolation(slot + " was granted " + (from - now) / SimScheduler.MILLI + " ms before the end of its lock delay");
+      recordViolation(
+          slot
+              + " was granted "
+              + (from - now) / SimScheduler.MILLI
+              + " ms before the end of its lock delay");
     }
     String previous = event.details().getOrDefault("previous", "");
     if (!previous.isEmpty()) {
-      losses.putIfAbsent(slot, new Loss(previous, lastEndedEpochs.getOrDefault(slot, Long.MAX_VALUE)));
+      losses.putIfAbsent(
+          slot, new Loss(previous, lastEndedEpochs.getOrDefault(slot, Long.MAX_VALUE)));
     }
     Cause cause = event.cause();
     boolean begins = !unfinished.isApproved(slot) && canStartCoolDown(unfinished.pending(slot));
@@ -125,14 +137,18 @@ public final class DelaysAreRespected extends Invariant {
   }
 
   /**
-   * Returns whether a grant can start a new cool-down. A grant that continues an unfinished handover cannot.
+   * Returns whether a grant can start a new cool-down. A grant that continues an unfinished
+   * handover cannot.
    */
   private static boolean canStartCoolDown(PendingHandovers.@Nullable Reason before) {
     return before == null || before == PendingHandovers.Reason.FREE;
   }
 
   /**
-   * Starts the cool-down after a failure. A member that loses several slots, at once or in sequence, fails only once. This check does not track when that failure ends: a later loss may belong to it, or may be a new failure with a shorter cool-down if the spec has changed. In that case the earlier end is used.
+   * Starts the cool-down after a failure. A member that loses several slots, at once or in
+   * sequence, fails only once. This check does not track when that failure ends: a later loss may
+   * belong to it, or may be a new failure with a shorter cool-down if the spec has changed. In that
+   * case the earlier end is used.
    */
   private void startCoolDown(HistoryEvent event, SimSlot slot, long until) {
     Loss loss = losses.getOrDefault(slot, new Loss("", Long.MAX_VALUE));
@@ -161,7 +177,13 @@ public final class DelaysAreRespected extends Invariant {
     cluster.recordCase(CoverageCase.MOVED_AFTER_COOL_DOWN, optional && from > 0);
     if (optional && cluster.scheduler().now() < from && cluster.isWithinDriftBound()) {
       recordViolation(
-          "the lease of " + event.member() + " was moved (" + event.cause() + ") " + (from - cluster.scheduler().now()) / SimScheduler.MILLI + " ms before the end of the cool-down");
+          "the lease of "
+              + event.member()
+              + " was moved ("
+              + event.cause()
+              + ") "
+              + (from - cluster.scheduler().now()) / SimScheduler.MILLI
+              + " ms before the end of the cool-down");
     }
   }
 

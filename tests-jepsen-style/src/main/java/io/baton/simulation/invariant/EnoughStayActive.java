@@ -15,8 +15,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that an optional move does not leave a group with fewer active members than {@code min_active}, and fewer than it would otherwise have had. This can happen immediately, if there is no successor, or eventually, if the successor is needed for another slot.
- * <p>The check uses only the history. The history does not contain replication positions, so a lagging member may be counted as a candidate.
+ * Checks that an optional move does not leave a group with fewer active members than {@code
+ * min_active}, and fewer than it would otherwise have had. This can happen immediately, if there is
+ * no successor, or eventually, if the successor is needed for another slot.
+ *
+ * <p>The check uses only the history. The history does not contain replication positions, so a
+ * lagging member may be counted as a candidate.
  */
 public final class EnoughStayActive extends Invariant {
   private final Map<String, GroupState> groups = new HashMap<>();
@@ -26,9 +30,7 @@ public final class EnoughStayActive extends Invariant {
 
   private record LeaseState(long session, boolean started, boolean revoked) {}
 
-  /**
-   * The state of a group, reconstructed from the history.
-   */
+  /** The state of a group, reconstructed from the history. */
   private static final class GroupState {
     final Map<String, MemberState> members = new HashMap<>();
     final Set<String> drained = new HashSet<>();
@@ -37,6 +39,7 @@ public final class EnoughStayActive extends Invariant {
 
   /**
    * Checks a history event when it is first applied.
+   *
    * @param spec the spec of the event's group
    * @param host the host of the event's member, or empty if it is unknown
    */
@@ -45,7 +48,8 @@ public final class EnoughStayActive extends Invariant {
     String member = event.member();
     switch (event.type()) {
       case MEMBER_JOINED ->
-          group.members.put(member, new MemberState(member, host, event.session(), readiness(event)));
+          group.members.put(
+              member, new MemberState(member, host, event.session(), readiness(event)));
       case READINESS_CHANGED ->
           group.members.computeIfPresent(
               member, (id, m) -> new MemberState(id, m.host(), m.session(), readiness(event)));
@@ -54,7 +58,8 @@ public final class EnoughStayActive extends Invariant {
       case MEMBER_UNDRAINED -> group.drained.remove(member);
       case HOST_DRAINED -> drainedHosts.add(event.details().getOrDefault("host", ""));
       case HOST_UNDRAINED -> drainedHosts.remove(event.details().getOrDefault("host", ""));
-      case LEASE_GRANTED -> group.leases.put(event.slot(), new LeaseState(event.session(), false, false));
+      case LEASE_GRANTED ->
+          group.leases.put(event.slot(), new LeaseState(event.session(), false, false));
       case LEASE_STARTED ->
           group.leases.computeIfPresent(
               event.slot(), (slot, held) -> new LeaseState(held.session(), true, held.revoked()));
@@ -82,7 +87,9 @@ public final class EnoughStayActive extends Invariant {
   }
 
   /**
-   * Returns whether a move with this cause is optional. A rebalance counts only if the holder is configured to have no slots; otherwise it merely redistributes slots among members that stay active.
+   * Returns whether a move with this cause is optional. A rebalance counts only if the holder is
+   * configured to have no slots; otherwise it merely redistributes slots among members that stay
+   * active.
    */
   private static boolean isOptionalMove(@Nullable Cause cause, boolean unwanted) {
     return cause == Cause.DRAINED
@@ -98,7 +105,11 @@ public final class EnoughStayActive extends Invariant {
   }
 
   private void checkMove(
-      HistoryEvent event, GroupState group, GroupSpec spec, LeaseState taken, SimulatedCluster cluster) {
+      HistoryEvent event,
+      GroupState group,
+      GroupSpec spec,
+      LeaseState taken,
+      SimulatedCluster cluster) {
     int minActive = spec.minActive();
     if (spec.mode() == GroupMode.SHARDED) {
       int others = countOtherSharers(group, spec, taken);
@@ -116,18 +127,24 @@ public final class EnoughStayActive extends Invariant {
     int remaining = actives - (isActive(taken) ? 1 : 0);
     int immediately = remaining + (slotRemains && candidates > 0 ? 1 : 0);
     int eventually = remaining + Math.min(candidates, slotRemains ? free + 1 : 0);
-    cluster.recordCase(CoverageCase.TAKEN_FROM_FEW, actives <= minActive && spec.mode() == GroupMode.N_ACTIVE);
+    cluster.recordCase(
+        CoverageCase.TAKEN_FROM_FEW, actives <= minActive && spec.mode() == GroupMode.N_ACTIVE);
     if (immediately < Math.min(minActive, actives)) {
       reportTooFew(event, immediately + " members remain active", minActive);
     }
     if (eventually < Math.min(minActive, actives + Math.min(candidates, free))) {
-      reportTooFew(event, eventually + " members remain active after " + candidates + " candidates take over", minActive);
+      reportTooFew(
+          event,
+          eventually + " members remain active after " + candidates + " candidates take over",
+          minActive);
     }
   }
 
   private void reportTooFew(HistoryEvent event, String remaining, int minActive) {
     recordViolation(
-        "%s slot %d was taken from %s (%s), although only %s and min_active is %d".formatted(event.group(), event.slot(), event.member(), event.cause(), remaining, minActive));
+        "%s slot %d was taken from %s (%s), although only %s and min_active is %d"
+            .formatted(
+                event.group(), event.slot(), event.member(), event.cause(), remaining, minActive));
   }
 
   private static boolean isActive(LeaseState lease) {

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks fencing (guarantee 2), which must hold regardless of clock drift and process pauses. The fenced resource of a slot never accepts a write with an epoch lower than one it has seen, and only one process writes under each epoch.
+ * Checks fencing (guarantee 2), which must hold regardless of clock drift and process pauses. The
+ * fenced resource of a slot never accepts a write with an epoch lower than one it has seen, and
+ * only one process writes under each epoch.
  */
 public final class FenceHolds extends Invariant {
   private final Map<SimSlot, Long> highest = new HashMap<>();
@@ -16,11 +18,13 @@ public final class FenceHolds extends Invariant {
   public void onWriteAccepted(SimSlot slot, long epoch, SimAgent agent, SimProcess writer) {
     long seen = highest.merge(slot, epoch, Math::max);
     if (seen > epoch) {
-      recordViolation(agent.id() + " wrote under epoch " + epoch + " after a write under epoch " + seen);
+      recordViolation(
+          agent.id() + " wrote under epoch " + epoch + " after a write under epoch " + seen);
     }
     SimProcess other = writers.putIfAbsent(epoch, writer);
     if (other != null && other != writer) {
-      recordViolation(agent.id() + " wrote under epoch " + epoch + ", which belongs to another process");
+      recordViolation(
+          agent.id() + " wrote under epoch " + epoch + ", which belongs to another process");
     }
   }
 }

@@ -8,7 +8,8 @@ import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.tracking.LeaseHistory;
 
 /**
- * Checks that the history records a stop as clean only if the holder reported it, and none of its work was interrupted, failed or was stopped by force.
+ * Checks that the history records a stop as clean only if the holder reported it, and none of its
+ * work was interrupted, failed or was stopped by force.
  */
 public final class ForcedStopIsNeverClean extends Invariant {
   public void onLeaseEnded(HistoryEvent event, LeaseHistory lease, SimulatedCluster cluster) {

@@ -15,21 +15,19 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks that a planned move does not revoke a started lease before {@code demote-deadline}, unless an operator forces it, the holder is unhealthy, or its agent does not handle release requests. At the deadline, the group's {@code on-demote-deadline} policy must apply.
+ * Checks that a planned move does not revoke a started lease before {@code demote-deadline}, unless
+ * an operator forces it, the holder is unhealthy, or its agent does not handle release requests. At
+ * the deadline, the group's {@code on-demote-deadline} policy must apply.
  */
 public final class HandoversWaitForTheHolder extends Invariant {
-  /**
-   * The tolerance for clocks, which run up to 0.5% fast.
-   */
+  /** The tolerance for clocks, which run up to 0.5% fast. */
   private static final double CLOCK_TOLERANCE = 0.99;
 
   private final Set<String> forcingActors = new HashSet<>();
   private final Set<Long> forcedLater = new HashSet<>();
   private final Set<String> unhealthy = new HashSet<>();
 
-  /**
-   * Records a command that an operator sends. Each command has a unique actor name.
-   */
+  /** Records a command that an operator sends. Each command has a unique actor name. */
   public void onCommandSent(String actor, Command command) {
     if (command instanceof OperatorCommand.ForceHandover
         || (command instanceof OperatorCommand.Switchover switchover && switchover.force())) {
@@ -37,9 +35,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
     }
   }
 
-  /**
-   * Records a member's readiness when it joins or its readiness changes.
-   */
+  /** Records a member's readiness when it joins or its readiness changes. */
   public void onReadinessChanged(HistoryEvent event) {
     String member = event.group() + "/" + event.member();
     if ("UNHEALTHY".equals(event.details().get("readiness"))) {
@@ -49,9 +45,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
     }
   }
 
-  /**
-   * Records a switchover that is waiting for a candidate.
-   */
+  /** Records a switchover that is waiting for a candidate. */
   public void onSwitchoverPlanned(HistoryEvent event) {
     if (isForced(event)) {
       forcedLater.add(event.epoch());
@@ -60,7 +54,9 @@ public final class HandoversWaitForTheHolder extends Invariant {
 
   /**
    * Checks a revocation.
-   * @param handlesRequests whether the coordinators have recorded that the holder handles release requests
+   *
+   * @param handlesRequests whether the coordinators have recorded that the holder handles release
+   *     requests
    */
   public void onLeaseRevoked(
       HistoryEvent event,
@@ -73,7 +69,8 @@ public final class HandoversWaitForTheHolder extends Invariant {
         isForced(event) || (event.cause() == Cause.SWITCHOVER && forcedLater.contains(lease.epoch));
     if (trigger.equals(Cause.DEADLINE_PASSED.name())) {
       boolean afterAbort = lease.release == Cause.HANDOVER_ABORTED;
-      cluster.recordCase(afterAbort ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
+      cluster.recordCase(
+          afterAbort ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
       checkDeadline(
           lease, spec, afterAbort ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, cluster);
     } else if (trigger.equals(Cause.REQUESTED.name())) {
@@ -106,7 +103,9 @@ public final class HandoversWaitForTheHolder extends Invariant {
       LeaseHistory lease, GroupSpec spec, OnDemoteDeadline applied, SimulatedCluster cluster) {
     long waited = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
     if (waited < spec.demoteMillis() * CLOCK_TOLERANCE && cluster.isWithinDriftBound()) {
-      recordViolation("the release of %s timed out after only %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
+      recordViolation(
+          "the release of %s timed out after only %d of %d ms"
+              .formatted(lease, waited, spec.demoteMillis()));
     }
     if (applied != OnDemoteDeadline.of(spec)) {
       recordViolation(

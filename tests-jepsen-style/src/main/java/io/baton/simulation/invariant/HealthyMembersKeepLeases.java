@@ -6,19 +6,23 @@ import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * Checks that coordinator failures do not cost healthy members their leases (guarantee 5, and protocol rules 6, 9 and 10). It applies only to scenarios in which agents and their links are healthy.
- * <p>The loss of one coordinator must not deactivate or expire any member. After an outage of all coordinators, or a partition between the leader and all agents, no member may be expired before it has had time to reconnect.
+ * Checks that coordinator failures do not cost healthy members their leases (guarantee 5, and
+ * protocol rules 6, 9 and 10). It applies only to scenarios in which agents and their links are
+ * healthy.
+ *
+ * <p>The loss of one coordinator must not deactivate or expire any member. After an outage of all
+ * coordinators, or a partition between the leader and all agents, no member may be expired before
+ * it has had time to reconnect.
  */
 public final class HealthyMembersKeepLeases extends Invariant {
-  /**
-   * The time that agents have to become active again after an outage of all coordinators.
-   */
+  /** The time that agents have to become active again after an outage of all coordinators. */
   private static final long RECOVERY_NANOS = 20 * SimScheduler.SECOND;
 
   private final boolean enabled;
 
   /**
-   * The time after an outage during which no member may be expired. It is slightly shorter than a new leader's grace period.
+   * The time after an outage during which no member may be expired. It is slightly shorter than a
+   * new leader's grace period.
    */
   private static final long GRACE_NANOS = 3 * SimScheduler.SECOND / 2;
 
@@ -33,15 +37,14 @@ public final class HealthyMembersKeepLeases extends Invariant {
   }
 
   /**
-   * Records a partition between the leader and all agents. No member may be expired during the partition, but there is no grace period after it.
+   * Records a partition between the leader and all agents. No member may be expired during the
+   * partition, but there is no grace period after it.
    */
   public void onLeaderCutOff(long untilNanos) {
     onBlackout(untilNanos - GRACE_NANOS);
   }
 
-  /**
-   * Allows the leader to expire sessions for a limited time, starting now.
-   */
+  /** Allows the leader to expire sessions for a limited time, starting now. */
   public void allowExpiry(long now) {
     outageEnd = now - GRACE_NANOS;
   }
@@ -50,14 +53,18 @@ public final class HealthyMembersKeepLeases extends Invariant {
     boolean expired = event.cause() == io.baton.coordinator.state.model.Cause.SESSION_EXPIRED;
     boolean recovering = now > outageEnd + GRACE_NANOS && now < outageEnd + RECOVERY_NANOS;
     if (enabled && expired && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
-      recordViolation(event.member() + " was expired although the member and its links were healthy");
+      recordViolation(
+          event.member() + " was expired although the member and its links were healthy");
     }
   }
 
   public void onPassive(SimAgent agent, Cause cause, long now) {
     if (enabled && now > outageEnd + RECOVERY_NANOS) {
       recordViolation(
-          agent.id() + " stopped being active (" + cause + "), although only a coordinator was lost");
+          agent.id()
+              + " stopped being active ("
+              + cause
+              + "), although only a coordinator was lost");
     }
   }
 }

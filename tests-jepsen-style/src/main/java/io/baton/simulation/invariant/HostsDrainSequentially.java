@@ -12,29 +12,27 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a host drain moves one group at a time. The drain must not take a lease while another group's lease is still moving off the same host. A move lasts until the lease has ended and, if the drain passes the slot to a successor, until the successor is active or has failed. Leases of unhealthy members are taken immediately. The check uses only the history.
+ * Checks that a host drain moves one group at a time. The drain must not take a lease while another
+ * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
+ * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
+ * unhealthy members are taken immediately. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
   private final Set<String> unhealthy = new HashSet<>();
 
-  /**
-   * The source host of each slot that is being moved.
-   */
+  /** The source host of each slot that is being moved. */
   private final Map<SimSlot, String> moving = new HashMap<>();
 
-  /**
-   * The source host of each drained slot that currently has no holder.
-   */
+  /** The source host of each drained slot that currently has no holder. */
   private final Map<SimSlot, String> free = new HashMap<>();
 
-  /**
-   * The group that most recently left each host during the host's current drain.
-   */
+  /** The group that most recently left each host during the host's current drain. */
   private final Map<String, String> lastGroups = new HashMap<>();
 
   /**
    * Checks a history event when it is first applied.
+   *
    * @param host the host of the event's member, or empty if it is unknown
    */
   public void onEvent(HistoryEvent event, String host, SimulatedCluster cluster) {
@@ -81,11 +79,18 @@ public final class HostsDrainSequentially extends Invariant {
       moving.forEach(
           (other, from) -> {
             if (from.equals(host) && !other.group().equals(event.group())) {
-              recordViolation(slot + " was moved off " + host + " while " + other + " was still moving off that host");
+              recordViolation(
+                  slot
+                      + " was moved off "
+                      + host
+                      + " while "
+                      + other
+                      + " was still moving off that host");
             }
           });
       String before = lastGroups.put(host, event.group());
-      cluster.recordCase(CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));
+      cluster.recordCase(
+          CoverageCase.LEFT_IN_TURN, before != null && !before.equals(event.group()));
     }
     moving.put(slot, host);
   }

@@ -3,30 +3,25 @@ package io.baton.simulation.invariant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A property that must hold at every instant of a run. Subclasses receive events and record violations.
+ * A property that must hold at every instant of a run. Subclasses receive events and record
+ * violations.
  */
 public abstract class Invariant {
   private @Nullable String violation;
 
-  /**
-   * Records a violation. Only the first one is kept.
-   */
+  /** Records a violation. Only the first one is kept. */
   final void recordViolation(String description) {
     if (violation == null) {
       violation = description;
     }
   }
 
-  /**
-   * Returns the description of the first violation, or null if there is none.
-   */
+  /** Returns the description of the first violation, or null if there is none. */
   public final @Nullable String violation() {
     return violation;
   }
 
-  /**
-   * Returns the name under which a violation is reported.
-   */
+  /** Returns the name under which a violation is reported. */
   public final String name() {
     return getClass().getSimpleName();
   }

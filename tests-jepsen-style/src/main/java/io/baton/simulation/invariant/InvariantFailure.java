@@ -1,7 +1,8 @@
 package io.baton.simulation.invariant;
 
 /**
- * Aborts a run when an invariant is violated. It is wrapped in a {@link Violation}, which adds the seed and the replay command.
+ * Aborts a run when an invariant is violated. It is wrapped in a {@link Violation}, which adds the
+ * seed and the replay command.
  */
 public final class InvariantFailure extends RuntimeException {
   private static final long serialVersionUID = 1;

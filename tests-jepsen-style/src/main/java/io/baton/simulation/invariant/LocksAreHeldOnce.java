@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks mutual exclusion and fencing (guarantees 1 and 2) for locks. The number of valid claims on a lock must not exceed the permits of any of those claims. Each agent determines validity by its own clock, even while it is paused. An exclusive holder must have the highest epoch so far.
+ * Checks mutual exclusion and fencing (guarantees 1 and 2) for locks. The number of valid claims on
+ * a lock must not exceed the permits of any of those claims. Each agent determines validity by its
+ * own clock, even while it is paused. An exclusive holder must have the highest epoch so far.
  */
 public final class LocksAreHeldOnce extends Invariant {
   private final Map<String, Long> highest = new HashMap<>();
 
   /**
-   * Checks an agent that has just processed an input. Only then can a claim become valid or be extended.
+   * Checks an agent that has just processed an input. Only then can a claim become valid or be
+   * extended.
    */
   public void check(SimAgent agent, SimulatedCluster cluster) {
     for (LockClaim ours : agent.locks().validClaims()) {
@@ -32,9 +35,19 @@ public final class LocksAreHeldOnce extends Invariant {
         continue;
       }
       if (holders.stream().anyMatch(each -> each.terms().permits() < holders.size())) {
-        recordViolation(lock + " has too many holders, with epochs " + holders.stream().map(LockClaim::epoch).toList());
+        recordViolation(
+            lock
+                + " has too many holders, with epochs "
+                + holders.stream().map(LockClaim::epoch).toList());
       } else if (ours.terms().permits() == 1 && ours.epoch() < newest) {
-        recordViolation(agent.id() + " holds " + lock + " under epoch " + ours.epoch() + ", after it was held under epoch " + newest);
+        recordViolation(
+            agent.id()
+                + " holds "
+                + lock
+                + " under epoch "
+                + ours.epoch()
+                + ", after it was held under epoch "
+                + newest);
       }
     }
   }

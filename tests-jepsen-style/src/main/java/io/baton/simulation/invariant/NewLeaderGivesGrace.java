@@ -12,7 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a new leader gives live agents time to reconnect before it expires their sessions (protocol rule 9).
+ * Checks that a new leader gives live agents time to reconnect before it expires their sessions
+ * (protocol rule 9).
  */
 public final class NewLeaderGivesGrace extends Invariant {
   private static final double CLOCK_TOLERANCE = 0.97;
@@ -39,7 +40,12 @@ public final class NewLeaderGivesGrace extends Invariant {
     cluster.recordCase(CoverageCase.EXPIRED_AFTER_GRACE, leaderForNanos < 2 * ttl);
     if (leaderForNanos < grace * CLOCK_TOLERANCE && cluster.isWithinDriftBound()) {
       recordViolation(
-          leader.id() + " proposed to expire session " + expiry.session() + " only " + leaderForNanos / SimScheduler.MILLI + " ms after it became leader");
+          leader.id()
+              + " proposed to expire session "
+              + expiry.session()
+              + " only "
+              + leaderForNanos / SimScheduler.MILLI
+              + " ms after it became leader");
     }
   }
 }

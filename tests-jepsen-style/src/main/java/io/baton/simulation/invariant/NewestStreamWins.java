@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that only the newest stream of a session counts (protocol rule 13). Within a term, a leader never returns to an older stream, and an agent never treats a lease as lost while it is still assigned.
+ * Checks that only the newest stream of a session counts (protocol rule 13). Within a term, a
+ * leader never returns to an older stream, and an agent never treats a lease as lost while it is
+ * still assigned.
  */
 public final class NewestStreamWins extends Invariant {
   private record SessionKey(SimProcess coordinator, long term, SimProcess agent, long session) {}
@@ -16,7 +18,9 @@ public final class NewestStreamWins extends Invariant {
 
   /**
    * Checks an agent that has stopped being active.
-   * @param wronglyLost whether the agent treated the lease as lost although it is neither ended nor revoked
+   *
+   * @param wronglyLost whether the agent treated the lease as lost although it is neither ended nor
+   *     revoked
    */
   public void onPassive(SimAgent agent, long epoch, boolean wronglyLost) {
     if (wronglyLost) {
@@ -32,10 +36,18 @@ public final class NewestStreamWins extends Invariant {
       long session,
       long number) {
     Long before =
-        newest.put(new SessionKey(coordinatorProcess, coordinator.raft().term(), agentProcess, session), number);
+        newest.put(
+            new SessionKey(coordinatorProcess, coordinator.raft().term(), agentProcess, session),
+            number);
     if (before != null && before > number) {
       recordViolation(
-          coordinator.id() + " accepted stream " + number + " of " + agent.id() + " after stream " + before);
+          coordinator.id()
+              + " accepted stream "
+              + number
+              + " of "
+              + agent.id()
+              + " after stream "
+              + before);
     }
   }
 }

@@ -15,12 +15,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that a leader does not propose an expiry or a takeover too early (protocol rules 6, 7 and 18). An expiry requires the TTL to have passed since the leader applied the session's last renewal, and a takeover requires two keepalive intervals. Time during which the leader was paused or could not commit does not count.
- * <p>A proposal that a renewal or a spec change has since overtaken is not checked. It was correct when it was decided, and it is rejected when it is applied.
+ * Checks that a leader does not propose an expiry or a takeover too early (protocol rules 6, 7 and
+ * 18). An expiry requires the TTL to have passed since the leader applied the session's last
+ * renewal, and a takeover requires two keepalive intervals. Time during which the leader was paused
+ * or could not commit does not count.
+ *
+ * <p>A proposal that a renewal or a spec change has since overtaken is not checked. It was correct
+ * when it was decided, and it is rejected when it is applied.
  */
 public final class NoEarlyExpiry extends Invariant {
   /**
-   * The tolerance for clocks, which run up to 0.5% fast. The keepalive interval has no drift bound of its own.
+   * The tolerance for clocks, which run up to 0.5% fast. The keepalive interval has no drift bound
+   * of its own.
    */
   private static final double CLOCK_TOLERANCE = 0.99;
 
@@ -35,6 +41,7 @@ public final class NoEarlyExpiry extends Invariant {
 
   /**
    * Checks a command that a leader adds to a round.
+   *
    * @param readyAt the time at which the leader became ready
    */
   public void onProposal(
@@ -74,7 +81,8 @@ public final class NoEarlyExpiry extends Invariant {
   }
 
   /**
-   * Returns whether the group's spec may have changed since this leader's last takeover. A takeover does not record which spec determined the leader's wait.
+   * Returns whether the group's spec may have changed since this leader's last takeover. A takeover
+   * does not record which spec determined the leader's wait.
    */
   private boolean isNewSpec(SimCoordinator leader, Group group) {
     long revision = group.info().specRevision();
@@ -95,12 +103,26 @@ public final class NoEarlyExpiry extends Invariant {
       return;
     }
     long now = cluster.scheduler().now();
-    long lost = Math.max(0, renewalTimes.stalledNanos(leader) - renewal.stalledNanos() - SimulatedCluster.CHECK_INTERVAL_NANOS);
+    long lost =
+        Math.max(
+            0,
+            renewalTimes.stalledNanos(leader)
+                - renewal.stalledNanos()
+                - SimulatedCluster.CHECK_INTERVAL_NANOS);
     cluster.recordCase(CoverageCase.VERDICT_AFTER_LOST_TIME, lost > SimScheduler.SECOND / 2);
     long elapsedNanos = Math.min(now - renewal.at() - lost, now - notBefore);
     if (elapsedNanos < requiredNanos * CLOCK_TOLERANCE) {
       recordViolation(
-          leader.id() + " proposed that session " + session + " be " + action + " after " + elapsedNanos / SimScheduler.MILLI + " ms of lease time, but must wait " + requiredNanos / SimScheduler.MILLI + " ms");
+          leader.id()
+              + " proposed that session "
+              + session
+              + " be "
+              + action
+              + " after "
+              + elapsedNanos / SimScheduler.MILLI
+              + " ms of lease time, but must wait "
+              + requiredNanos / SimScheduler.MILLI
+              + " ms");
     }
   }
 }

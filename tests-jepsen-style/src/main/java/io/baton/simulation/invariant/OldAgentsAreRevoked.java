@@ -8,11 +8,13 @@ import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
 
 /**
- * Checks that an agent from before feature level 3 receives a revocation, because it would ignore a release request.
+ * Checks that an agent from before feature level 3 receives a revocation, because it would ignore a
+ * release request.
  */
 public final class OldAgentsAreRevoked extends Invariant {
   /**
    * Checks the start of a move.
+   *
    * @param agentLevel the feature level that the holder's version supports
    */
   public void onMoveStarted(
@@ -30,8 +32,10 @@ public final class OldAgentsAreRevoked extends Invariant {
     if (!requested && LeaseMoveClassifier.isPlanned(event.cause())) {
       boolean raised = clusterLevel >= FeatureLevel.THIRD;
       boolean current = agentLevel >= FeatureLevel.THIRD;
-      cluster.recordCase(CoverageCase.FIRST_AGENT_REVOKED, raised && agentLevel == FeatureLevel.FIRST);
-      cluster.recordCase(CoverageCase.SECOND_AGENT_REVOKED, raised && agentLevel == FeatureLevel.SECOND);
+      cluster.recordCase(
+          CoverageCase.FIRST_AGENT_REVOKED, raised && agentLevel == FeatureLevel.FIRST);
+      cluster.recordCase(
+          CoverageCase.SECOND_AGENT_REVOKED, raised && agentLevel == FeatureLevel.SECOND);
       cluster.recordCase(
           CoverageCase.REVOKED_AT_FIRST_LEVEL, current && clusterLevel == FeatureLevel.FIRST);
       cluster.recordCase(

@@ -8,30 +8,44 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.simulation.node.SimCoordinator;
 
 /**
- * Checks that an older coordinator never receives a round, command or snapshot from a feature level that it does not support. It would ignore the new data and diverge from the other replicas.
+ * Checks that an older coordinator never receives a round, command or snapshot from a feature level
+ * that it does not support. It would ignore the new data and diverge from the other replicas.
  */
 public final class OldCoordinatorsStayCompatible extends Invariant {
   /**
    * Checks a round that a coordinator is about to apply.
+   *
    * @param supportedLevel the highest feature level that the coordinator supports
    */
   public void checkRound(SimCoordinator coordinator, int supportedLevel, Round round) {
     if (round.level() > supportedLevel) {
-      recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received a round of level " + round.level());
+      recordViolation(
+          coordinator.id()
+              + " supports level "
+              + supportedLevel
+              + " but received a round of level "
+              + round.level());
     }
     for (CommandRequest request : round.requests()) {
       if (levelOf(request.command()) > supportedLevel) {
-        recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received " + request.command());
+        recordViolation(
+            coordinator.id()
+                + " supports level "
+                + supportedLevel
+                + " but received "
+                + request.command());
       }
     }
   }
 
-  /**
-   * Checks a snapshot that a coordinator has received from the leader.
-   */
+  /** Checks a snapshot that a coordinator has received from the leader. */
   public void checkSnapshot(SimCoordinator coordinator, int supportedLevel, ClusterState state) {
     if (state.cluster().featureLevel() > supportedLevel) {
-      recordViolation(coordinator.id() + " supports level " + supportedLevel + " but received a snapshot of a higher level");
+      recordViolation(
+          coordinator.id()
+              + " supports level "
+              + supportedLevel
+              + " but received a snapshot of a higher level");
     }
   }
 

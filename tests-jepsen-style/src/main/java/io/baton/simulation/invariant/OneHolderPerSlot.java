@@ -7,13 +7,16 @@ import io.baton.simulation.node.SimAgent;
 import java.util.List;
 
 /**
- * Checks that at most one agent considers itself active for a slot (guarantee 1). Each agent decides by its own clock, even while it is paused. If the guarantee does not apply, for example because clocks drift beyond the bound, overlaps are only counted.
+ * Checks that at most one agent considers itself active for a slot (guarantee 1). Each agent
+ * decides by its own clock, even while it is paused. If the guarantee does not apply, for example
+ * because clocks drift beyond the bound, overlaps are only counted.
  */
 public final class OneHolderPerSlot extends Invariant {
   private long lastOverlap;
 
   /**
-   * Checks an agent that has just processed an input. Only then can a lease become valid or be extended.
+   * Checks an agent that has just processed an input. Only then can a lease become valid or be
+   * extended.
    */
   public void check(SimAgent agent, SimulatedCluster cluster) {
     List<LeaseLifecycle> ours = agent.validLeases();

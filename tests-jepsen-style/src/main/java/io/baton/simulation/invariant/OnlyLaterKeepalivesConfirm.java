@@ -4,12 +4,15 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.simulation.node.SimAgent;
 
 /**
- * Checks that an agent that has detected a suspension does not extend its leases until a keepalive sent after the suspension is acknowledged (protocol rule 12).
+ * Checks that an agent that has detected a suspension does not extend its leases until a keepalive
+ * sent after the suspension is acknowledged (protocol rule 12).
  */
 public final class OnlyLaterKeepalivesConfirm extends Invariant {
   /**
    * Checks an agent that has just processed an input.
-   * @param limit the latest allowed end of its leases on its own clock, or {@code Long.MAX_VALUE} if no suspension awaits confirmation
+   *
+   * @param limit the latest allowed end of its leases on its own clock, or {@code Long.MAX_VALUE}
+   *     if no suspension awaits confirmation
    */
   public void check(SimAgent agent, long limit) {
     if (limit == Long.MAX_VALUE) {
@@ -18,7 +21,9 @@ public final class OnlyLaterKeepalivesConfirm extends Invariant {
     for (LeaseLifecycle lifecycle : agent.validLeases()) {
       if (agent.endOf(lifecycle) > limit) {
         recordViolation(
-            agent.id() + " extended a lease after a suspension, although no later keepalive was acknowledged");
+            agent.id()
+                + " extended a lease after a suspension, although no later keepalive was"
+                + " acknowledged");
       }
     }
   }

@@ -17,16 +17,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the promises of {@code hold-if-peers-agree}. A peer must not become active while its promise lasts, and the active member may rely only on promises that were really given. A promise is measured in true time, from the moment it was given.
+ * Checks the promises of {@code hold-if-peers-agree}. A peer must not become active while its
+ * promise lasts, and the active member may rely only on promises that were really given. A promise
+ * is measured in true time, from the moment it was given.
  */
 public final class PeersKeepPromises extends Invariant {
   private final Map<SimProcess, Long> boundUntil = new HashMap<>();
   private final Map<String, Long> promisedUntil = new HashMap<>();
   private final Map<Long, List<Peer>> peers = new HashMap<>();
 
-  /**
-   * Updates the peer lists from a history event when it is first applied.
-   */
+  /** Updates the peer lists from a history event when it is first applied. */
   public void onEvent(HistoryEvent event, @Nullable PeerAgreement agreement) {
     if (event.type() == HistoryEvent.Type.PEERS_ACKNOWLEDGED) {
       peers.put(
@@ -42,7 +42,8 @@ public final class PeersKeepPromises extends Invariant {
   }
 
   /**
-   * Transfers the promises of dead processes to their successors in the peer list, and returns the new list.
+   * Transfers the promises of dead processes to their successors in the peer list, and returns the
+   * new list.
    */
   private List<Peer> inheritPromises(long epoch, List<Peer> before, List<Peer> after) {
     for (Peer next : after) {
@@ -56,12 +57,11 @@ public final class PeersKeepPromises extends Invariant {
     return after;
   }
 
-  /**
-   * Records a peer's response to a promise request.
-   */
+  /** Records a peer's response to a promise request. */
   public void onResponse(
       SimProcess peer, PromiseRequest request, PromiseResponse promise, SimulatedCluster cluster) {
-    cluster.recordCase(promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
+    cluster.recordCase(
+        promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
     if (promise.millis() > 0) {
       long until = cluster.scheduler().now() + promise.millis() * SimScheduler.MILLI;
       boundUntil.put(peer, until);
@@ -77,18 +77,21 @@ public final class PeersKeepPromises extends Invariant {
     return epoch + " " + member + " " + incarnation;
   }
 
-  /**
-   * Checks an agent that is becoming active.
-   */
+  /** Checks an agent that is becoming active. */
   public void onActive(SimAgent agent, LeaseLifecycle lifecycle, SimulatedCluster cluster) {
     if (cluster.isWithinDriftBound()
         && cluster.scheduler().now() < boundUntil.getOrDefault(agent.process(), 0L)) {
-      recordViolation(agent.id() + " started epoch " + lifecycle.epoch() + " although it had promised not to become active");
+      recordViolation(
+          agent.id()
+              + " started epoch "
+              + lifecycle.epoch()
+              + " although it had promised not to become active");
     }
   }
 
   /**
-   * Returns whether all acknowledged peers of the epoch's holder have given promises that last until the given time.
+   * Returns whether all acknowledged peers of the epoch's holder have given promises that last
+   * until the given time.
    */
   boolean isCoveredByPromises(long epoch, long until) {
     List<Peer> all = peers.getOrDefault(epoch, List.of());

@@ -16,7 +16,13 @@ import java.util.Set;
 
 /**
  * Checks, from the history, that every grant respects the operators' commands and the group's spec:
- * <ul> <li>A drained member gets no lease, except when it regains its slot after an aborted handover. <li>While a group is paused, flapping or waiting for an operator, no member gets a slot that another member lost, unless an operator approves it. <li>A process holds at most one lease per group, unless the group is sharded. </ul>
+ *
+ * <ul>
+ *   <li>A drained member gets no lease, except when it regains its slot after an aborted handover.
+ *   <li>While a group is paused, flapping or waiting for an operator, no member gets a slot that
+ *       another member lost, unless an operator approves it.
+ *   <li>A process holds at most one lease per group, unless the group is sharded.
+ * </ul>
  */
 public final class PolicyIsRespected extends Invariant {
   private final Set<String> drained = new HashSet<>();
@@ -28,6 +34,7 @@ public final class PolicyIsRespected extends Invariant {
 
   /**
    * Checks a history event when it is first applied.
+   *
    * @param spec the spec of the event's group
    * @param host the host of the event's member
    */
@@ -80,7 +87,8 @@ public final class PolicyIsRespected extends Invariant {
     boolean approved = unfinished.isApproved(slot);
     boolean continuesHandover = unfinished.pending(slot) == PendingHandovers.Reason.UNDER_WAY;
     if (!approved && !continuesHandover && !reason.isEmpty()) {
-      recordViolation(slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);
+      recordViolation(
+          slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);
     }
     cluster.recordCase(CoverageCase.GRANTED_BY_OPERATOR, approved);
     cluster.recordCase(

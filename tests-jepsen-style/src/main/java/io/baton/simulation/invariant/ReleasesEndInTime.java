@@ -13,22 +13,22 @@ import io.baton.simulation.tracking.KeepaliveInterval;
 import io.baton.simulation.tracking.LeaseHistory;
 
 /**
- * Checks that no slot is stuck in a release. While the leader and a majority are healthy, a release request ends at {@code demote-deadline}, and so does a stop that continues after an abort. If the holder is connected, a release that it started ends by the holder's own deadline, and a holder whose request was withdrawn resumes work or reports that it is still stopping.
+ * Checks that no slot is stuck in a release. While the leader and a majority are healthy, a release
+ * request ends at {@code demote-deadline}, and so does a stop that continues after an abort. If the
+ * holder is connected, a release that it started ends by the holder's own deadline, and a holder
+ * whose request was withdrawn resumes work or reports that it is still stopping.
  */
 public final class ReleasesEndInTime extends Invariant {
   /**
-   * The tolerance for both drift bounds, and for lease time that the leader loses to an occasional slow round.
+   * The tolerance for both drift bounds, and for lease time that the leader loses to an occasional
+   * slow round.
    */
   private static final double CLOCK_TOLERANCE = 1.05;
 
-  /**
-   * The allowance for ticks, and for rounds on slow disks and links.
-   */
+  /** The allowance for ticks, and for rounds on slow disks and links. */
   private static final long SLACK_NANOS = 2 * SimScheduler.SECOND;
 
-  /**
-   * Checks a lease that is neither revoked nor ended. Called ten times a second.
-   */
+  /** Checks a lease that is neither revoked nor ended. Called ten times a second. */
   public void check(
       LeaseHistory lease,
       GroupSpec spec,
@@ -65,7 +65,8 @@ public final class ReleasesEndInTime extends Invariant {
   }
 
   /**
-   * Returns the time limit for a release that the holder started. A close that follows a resignation replaces the resignation's deadline.
+   * Returns the time limit for a release that the holder started. A close that follows a
+   * resignation replaces the resignation's deadline.
    */
   private static long ownDeadline(LeaseHistory lease, long demote) {
     boolean closing = lease.work != null && lease.work.agentClosing;

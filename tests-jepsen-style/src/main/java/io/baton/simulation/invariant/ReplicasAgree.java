@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Checks that coordinators that have applied the same entries have the same state, including renewal numbers, and the same history.
+ * Checks that coordinators that have applied the same entries have the same state, including
+ * renewal numbers, and the same history.
  */
 public final class ReplicasAgree extends Invariant {
   private static final int COMPARE_EVERY_ENTRIES = 128;
@@ -20,7 +21,8 @@ public final class ReplicasAgree extends Invariant {
   private final Map<Long, List<Entity>> snapshots = new HashMap<>();
 
   /**
-   * The revision at the start of the run. The history up to it is seeded identically on all coordinators.
+   * The revision at the start of the run. The history up to it is seeded identically on all
+   * coordinators.
    */
   private long initialRevision;
 
@@ -30,6 +32,7 @@ public final class ReplicasAgree extends Invariant {
 
   /**
    * Checks a coordinator that has applied an entry.
+   *
    * @param before the coordinator's revision before the entry
    */
   public void onEntryApplied(SimCoordinator coordinator, long before) {
@@ -52,7 +55,8 @@ public final class ReplicasAgree extends Invariant {
   }
 
   /**
-   * Checks at the end of the run that the coordinator has all retained events up to {@code revision}.
+   * Checks at the end of the run that the coordinator has all retained events up to {@code
+   * revision}.
    */
   public void checkAtEnd(SimCoordinator coordinator, long revision) {
     long floor = coordinator.state().revision() - StateLimits.EVENTS_KEPT;
@@ -66,7 +70,12 @@ public final class ReplicasAgree extends Invariant {
       HistoryEvent own = offset < events.size() ? events.get(offset) : null;
       HistoryEvent first = history.event(at);
       if (!Objects.equals(own, first)) {
-        recordViolation(coordinator.id() + " recorded " + own + ", but the first coordinator recorded " + first);
+        recordViolation(
+            coordinator.id()
+                + " recorded "
+                + own
+                + ", but the first coordinator recorded "
+                + first);
       }
     }
   }

@@ -15,13 +15,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that, once the cluster has settled, each member of a sharded group is less than one slot away from its weighted share. Members with a negative priority hold no slots, except for as many members as {@code min_active} requires. Those keep their slots, and the remaining slots are shared.
+ * Checks that, once the cluster has settled, each member of a sharded group is less than one slot
+ * away from its weighted share. Members with a negative priority hold no slots, except for as many
+ * members as {@code min_active} requires. Those keep their slots, and the remaining slots are
+ * shared.
  */
 public final class SharesAreFair {
   private SharesAreFair() {}
 
   /**
-   * Returns a description of a member with too many or too few slots, or null if the shares are fair or the group does not guarantee fair shares.
+   * Returns a description of a member with too many or too few slots, or null if the shares are
+   * fair or the group does not guarantee fair shares.
    */
   public static @Nullable String findViolation(Group group) {
     GroupSpec spec = group.info().spec();
@@ -47,7 +51,9 @@ public final class SharesAreFair {
     }
     unwanted.removeIf(member -> !held.containsKey(member.id()));
     if (!wanted.isEmpty() && unwanted.size() > Math.max(0, spec.minActive() - wanted.size())) {
-      return unwanted.get(0).id() + " holds slots despite its negative priority, although min_active is only " + spec.minActive();
+      return unwanted.get(0).id()
+          + " holds slots despite its negative priority, although min_active is only "
+          + spec.minActive();
     }
     int shared = group.slots().size();
     for (Member member : unwanted) {

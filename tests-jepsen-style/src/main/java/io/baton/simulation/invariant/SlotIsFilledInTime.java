@@ -24,17 +24,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks progress (guarantee 7) with time bounds. While the leader and a majority are healthy, a slot may lack an active member only for a limited time, which depends on its state:
- * <ul> <li>The slot has no lease, a member is READY, and nothing blocks a grant: the grant is decided in the round that frees the slot (protocol rule 17). <li>The holder is silent: the TTL plus the drift bound, from when the leader applied the last renewal (protocol rule 7). A new leader may wait until its grace period ends, but not for a second TTL (protocol rule 9). <li>The holder is connected but not active: the promotion timeout, after which the holder must have reported a lapse (protocol rules 14 and 17). <li>The lease is being released: the bound for a silent holder applies unchanged, so a crash during a request does not cost a second TTL. {@link ReleasesEndInTime} bounds a connected holder. <li>The lease is revoked: the TTL plus the drift bound, from the revocation, regardless of the holder's callbacks (protocol rule 16). </ul>
+ * Checks progress (guarantee 7) with time bounds. While the leader and a majority are healthy, a
+ * slot may lack an active member only for a limited time, which depends on its state:
+ *
+ * <ul>
+ *   <li>The slot has no lease, a member is READY, and nothing blocks a grant: the grant is decided
+ *       in the round that frees the slot (protocol rule 17).
+ *   <li>The holder is silent: the TTL plus the drift bound, from when the leader applied the last
+ *       renewal (protocol rule 7). A new leader may wait until its grace period ends, but not for a
+ *       second TTL (protocol rule 9).
+ *   <li>The holder is connected but not active: the promotion timeout, after which the holder must
+ *       have reported a lapse (protocol rules 14 and 17).
+ *   <li>The lease is being released: the bound for a silent holder applies unchanged, so a crash
+ *       during a request does not cost a second TTL. {@link ReleasesEndInTime} bounds a connected
+ *       holder.
+ *   <li>The lease is revoked: the TTL plus the drift bound, from the revocation, regardless of the
+ *       holder's callbacks (protocol rule 16).
+ * </ul>
  */
 public final class SlotIsFilledInTime extends Invariant {
-  /**
-   * The factor for the coordinator's drift bound and for a clock that runs 0.5% slow.
-   */
+  /** The factor for the coordinator's drift bound and for a clock that runs 0.5% slow. */
   private static final double DRIFT_FACTOR = 1.010 / 0.995;
 
   /**
-   * The allowance for all other delays: ticks of 100 ms, rounds on slow disks and links during which the lease clock stops, and a leader that defers a mass expiry for one election timeout.
+   * The allowance for all other delays: ticks of 100 ms, rounds on slow disks and links during
+   * which the lease clock stops, and a leader that defers a mass expiry for one election timeout.
    */
   private static final long SLACK_NANOS = 1_500 * SimScheduler.MILLI;
 
@@ -50,9 +64,7 @@ public final class SlotIsFilledInTime extends Invariant {
     this.renewalTimes = renewalTimes;
   }
 
-  /**
-   * Records a history event when it is first applied.
-   */
+  /** Records a history event when it is first applied. */
   public void onEvent(HistoryEvent event, long now) {
     switch (event.type()) {
       case LEASE_GRANTED -> grantedAt.put(event.epoch(), now);
@@ -67,9 +79,7 @@ public final class SlotIsFilledInTime extends Invariant {
     }
   }
 
-  /**
-   * Checks one group. Called periodically.
-   */
+  /** Checks one group. Called periodically. */
   public void check(String name, HealthTracker health, SimulatedCluster cluster) {
     long now = cluster.scheduler().now();
     SimCoordinator leader = health.leader();
@@ -106,20 +116,28 @@ public final class SlotIsFilledInTime extends Invariant {
     }
     long waitingSince = Math.max(filledAt.computeIfAbsent(name, n -> now), health.healthySince());
     Lease lease = slot.lease();
-    long deadline = lease == null ? waitingSince + SLACK_NANOS : deadline(lease, group, waitingSince, leader, health);
+    long deadline =
+        lease == null
+            ? waitingSince + SLACK_NANOS
+            : deadline(lease, group, waitingSince, leader, health);
     if (now > deadline) {
       recordViolation(
-          name + " has had no active member for " + (now - waitingSince) / SimScheduler.MILLI + " ms, which exceeds the bound by " + (now - deadline) / SimScheduler.MILLI + " ms: " + slot);
+          name
+              + " has had no active member for "
+              + (now - waitingSince) / SimScheduler.MILLI
+              + " ms, which exceeds the bound by "
+              + (now - deadline) / SimScheduler.MILLI
+              + " ms: "
+              + slot);
     }
     cluster.recordCase(
         CoverageCase.SILENT_HOLDER_TIMED,
         lease != null
-            && now - renewalTimes.of(leader, lease.session()).at() > expiryNanos(group.info().spec()));
+            && now - renewalTimes.of(leader, lease.session()).at()
+                > expiryNanos(group.info().spec()));
   }
 
-  /**
-   * Checks a member of a group in which every member gets its own slot.
-   */
+  /** Checks a member of a group in which every member gets its own slot. */
   private void check(
       Member member, Group group, SimCoordinator leader, HealthTracker health, long now) {
     String name = member.group() + "/" + member.id();
@@ -129,7 +147,11 @@ public final class SlotIsFilledInTime extends Invariant {
     }
     long waitingSince = Math.max(servedAt.computeIfAbsent(name, n -> now), health.healthySince());
     if (now > waitingSince + SLACK_NANOS) {
-      recordViolation(name + " is ready, but has had no slot for " + (now - waitingSince) / SimScheduler.MILLI + " ms");
+      recordViolation(
+          name
+              + " is ready, but has had no slot for "
+              + (now - waitingSince) / SimScheduler.MILLI
+              + " ms");
     }
   }
 
@@ -160,7 +182,8 @@ public final class SlotIsFilledInTime extends Invariant {
       deadline = Math.min(deadline, forced);
     } else if (lease.release() == null) {
       long assignedAt = abortedAt.getOrDefault(lease.epoch(), granted);
-      long connectedSince = Math.max(waitingSince, Math.max(assignedAt, health.connectedSince(lease.session())));
+      long connectedSince =
+          Math.max(waitingSince, Math.max(assignedAt, health.connectedSince(lease.session())));
       if (connectedSince != Long.MAX_VALUE) {
         long promotions = promotions(group, lease) * spec.promoteMillis() * SimScheduler.MILLI;
         deadline = Math.min(deadline, connectedSince + promotions + promiseWaitNanos(spec));
@@ -170,7 +193,8 @@ public final class SlotIsFilledInTime extends Invariant {
   }
 
   /**
-   * Returns the number of slots that the lease's holder has in the group. A group runs one callback at a time, so the holder is promoted for its slots one after another.
+   * Returns the number of slots that the lease's holder has in the group. A group runs one callback
+   * at a time, so the holder is promoted for its slots one after another.
    */
   private static int promotions(Group group, Lease lease) {
     int promotions = 0;
@@ -182,7 +206,8 @@ public final class SlotIsFilledInTime extends Invariant {
   }
 
   /**
-   * Returns how long a member may have to wait for its promise to a peer to expire before it can become active.
+   * Returns how long a member may have to wait for its promise to a peer to expire before it can
+   * become active.
    */
   private static long promiseWaitNanos(GroupSpec spec) {
     boolean agree =

@@ -8,7 +8,9 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.LeaseHistory;
 
 /**
- * Checks that work that is stopping never overlaps with a successor. For as long as {@code Lease.remainingToStop()} lets the work run, its lease cannot end and no other member starts the slot. {@link ValidLeaseIsCovered} checks the same for the time before {@code onPassive} is due.
+ * Checks that work that is stopping never overlaps with a successor. For as long as {@code
+ * Lease.remainingToStop()} lets the work run, its lease cannot end and no other member starts the
+ * slot. {@link ValidLeaseIsCovered} checks the same for the time before {@code onPassive} is due.
  */
 public final class StoppingWorkIsCovered extends Invariant {
   private final ValidLeaseIsCovered leases;
@@ -17,22 +19,23 @@ public final class StoppingWorkIsCovered extends Invariant {
     this.leases = leases;
   }
 
-  /**
-   * Checks an agent that has just processed an input, or whose lease has just ended.
-   */
+  /** Checks an agent that has just processed an input, or whose lease has just ended. */
   public void check(SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
     if (mayStillRun(agent, work, lease, cluster)) {
       long until = agent.trueStopOf(work.lifecycle);
       if (!leases.covers(work.epoch(), until)) {
         recordViolation(
-            "%s may keep stopping until %d ms, but %s %s".formatted(agent.id(), until / SimScheduler.MILLI, lease, lease.ended ? "has ended" : "may end earlier"));
+            "%s may keep stopping until %d ms, but %s %s"
+                .formatted(
+                    agent.id(),
+                    until / SimScheduler.MILLI,
+                    lease,
+                    lease.ended ? "has ended" : "may end earlier"));
       }
     }
   }
 
-  /**
-   * Checks the work when another process calls {@code onActive} for the same slot.
-   */
+  /** Checks the work when another process calls {@code onActive} for the same slot. */
   public void onSuccessorStarted(
       SimAgent agent,
       LeaseWork work,

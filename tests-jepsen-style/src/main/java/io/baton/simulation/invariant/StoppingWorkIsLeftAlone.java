@@ -10,14 +10,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks that the agent neither freezes a lease that is being released nor interrupts its work, as long as the coordinators renew the lease and their acknowledgements arrive. The agent may cut its own release short: a resignation at {@code demote-deadline}, and a close shortly before its timeout.
+ * Checks that the agent neither freezes a lease that is being released nor interrupts its work, as
+ * long as the coordinators renew the lease and their acknowledgements arrive. The agent may cut its
+ * own release short: a resignation at {@code demote-deadline}, and a close shortly before its
+ * timeout.
  */
 public final class StoppingWorkIsLeftAlone extends Invariant {
   private final Set<Long> frozen = new HashSet<>();
 
-  /**
-   * Checks an agent that has just processed an input.
-   */
+  /** Checks an agent that has just processed an input. */
   public void check(SimAgent agent, LeaseWork work, LeaseHistory lease) {
     LeaseLifecycle lifecycle = work.lifecycle;
     if (!lifecycle.isReleaseRequested()) {
@@ -44,7 +45,8 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
   }
 
   /**
-   * Returns whether the work is still entitled to finish undisturbed. A lease that has not started is subject to the promote deadline instead.
+   * Returns whether the work is still entitled to finish undisturbed. A lease that has not started
+   * is subject to the promote deadline instead.
    */
   private static boolean hasTime(SimAgent agent, LeaseWork work, LeaseHistory lease) {
     return lease.isInForce()
@@ -55,7 +57,8 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
   }
 
   /**
-   * Returns whether the agent has unfinished work under a lease that is no longer renewed. Callbacks run one at a time, and such a lease cannot wait.
+   * Returns whether the agent has unfinished work under a lease that is no longer renewed.
+   * Callbacks run one at a time, and such a lease cannot wait.
    */
   private static boolean blocksFrozenLease(SimAgent agent) {
     return agent.work().unfinished().stream().anyMatch(other -> !other.lifecycle.isRenewed());

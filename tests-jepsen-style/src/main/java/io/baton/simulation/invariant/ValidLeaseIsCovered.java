@@ -15,13 +15,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the conditions that guarantee 1 (at most one holder) depends on, so that a bug is detected even if two agents never happen to overlap (protocol rules 7, 8, 11 and 16):
- * <ul> <li>No agent considers a lease valid after it has ended. <li>An agent's deadline is before the earliest time at which any coordinator could end the lease. <li>No coordinator ends a lease before that time. </ul>
+ * Checks the conditions that guarantee 1 (at most one holder) depends on, so that a bug is detected
+ * even if two agents never happen to overlap (protocol rules 7, 8, 11 and 16):
+ *
+ * <ul>
+ *   <li>No agent considers a lease valid after it has ended.
+ *   <li>An agent's deadline is before the earliest time at which any coordinator could end the
+ *       lease.
+ *   <li>No coordinator ends a lease before that time.
+ * </ul>
  */
 public final class ValidLeaseIsCovered extends Invariant {
-  /**
-   * The data that determines the earliest time at which a lease can end.
-   */
+  /** The data that determines the earliest time at which a lease can end. */
   private static final class TrackedLease {
     private final String group;
     private final long session;
@@ -37,9 +42,7 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
-  /**
-   * The time at which each session's last renewal was first applied.
-   */
+  /** The time at which each session's last renewal was first applied. */
   private final Map<Long, Long> renewedAt = new HashMap<>();
 
   private final PeersKeepPromises peers;
@@ -51,25 +54,23 @@ public final class ValidLeaseIsCovered extends Invariant {
     this.peers = peers;
   }
 
-  /**
-   * Records that a keepalive or join was applied for the first time.
-   */
+  /** Records that a keepalive or join was applied for the first time. */
   public void renewed(long session, long now) {
     renewedAt.put(session, now);
   }
 
-  /**
-   * Checks a history event when it is first applied.
-   */
+  /** Checks a history event when it is first applied. */
   public void onEvent(HistoryEvent event, SimulatedCluster cluster, SimCoordinator coordinator) {
     long now = cluster.scheduler().now();
     switch (event.type()) {
-      case LEASE_GRANTED -> covers.put(event.epoch(), new TrackedLease(event.group(), event.session()));
+      case LEASE_GRANTED ->
+          covers.put(event.epoch(), new TrackedLease(event.group(), event.session()));
       case LEASE_REVOKED -> onLeaseRevoked(event.epoch(), now);
       case LEASE_ENDED -> onLeaseEnded(event, cluster);
       case MEMBER_GONE -> onMemberGone(event, cluster);
       case MEMBER_JOINED -> renewed(event.session(), now);
-      case GROUP_CREATED, GROUP_CHANGED, TTL_SETTLED -> spec(coordinator.state().group(event.group()), now);
+      case GROUP_CREATED, GROUP_CHANGED, TTL_SETTLED ->
+          spec(coordinator.state().group(event.group()), now);
       default -> {}
     }
   }
@@ -82,7 +83,8 @@ public final class ValidLeaseIsCovered extends Invariant {
   }
 
   /**
-   * Checks that a member is not expired before the TTL has passed since its last renewal (protocol rule 7).
+   * Checks that a member is not expired before the TTL has passed since its last renewal (protocol
+   * rule 7).
    */
   private void onMemberGone(HistoryEvent event, SimulatedCluster cluster) {
     if (event.cause() == Cause.SESSION_EXPIRED) {
@@ -94,7 +96,14 @@ public final class ValidLeaseIsCovered extends Invariant {
   private void checkNotEarly(HistoryEvent event, long covered, SimulatedCluster cluster) {
     if (cluster.guaranteesOneHolder(event.group()) && cluster.scheduler().now() < covered) {
       recordViolation(
-          event.member() + ": " + event.type() + " (" + event.cause() + ") came too early; the member may rely on its session until " + covered / SimScheduler.MILLI + " ms");
+          event.member()
+              + ": "
+              + event.type()
+              + " ("
+              + event.cause()
+              + ") came too early; the member may rely on its session until "
+              + covered / SimScheduler.MILLI
+              + " ms");
     }
   }
 
@@ -109,7 +118,12 @@ public final class ValidLeaseIsCovered extends Invariant {
         if (lifecycle.epoch() == event.epoch()
             && cluster.guaranteesOneHolder(event.group())
             && !peers.isCoveredByPromises(lifecycle.epoch(), agent.trueEndOf(lifecycle))) {
-          recordViolation(agent.id() + " still considers " + lifecycle + " valid, although it has ended: " + event.cause());
+          recordViolation(
+              agent.id()
+                  + " still considers "
+                  + lifecycle
+                  + " valid, although it has ended: "
+                  + event.cause());
         }
       }
     }
@@ -122,25 +136,23 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
-  /**
-   * Returns whether a lease has neither ended nor been revoked.
-   */
+  /** Returns whether a lease has neither ended nor been revoked. */
   public boolean isInForce(long epoch) {
     TrackedLease tracked = covers.get(epoch);
     return tracked != null && tracked.revokedAt == Long.MAX_VALUE;
   }
 
   /**
-   * Returns whether the lease, or the promises of the holder's peers, last until the given true time.
+   * Returns whether the lease, or the promises of the holder's peers, last until the given true
+   * time.
    */
   boolean covers(long epoch, long until) {
     TrackedLease tracked = covers.get(epoch);
-    return (tracked != null && until <= coveredUntil(tracked)) || peers.isCoveredByPromises(epoch, until);
+    return (tracked != null && until <= coveredUntil(tracked))
+        || peers.isCoveredByPromises(epoch, until);
   }
 
-  /**
-   * Checks an agent that has just processed an input.
-   */
+  /** Checks an agent that has just processed an input. */
   public void check(SimAgent agent, SimulatedCluster cluster) {
     for (LeaseLifecycle lifecycle : agent.validLeases()) {
       if (cluster.guaranteesOneHolder(lifecycle.group())) {
@@ -158,13 +170,21 @@ public final class ValidLeaseIsCovered extends Invariant {
       return;
     }
     if (tracked == null) {
-      recordViolation(agent.id() + " considers epoch " + lifecycle.epoch() + " valid, although it has ended");
+      recordViolation(
+          agent.id() + " considers epoch " + lifecycle.epoch() + " valid, although it has ended");
       return;
     }
     long covered = coveredUntil(tracked);
     if (until > covered) {
       recordViolation(
-          agent.id() + " considers epoch " + lifecycle.epoch() + " valid until " + until / SimScheduler.MILLI + " ms, but its lease may end at " + covered / SimScheduler.MILLI + " ms");
+          agent.id()
+              + " considers epoch "
+              + lifecycle.epoch()
+              + " valid until "
+              + until / SimScheduler.MILLI
+              + " ms, but its lease may end at "
+              + covered / SimScheduler.MILLI
+              + " ms");
     }
   }
 

@@ -4,7 +4,8 @@ import io.baton.simulation.ReplayCommand;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * Reports that an invariant was violated. The message includes the invariant, the seed and the command that reproduces the run. {@code scripts/mutants} parses its beginning, "NAME broken at".
+ * Reports that an invariant was violated. The message includes the invariant, the seed and the
+ * command that reproduces the run. {@code scripts/mutants} parses its beginning, "NAME broken at".
  */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -13,14 +14,20 @@ public final class Violation extends RuntimeException {
 
   public Violation(InvariantFailure failure, ReplayCommand replay) {
     super(
-        failure.invariant() + " broken at " + failure.atNanos() / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + failure.getMessage() + "\n  to reproduce: " + replay,
+        failure.invariant()
+            + " broken at "
+            + failure.atNanos() / SimScheduler.MILLI
+            + " ms of seed "
+            + replay.seed()
+            + ": "
+            + failure.getMessage()
+            + "\n  to reproduce: "
+            + replay,
         failure);
     this.invariant = failure.invariant();
   }
 
-  /**
-   * Returns the name of the violated invariant.
-   */
+  /** Returns the name of the violated invariant. */
   public String invariant() {
     return invariant;
   }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Checks that a watch receives exactly the events of the history that it subscribed to, up to the end of the run (guarantee 6). A watch may receive COMPACTED only for events that are outside the retained history.
+ * Checks that a watch receives exactly the events of the history that it subscribed to, up to the
+ * end of the run (guarantee 6). A watch may receive COMPACTED only for events that are outside the
+ * retained history.
  */
 public final class WatchesMatchHistory extends Invariant {
   private final SimHistory history;
@@ -17,7 +19,9 @@ public final class WatchesMatchHistory extends Invariant {
   }
 
   /**
-   * Checks a delivery, which must contain all matching events from {@code next} up to {@code revision}.
+   * Checks a delivery, which must contain all matching events from {@code next} up to {@code
+   * revision}.
+   *
    * @param group the watched group, or empty for all groups
    * @return the number of events that were skipped because they belong to other groups
    */
@@ -32,18 +36,28 @@ public final class WatchesMatchHistory extends Invariant {
           || matched == events.size()
           || !Objects.equals(event, events.get(matched++))) {
         recordViolation(
-            "a watch at revision " + next + " received " + events + ", but the history contains " + event);
+            "a watch at revision "
+                + next
+                + " received "
+                + events
+                + ", but the history contains "
+                + event);
         return skipped;
       }
     }
     if (matched < events.size()) {
-      recordViolation("a watch up to revision " + revision + " received the extra event " + events.get(matched));
+      recordViolation(
+          "a watch up to revision "
+              + revision
+              + " received the extra event "
+              + events.get(matched));
     }
     return skipped;
   }
 
   /**
    * Checks a COMPACTED response.
+   *
    * @param next the revision that the watch requested
    * @param floor the revision up to which the history was reported as compacted
    * @param applied the revision that the responding coordinator has applied
@@ -52,13 +66,16 @@ public final class WatchesMatchHistory extends Invariant {
     long allowed = Math.max(0, applied - StateLimits.EVENTS_KEPT);
     if (floor != allowed || next > floor) {
       recordViolation(
-          "a watch at revision " + next + " received COMPACTED up to revision " + floor + ", but the history should be compacted up to revision " + allowed);
+          "a watch at revision "
+              + next
+              + " received COMPACTED up to revision "
+              + floor
+              + ", but the history should be compacted up to revision "
+              + allowed);
     }
   }
 
-  /**
-   * Checks at the end of the run that a watch has received everything up to {@code revision}.
-   */
+  /** Checks at the end of the run that a watch has received everything up to {@code revision}. */
   public void checkAtEnd(String watcher, long next, long revision) {
     if (next <= revision) {
       recordViolation(watcher + " is still waiting for revision " + next + " of " + revision);

@@ -2,23 +2,20 @@ package io.baton.simulation.node;
 
 import io.baton.simulation.platform.SimScheduler;
 
-/**
- * Simulates thread creation for an agent's callbacks, which can be made to fail.
- */
+/** Simulates thread creation for an agent's callbacks, which can be made to fail. */
 public final class CallbackThreads {
   private static final long RETRY_DELAY_NANOS = 10 * SimScheduler.MILLI;
 
   private long pendingFailures;
 
-  /**
-   * Makes the given number of further attempts to create a thread fail.
-   */
+  /** Makes the given number of further attempts to create a thread fail. */
   public void failNext(long times) {
     pendingFailures += times;
   }
 
   /**
-   * Acquires a thread, or throws {@link OutOfMemoryError} as the JVM does when it cannot create one.
+   * Acquires a thread, or throws {@link OutOfMemoryError} as the JVM does when it cannot create
+   * one.
    */
   void acquire() {
     if (pendingFailures > 0) {
@@ -28,8 +25,11 @@ public final class CallbackThreads {
   }
 
   /**
-   * Runs an action that may need a thread. As in the real agent, an action that fails is left to the next tick.
-   * @return the maximum delay until that tick in nanoseconds, or {@code Long.MAX_VALUE} if the action succeeded
+   * Runs an action that may need a thread. As in the real agent, an action that fails is left to
+   * the next tick.
+   *
+   * @return the maximum delay until that tick in nanoseconds, or {@code Long.MAX_VALUE} if the
+   *     action succeeded
    */
   static long attempt(Runnable action) {
     try {

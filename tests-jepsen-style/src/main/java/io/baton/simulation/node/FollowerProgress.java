@@ -4,16 +4,16 @@ import io.baton.simulation.platform.SimScheduler;
 import java.util.Arrays;
 
 /**
- * Tracks, on the leader, each follower's log position and the time of its last response. Followers are identified by their coordinator index.
+ * Tracks, on the leader, each follower's log position and the time of its last response. Followers
+ * are identified by their coordinator index.
  */
 final class FollowerProgress {
-  /**
-   * A follower that has not responded for this long receives only heartbeats, without entries.
-   */
+  /** A follower that has not responded for this long receives only heartbeats, without entries. */
   private static final long SILENT_NANOS = 300 * SimScheduler.MILLI;
 
   /**
-   * A leader steps down if no majority has responded for this long, which is twice the election timeout.
+   * A leader steps down if no majority has responded for this long, which is twice the election
+   * timeout.
    */
   private static final long QUORUM_TIMEOUT_NANOS = 1_200 * SimScheduler.MILLI;
 
@@ -32,7 +32,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Resets the progress for a new leader, which assumes that all followers are up to date until they respond.
+   * Resets the progress for a new leader, which assumes that all followers are up to date until
+   * they respond.
    */
   void reset(long last, long now) {
     Arrays.fill(next, last + 1);
@@ -45,15 +46,14 @@ final class FollowerProgress {
     return next.length / 2 + 1;
   }
 
-  /**
-   * Returns the index of the next entry to send to the follower.
-   */
+  /** Returns the index of the next entry to send to the follower. */
   long next(int peer) {
     return next[peer];
   }
 
   /**
-   * Returns the index of the last entry that the follower is known to have synced, or -1 if it is unknown.
+   * Returns the index of the last entry that the follower is known to have synced, or -1 if it is
+   * unknown.
    */
   long match(int peer) {
     return match[peer];
@@ -68,16 +68,15 @@ final class FollowerProgress {
     respondedAt[peer] = now;
   }
 
-  /**
-   * Records that the follower has accepted an append request.
-   */
+  /** Records that the follower has accepted an append request. */
   void onAccepted(int peer, long onDisk, long inMemory) {
     match[peer] = Math.max(match[peer], onDisk);
     next[peer] = Math.max(next[peer], inMemory + 1);
   }
 
   /**
-   * Rewinds the next index after the follower has rejected an append request because it lacks earlier entries.
+   * Rewinds the next index after the follower has rejected an append request because it lacks
+   * earlier entries.
    */
   void rewind(int peer, long last) {
     next[peer] = Math.max(1, last + 1);
@@ -95,9 +94,7 @@ final class FollowerProgress {
     return now - sentAt[peer] >= interval;
   }
 
-  /**
-   * Returns whether a majority, including the leader, has responded recently.
-   */
+  /** Returns whether a majority, including the leader, has responded recently. */
   boolean hasQuorum(long now) {
     int responding = 1;
     for (int i = 0; i < next.length; i++) {
@@ -106,9 +103,7 @@ final class FollowerProgress {
     return responding >= majority();
   }
 
-  /**
-   * Returns the latest time since which a majority, including the leader, has responded.
-   */
+  /** Returns the latest time since which a majority, including the leader, has responded. */
   long majorityRespondedAt(long now) {
     long[] times = respondedAt.clone();
     times[self] = now;
@@ -117,7 +112,8 @@ final class FollowerProgress {
   }
 
   /**
-   * Returns the index of the last entry that a majority has synced, given the leader's own synced index.
+   * Returns the index of the last entry that a majority has synced, given the leader's own synced
+   * index.
    */
   long majoritySyncedIndex(long ownSyncedIndex) {
     long[] matches = match.clone();

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Simulates an operator who forces and aborts planned handovers. Does nothing below feature level 3.
+ * Simulates an operator who forces and aborts planned handovers. Does nothing below feature level
+ * 3.
  */
 public final class HandoverOperator {
   private static final int LONGEST_DELAY_MILLIS = 5_000;
@@ -51,7 +52,8 @@ public final class HandoverOperator {
   }
 
   /**
-   * Reviews a group periodically, and occasionally forces or aborts a pending release. Once the faults have ended, unpins the leases of aborted handovers so that the group can rebalance.
+   * Reviews a group periodically, and occasionally forces or aborts a pending release. Once the
+   * faults have ended, unpins the leases of aborted handovers so that the group can rebalance.
    */
   void review(Group group) {
     for (Lease lease : group.leases().toList()) {

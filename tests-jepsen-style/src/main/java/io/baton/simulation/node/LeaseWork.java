@@ -3,7 +3,8 @@ package io.baton.simulation.node;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 
 /**
- * Records what a simulated service actually does under one lease, regardless of what its agent reports. Only {@link SimWork} modifies it.
+ * Records what a simulated service actually does under one lease, regardless of what its agent
+ * reports. Only {@link SimWork} modifies it.
  */
 public final class LeaseWork {
   public final LeaseLifecycle lifecycle;
@@ -23,9 +24,7 @@ public final class LeaseWork {
     this.lifecycle = lifecycle;
   }
 
-  /**
-   * Returns whether the service itself gave up the lease, by resigning or by closing its agent.
-   */
+  /** Returns whether the service itself gave up the lease, by resigning or by closing its agent. */
   public boolean isGivenUp() {
     return agentClosing || resignedAt != Long.MAX_VALUE;
   }

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The persistent Raft state of one coordinator: its log entries, term and vote. It survives process restarts. The entries up to {@link #flushed} are on disk.
+ * The persistent Raft state of one coordinator: its log entries, term and vote. It survives process
+ * restarts. The entries up to {@link #flushed} are on disk.
  */
 final class RaftLog {
   private static final int MAX_BATCH_ENTRIES = 64;
@@ -24,9 +25,7 @@ final class RaftLog {
     return term;
   }
 
-  /**
-   * Advances to a later term and clears the vote. Does nothing if the term is not later.
-   */
+  /** Advances to a later term and clears the vote. Does nothing if the term is not later. */
   void advanceTerm(long next) {
     if (next > term) {
       term = next;
@@ -35,7 +34,8 @@ final class RaftLog {
   }
 
   /**
-   * Votes for the candidate unless a vote was already cast in this term. Returns whether the candidate has the vote.
+   * Votes for the candidate unless a vote was already cast in this term. Returns whether the
+   * candidate has the vote.
    */
   boolean vote(int candidate) {
     if (votedFor == -1) {
@@ -46,9 +46,7 @@ final class RaftLog {
 
   // ------------------------------------------------------------------ entries
 
-  /**
-   * Returns the index of the last entry that exists only in a snapshot.
-   */
+  /** Returns the index of the last entry that exists only in a snapshot. */
   long base() {
     return base;
   }
@@ -69,9 +67,7 @@ final class RaftLog {
     return entries.get((int) (index - base - 1));
   }
 
-  /**
-   * Returns a batch of entries, starting at the given index.
-   */
+  /** Returns a batch of entries, starting at the given index. */
   List<LogEntry> batchFrom(long index) {
     int first = (int) (index - base - 1);
     int end = Math.min(entries.size(), first + MAX_BATCH_ENTRIES);
@@ -83,14 +79,16 @@ final class RaftLog {
   }
 
   /**
-   * Returns whether the log contains an entry with this index and term. Entries covered by the snapshot are assumed to match.
+   * Returns whether the log contains an entry with this index and term. Entries covered by the
+   * snapshot are assumed to match.
    */
   boolean contains(long index, long indexTerm) {
     return index <= base || (index <= last() && term(index) == indexTerm);
   }
 
   /**
-   * Appends an entry from the leader unless the log already contains it. Returns whether conflicting entries were removed.
+   * Appends an entry from the leader unless the log already contains it. Returns whether
+   * conflicting entries were removed.
    */
   boolean appendFromLeader(LogEntry entry) {
     if (contains(entry.index(), entry.term())) {
@@ -104,18 +102,14 @@ final class RaftLog {
     return overwrites;
   }
 
-  /**
-   * Removes all entries after the given index.
-   */
+  /** Removes all entries after the given index. */
   void truncateAfter(long index) {
     entries.subList((int) (index - base), entries.size()).clear();
     flushed = Math.min(flushed, index);
     syncing = Math.min(syncing, index);
   }
 
-  /**
-   * Discards the entries up to the given index, which a snapshot must cover.
-   */
+  /** Discards the entries up to the given index, which a snapshot must cover. */
   void purge(long upTo) {
     if (upTo > base) {
       baseTerm = term(upTo);
@@ -124,9 +118,7 @@ final class RaftLog {
     }
   }
 
-  /**
-   * Empties the log after a snapshot has been installed.
-   */
+  /** Empties the log after a snapshot has been installed. */
   void reset(long index, long indexTerm) {
     entries.clear();
     base = index;
@@ -137,9 +129,7 @@ final class RaftLog {
 
   // ------------------------------------------------------------------ the disk
 
-  /**
-   * Returns the index of the last entry that is on disk at the given time.
-   */
+  /** Returns the index of the last entry that is on disk at the given time. */
   long flushed(long now) {
     if (now >= syncedAt) {
       flushed = Math.max(flushed, Math.min(syncing, last()));
@@ -149,31 +139,23 @@ final class RaftLog {
     return flushed;
   }
 
-  /**
-   * Returns whether a sync is in progress.
-   */
+  /** Returns whether a sync is in progress. */
   boolean syncing() {
     return syncedAt != Long.MAX_VALUE;
   }
 
-  /**
-   * Returns the time at which the current sync completes.
-   */
+  /** Returns the time at which the current sync completes. */
   long syncedAt() {
     return syncedAt;
   }
 
-  /**
-   * Starts a sync of all entries, which completes at the given time.
-   */
+  /** Starts a sync of all entries, which completes at the given time. */
   void startSync(long doneAt) {
     syncing = last();
     syncedAt = doneAt;
   }
 
-  /**
-   * Handles a process crash. Unsynced entries survive in the page cache unless power was lost.
-   */
+  /** Handles a process crash. Unsynced entries survive in the page cache unless power was lost. */
   void afterCrash(boolean powerLost, long now) {
     long onDisk = flushed(now);
     if (powerLost) {

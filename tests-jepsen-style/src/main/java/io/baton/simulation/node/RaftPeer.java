@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Raft node that models the behavior of Ratis, for one run of a coordinator process.
- * <p>Entries are appended immediately and reach the disk slightly later. An entry is committed when a majority has synced it, but never before the leader itself has. A candidate runs a pre-vote before each election, and needs a log that is at least as up to date as those of a majority.
+ *
+ * <p>Entries are appended immediately and reach the disk slightly later. An entry is committed when
+ * a majority has synced it, but never before the leader itself has. A candidate runs a pre-vote
+ * before each election, and needs a log that is at least as up to date as those of a majority.
  */
 public final class RaftPeer {
   private static final long ELECTION_MIN = 300 * SimScheduler.MILLI;
@@ -27,13 +30,12 @@ public final class RaftPeer {
   private static final long HEARTBEAT = 120 * SimScheduler.MILLI;
 
   /**
-   * A follower whose sync takes longer than this sends an interim response to show that it is alive.
+   * A follower whose sync takes longer than this sends an interim response to show that it is
+   * alive.
    */
   private static final long SLOW_SYNC = 20 * SimScheduler.MILLI;
 
-  /**
-   * An entry that this node proposed and has not yet applied, with the time of the proposal.
-   */
+  /** An entry that this node proposed and has not yet applied, with the time of the proposal. */
   private record Proposal(LogEntry entry, long at) {}
 
   private enum RaftRole {
@@ -64,7 +66,8 @@ public final class RaftPeer {
   private long ballot;
   private int votes;
 
-  RaftPeer(SimulatedCluster cluster, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
+  RaftPeer(
+      SimulatedCluster cluster, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
     this.cluster = cluster;
     this.scheduler = cluster.scheduler();
     this.random = cluster.random();
@@ -118,7 +121,8 @@ public final class RaftPeer {
   // ------------------------------------------------------------------ proposals
 
   /**
-   * Appends a round if this node is the leader. Otherwise, reports the proposal as failed after a delay.
+   * Appends a round if this node is the leader. Otherwise, reports the proposal as failed after a
+   * delay.
    */
   void propose(Round round) {
     if (role != RaftRole.LEADER) {
@@ -152,7 +156,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules {@link #onSynced} for its completion.
+   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules
+   * {@link #onSynced} for its completion.
    */
   private void sync() {
     if (flushed() < log.last() && !log.syncing()) {
@@ -220,7 +225,8 @@ public final class RaftPeer {
     }
   }
 
-  private void onAppendResponse(SimCoordinator from, long term, boolean accepted, long onDisk, long inMemory) {
+  private void onAppendResponse(
+      SimCoordinator from, long term, boolean accepted, long onDisk, long inMemory) {
     if (isStale(term)) {
       return;
     }
@@ -235,7 +241,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Returns whether the leader must ignore a response with this term. A later term also makes the leader step down.
+   * Returns whether the leader must ignore a response with this term. A later term also makes the
+   * leader step down.
    */
   private boolean isStale(long term) {
     if (term > log.term()) {
@@ -259,7 +266,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Stops tracking the proposals up to the given index, which have been applied and can no longer fail.
+   * Stops tracking the proposals up to the given index, which have been applied and can no longer
+   * fail.
    */
   void onApplied(long index) {
     while (!proposals.isEmpty() && proposals.peek().entry.index() <= index) {
@@ -285,7 +293,8 @@ public final class RaftPeer {
       send(from, p -> p.onAppendResponse(host, current, false, flushed(), hint));
       return;
     }
-    entries.forEach(entry -> cluster.recordCase(CoverageCase.TAIL_OVERWRITTEN, log.appendFromLeader(entry)));
+    entries.forEach(
+        entry -> cluster.recordCase(CoverageCase.TAIL_OVERWRITTEN, log.appendFromLeader(entry)));
     verifiedIndex = Math.max(verifiedIndex, previous + entries.size());
     leaderCommit = Math.max(leaderCommit, committed);
     advanceFollowerCommit();
@@ -296,7 +305,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Returns whether the sender is the leader of the current term or a later one, and follows the sender if so. Rejects the request otherwise.
+   * Returns whether the sender is the leader of the current term or a later one, and follows the
+   * sender if so. Rejects the request otherwise.
    */
   private boolean acceptLeader(SimCoordinator from, long term) {
     if (term < log.term()) {
@@ -312,7 +322,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Advances the follower's commit index. As on the leader, it never passes the entries on the local disk.
+   * Advances the follower's commit index. As on the leader, it never passes the entries on the
+   * local disk.
    */
   private void advanceFollowerCommit() {
     long known = Math.min(leaderCommit, Math.min(verifiedIndex, flushed()));
@@ -359,7 +370,8 @@ public final class RaftPeer {
   }
 
   /**
-   * Starts a pre-vote or an election. The pre-vote keeps a node that cannot win from disrupting a healthy leader.
+   * Starts a pre-vote or an election. The pre-vote keeps a node that cannot win from disrupting a
+   * healthy leader.
    */
   private void campaign(boolean preVote) {
     if (!preVote) {
@@ -425,9 +437,7 @@ public final class RaftPeer {
     heartbeat.set(now + HEARTBEAT);
   }
 
-  /**
-   * Becomes a follower in the given term. The leader is null if it is not yet known.
-   */
+  /** Becomes a follower in the given term. The leader is null if it is not yet known. */
   private void becomeFollower(long term, @Nullable SimCoordinator to) {
     boolean wasLeader = role == RaftRole.LEADER;
     if (term > log.term() || to != null) {
@@ -462,9 +472,7 @@ public final class RaftPeer {
     }
   }
 
-  /**
-   * Steps down, and delays this node's next election so that another node is likely to win.
-   */
+  /** Steps down, and delays this node's next election so that another node is likely to win. */
   public void stepDown() {
     if (role == RaftRole.LEADER) {
       becomeFollower(log.term(), null);
@@ -472,9 +480,7 @@ public final class RaftPeer {
     }
   }
 
-  /**
-   * Transfers leadership to the most up-to-date follower that is responding.
-   */
+  /** Transfers leadership to the most up-to-date follower that is responding. */
   public void transferLeadership() {
     SimCoordinator best = null;
     for (SimCoordinator each : cluster.coordinators()) {
@@ -498,7 +504,8 @@ public final class RaftPeer {
   // ------------------------------------------------------------------ queries
 
   /**
-   * Returns the age in nanoseconds of the oldest round that this node proposed and has not applied, or 0 if there is none.
+   * Returns the age in nanoseconds of the oldest round that this node proposed and has not applied,
+   * or 0 if there is none.
    */
   public long oldestInFlightNanos() {
     Proposal oldest = proposals.peek();
@@ -517,7 +524,8 @@ public final class RaftPeer {
     for (SimCoordinator each : cluster.coordinators()) {
       if (each != host) {
         int index = each.index();
-        long silentMillis = followers.nanosSinceResponse(index, scheduler.now()) / SimScheduler.MILLI;
+        long silentMillis =
+            followers.nanosSinceResponse(index, scheduler.now()) / SimScheduler.MILLI;
         boolean isLeader = role == RaftRole.LEADER;
         peers.add(
             new LogStatus.PeerStatus(

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Provides an initial history that is close to the retention limit, so that compaction occurs in every run rather than only after hours.
+ * Provides an initial history that is close to the retention limit, so that compaction occurs in
+ * every run rather than only after hours.
  */
 public final class SeededHistory {
   private static final long EVENTS = StateLimits.EVENTS_KEPT - 60L;
@@ -21,16 +22,12 @@ public final class SeededHistory {
 
   private SeededHistory() {}
 
-  /**
-   * Returns the snapshot that every coordinator starts from.
-   */
+  /** Returns the snapshot that every coordinator starts from. */
   static SimCoordinator.Snapshot snapshot() {
     return SNAPSHOT;
   }
 
-  /**
-   * Returns the initial events, starting at revision 1.
-   */
+  /** Returns the initial events, starting at revision 1. */
   public static List<HistoryEvent> events() {
     return HISTORY;
   }

@@ -19,7 +19,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the administrator of the groups, who drains members and hosts, pauses groups, revokes leases, and periodically checks whether a group is waiting for a decision.
+ * Simulates the administrator of the groups, who drains members and hosts, pauses groups, revokes
+ * leases, and periodically checks whether a group is waiting for a decision.
  */
 public final class SimAdministrator {
   private static final long REVIEW_INTERVAL_NANOS = 7 * SimScheduler.SECOND;
@@ -38,9 +39,7 @@ public final class SimAdministrator {
     return handovers;
   }
 
-  /**
-   * Starts the periodic review of the groups.
-   */
+  /** Starts the periodic review of the groups. */
   public void begin() {
     cluster
         .scheduler()
@@ -59,7 +58,9 @@ public final class SimAdministrator {
     String name = group.info().name();
     handovers.review(group);
     PeerAgreement agreement = state.agreement(name);
-    if (agreement != null && agreement.mayBeRunningWithoutLease(group) && isDead(agreement.holder())) {
+    if (agreement != null
+        && agreement.mayBeRunningWithoutLease(group)
+        && isDead(agreement.holder())) {
       cluster.recordCase(CoverageCase.HOLDER_VOUCHED_DEAD);
       cluster.operator().sendWithRetries(new OperatorCommand.Failover(name, 0, "", true));
     }
@@ -82,14 +83,16 @@ public final class SimAdministrator {
   }
 
   /**
-   * Returns whether the holder's process is really dead, as an operator would verify on the machine.
+   * Returns whether the holder's process is really dead, as an operator would verify on the
+   * machine.
    */
   private boolean isDead(Peer holder) {
     return cluster.agents().stream().noneMatch(agent -> agent.isAlive(holder.incarnation()));
   }
 
   /**
-   * Returns the state of a random coordinator, which may be stale, or null if that coordinator is not running.
+   * Returns the state of a random coordinator, which may be stale, or null if that coordinator is
+   * not running.
    */
   private @Nullable ClusterState randomState() {
     List<SimCoordinator> all = cluster.coordinators();
@@ -120,7 +123,8 @@ public final class SimAdministrator {
   }
 
   /**
-   * Pauses a random group or the whole cluster. The pause either expires on its own or is ended by a resume command.
+   * Pauses a random group or the whole cluster. The pause either expires on its own or is ended by
+   * a resume command.
    */
   public void pause(long nanos) {
     String group = random.nextInt(3) == 0 ? "" : randomGroup();
@@ -136,13 +140,13 @@ public final class SimAdministrator {
     cluster.operator().sendWithRetries(new OperatorCommand.Resume(group));
   }
 
-  /**
-   * Requests a failover of a random slot regardless of its state. Usually the slot needs none.
-   */
+  /** Requests a failover of a random slot regardless of its state. Usually the slot needs none. */
   public void failover() {
     String group = randomGroup();
     String to = random.nextBoolean() ? "" : randomMember();
-    cluster.operator().sendWithRetries(new OperatorCommand.Failover(group, randomSlot(group), to, false));
+    cluster
+        .operator()
+        .sendWithRetries(new OperatorCommand.Failover(group, randomSlot(group), to, false));
   }
 
   public void revoke() {
@@ -151,7 +155,8 @@ public final class SimAdministrator {
   }
 
   /**
-   * Requests a switchover of a random slot. Sometimes names a target, which may not be ready yet, and a time to wait for it.
+   * Requests a switchover of a random slot. Sometimes names a target, which may not be ready yet,
+   * and a time to wait for it.
    */
   public void switchover(boolean force) {
     String group = randomGroup();
@@ -170,9 +175,7 @@ public final class SimAdministrator {
                 force && cluster.upgrades().clusterLevel() >= FeatureLevel.THIRD));
   }
 
-  /**
-   * Undrains all members and hosts, and resumes all groups.
-   */
+  /** Undrains all members and hosts, and resumes all groups. */
   public void undoDrainsAndPauses() {
     for (SimAgent each : cluster.agents()) {
       if (!each.host().isEmpty()) {

@@ -40,7 +40,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated service node. It runs the real {@link AgentCore} and replaces the rest of the agent's runtime with simulated streams, clock, process and callbacks.
+ * A simulated service node. It runs the real {@link AgentCore} and replaces the rest of the agent's
+ * runtime with simulated streams, clock, process and callbacks.
  */
 public final class SimAgent implements SimMachine {
   /** The longest close timeout of any agent. */
@@ -77,7 +78,9 @@ public final class SimAgent implements SimMachine {
 
   /**
    * The configuration of the member that an agent runs.
-   * @param directory the directory that stores the proof that earlier incarnations are dead, or empty if there is none
+   *
+   * @param directory the directory that stores the proof that earlier incarnations are dead, or
+   *     empty if there is none
    * @param multiSlot whether the member initially uses one callback for several slots
    * @param resyncs whether the member must catch up after its membership has ended
    */
@@ -145,7 +148,8 @@ public final class SimAgent implements SimMachine {
 
   private SimCallbacks newCallbacks() {
     SimProcess owner = process;
-    return new SimCallbacks(cluster, work, action -> runStep(owner, action), new CallbackListener());
+    return new SimCallbacks(
+        cluster, work, action -> runStep(owner, action), new CallbackListener());
   }
 
   private long randomCloseTimeout() {
@@ -188,7 +192,8 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * Returns the incarnations that this agent claims are dead. A twin sometimes has a copied directory, which lists the live original.
+   * Returns the incarnations that this agent claims are dead. A twin sometimes has a copied
+   * directory, which lists the live original.
    */
   private List<String> provenDead() {
     List<String> proven = new ArrayList<>(deadIncarnations);
@@ -212,15 +217,14 @@ public final class SimAgent implements SimMachine {
   // ------------------------------------------------------------------ queries
 
   /**
-   * Returns the leases that this agent currently considers valid by its own clock, even if its process is paused.
+   * Returns the leases that this agent currently considers valid by its own clock, even if its
+   * process is paused.
    */
   public List<LeaseLifecycle> validLeases() {
     return process.alive() ? service.validLeases() : List.of();
   }
 
-  /**
-   * Returns whether this agent runs a release that supports feature level 3.
-   */
+  /** Returns whether this agent runs a release that supports feature level 3. */
   public boolean handlesReleaseRequests() {
     return cluster.upgrades().supportedLevel(id) >= FeatureLevel.THIRD;
   }
@@ -229,9 +233,7 @@ public final class SimAgent implements SimMachine {
     return work;
   }
 
-  /**
-   * Returns whether this agent is releasing a lease gracefully.
-   */
+  /** Returns whether this agent is releasing a lease gracefully. */
   public boolean isReleasing() {
     return process.alive()
         && work.unfinished().stream().anyMatch(each -> each.lifecycle.isReleaseRequested());
@@ -241,31 +243,27 @@ public final class SimAgent implements SimMachine {
     return closingSince != Long.MAX_VALUE;
   }
 
-  /**
-   * Returns whether four fifths of the close timeout may have passed.
-   */
+  /** Returns whether four fifths of the close timeout may have passed. */
   public boolean isNearCloseTimeout() {
-    long timeout = closeTimeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
+    long timeout =
+        closeTimeout == CoreConfig.DEFAULT_CLOSE_TIMEOUT ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
     return nanos() - timeout / 5 * 4 >= closingSince;
   }
 
-  /**
-   * Returns the current time on this agent's clock.
-   */
+  /** Returns the current time on this agent's clock. */
   public long nanos() {
     return clock.nanos();
   }
 
   /**
-   * Returns a lower bound for the time until which this agent's leases are confirmed, on its own clock.
+   * Returns a lower bound for the time until which this agent's leases are confirmed, on its own
+   * clock.
    */
   public long confirmedUntil() {
     return confirmations.until();
   }
 
-  /**
-   * Returns the true time until which the work under a lease may run.
-   */
+  /** Returns the true time until which the work under a lease may run. */
   public long trueStopOf(LeaseLifecycle lifecycle) {
     return clock.trueTimeOf(nanos() + lifecycle.remainingToStopAt(nanos()));
   }
@@ -274,23 +272,20 @@ public final class SimAgent implements SimMachine {
     return locks;
   }
 
-  /**
-   * Returns the time at which a lease stops being valid, on this agent's clock.
-   */
+  /** Returns the time at which a lease stops being valid, on this agent's clock. */
   public long endOf(LeaseLifecycle lifecycle) {
     long now = clock.nanos();
     return now + lifecycle.remainingAt(now);
   }
 
-  /**
-   * Returns the true time at which a lease stops being valid for this agent.
-   */
+  /** Returns the true time at which a lease stops being valid for this agent. */
   public long trueEndOf(LeaseLifecycle lifecycle) {
     return clock.trueTimeOf(endOf(lifecycle));
   }
 
   /**
-   * Returns the time, on this agent's clock, beyond which no lease may be valid until it is confirmed after a suspension.
+   * Returns the time, on this agent's clock, beyond which no lease may be valid until it is
+   * confirmed after a suspension.
    */
   public long unconfirmedLimit() {
     return suspension.limit();
@@ -300,23 +295,17 @@ public final class SimAgent implements SimMachine {
     return validLeases().stream().anyMatch(lifecycle -> lifecycle.epoch() == epoch);
   }
 
-  /**
-   * Returns whether a callback for the epoch is running or still has to run.
-   */
+  /** Returns whether a callback for the epoch is running or still has to run. */
   public boolean isBusyWith(long epoch) {
     return process.alive() && service.isBusyWith(epoch);
   }
 
-  /**
-   * Returns the agent's current session ID, or 0 if it has none.
-   */
+  /** Returns the agent's current session ID, or 0 if it has none. */
   public long session() {
     return core.session();
   }
 
-  /**
-   * Returns whether this agent is running and has a working stream to the coordinator.
-   */
+  /** Returns whether this agent is running and has a working stream to the coordinator. */
   public boolean isConnectedTo(SimCoordinator coordinator) {
     SimNetwork.Stream current = stream;
     return process.isRunning()
@@ -379,7 +368,8 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * Handles a rejected join. If the group has become sharded and rejects a single-slot listener, restarts the service with a multi-slot listener, as its operator would.
+   * Handles a rejected join. If the group has become sharded and rejects a single-slot listener,
+   * restarts the service with a multi-slot listener, as its operator would.
    */
   private void onJoinRejected(InboundMessage.JoinRefused rejection) {
     if (multiSlot || rejection.reason() != InboundMessage.JoinRefused.Reason.INVALID) {
@@ -406,9 +396,7 @@ public final class SimAgent implements SimMachine {
     runStep(receiver, () -> core.onLeaderHint(currentInstant(), hint));
   }
 
-  /**
-   * Handles a promise request from a peer. A dead process does not respond.
-   */
+  /** Handles a promise request from a peer. A dead process does not respond. */
   public void onRequest(PromiseRequest ask, Consumer<PromiseResponse> response) {
     SimProcess owner = process;
     runStep(
@@ -420,9 +408,7 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /**
-   * Returns whether the given incarnation of this agent is still running.
-   */
+  /** Returns whether the given incarnation of this agent is still running. */
   boolean isAlive(String expectedIncarnation) {
     return process.alive() && !closed && incarnation.equals(expectedIncarnation);
   }
@@ -436,9 +422,7 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /**
-   * Calls {@code Agent.fail}, if this agent's release has that method.
-   */
+  /** Calls {@code Agent.fail}, if this agent's release has that method. */
   public void fail() {
     if (handlesReleaseRequests()) {
       runStep(
@@ -450,22 +434,21 @@ public final class SimAgent implements SimMachine {
     }
   }
 
-  /**
-   * Reports whether the service is ready to take a lease.
-   */
+  /** Reports whether the service is ready to take a lease. */
   public void report(Readiness readiness) {
-    runStep(process, () -> core.setReadiness(currentInstant(), setup.group, readiness, "simulated"));
+    runStep(
+        process, () -> core.setReadiness(currentInstant(), setup.group, readiness, "simulated"));
   }
 
-  /**
-   * Reports the service's replication progress.
-   */
+  /** Reports the service's replication progress. */
   void report(MemberProgress progress) {
     runStep(process, () -> core.setProgress(currentInstant(), setup.group, progress));
   }
 
   void claim(LockClaim.Terms terms, Consumer<LockClaim> onClaimed) {
-    runStep(process, () -> onClaimed.accept(core.claim(currentInstant(), setup.group, terms, () -> {})));
+    runStep(
+        process,
+        () -> onClaimed.accept(core.claim(currentInstant(), setup.group, terms, () -> {})));
   }
 
   void release(LockClaim claim) {
@@ -482,9 +465,7 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /**
-   * Restarts the agent now, or as soon as a graceful close in progress has finished.
-   */
+  /** Restarts the agent now, or as soon as a graceful close in progress has finished. */
   public void restartWhenClosed() {
     restartsWhenClosed = isClosing() && handlesReleaseRequests();
     restart();
@@ -502,7 +483,8 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * Suspends the machine right after the next keepalive, or after the join of a restarted process. The response to that message must not confirm any lease afterwards.
+   * Suspends the machine right after the next keepalive, or after the join of a restarted process.
+   * The response to that message must not confirm any lease afterwards.
    */
   @Override
   public void suspend(long nanos) {
@@ -538,7 +520,8 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * Suspends the machine so that the agent cannot measure the duration, and can only detect that a suspension may have occurred.
+   * Suspends the machine so that the agent cannot measure the duration, and can only detect that a
+   * suspension may have occurred.
    */
   public void loseClock(long nanos) {
     SimProcess owner = process;
@@ -571,9 +554,7 @@ public final class SimAgent implements SimMachine {
     }
   }
 
-  /**
-   * Starts a new process for the same member, unless the current one is still running.
-   */
+  /** Starts a new process for the same member, unless the current one is still running. */
   @Override
   public void restart() {
     if (process.alive() && !closed) {
@@ -601,12 +582,14 @@ public final class SimAgent implements SimMachine {
   private final class CallbackListener implements SimCallbacks.Listener {
     @Override
     public void returned(LeaseLifecycle first, CallbackType type, @Nullable String error) {
-      core.onCallbackReturned(currentInstant(), setup.group, first.slot(), first.epoch(), type, error);
+      core.onCallbackReturned(
+          currentInstant(), setup.group, first.slot(), first.epoch(), type, error);
     }
 
     @Override
     public void stoppedByForce(LeaseLifecycle first) {
-      core.onStoppedByForce(currentInstant(), setup.group, first.slot(), first.epoch(), "simulated");
+      core.onStoppedByForce(
+          currentInstant(), setup.group, first.slot(), first.epoch(), "simulated");
     }
   }
 
@@ -685,7 +668,9 @@ public final class SimAgent implements SimMachine {
 
     @Override
     public void admissionChanged(LeaseLifecycle lifecycle) {
-      cluster.trace(id, () -> lifecycle + (lifecycle.isReleaseRequested() ? " is being released" : " resumes"));
+      cluster.trace(
+          id,
+          () -> lifecycle + (lifecycle.isReleaseRequested() ? " is being released" : " resumes"));
       work.admissionChanged(lifecycle);
     }
 
@@ -713,10 +698,12 @@ public final class SimAgent implements SimMachine {
     @Override
     public void phaseChanged(LeaseLifecycle lifecycle) {
       boolean ending = lifecycle.phase() == LeaseLifecycle.Phase.STOPPING;
-      cluster.recordCase(CoverageCase.ENDED_WHILE_STARTING, ending && callbacks.isStarting(lifecycle));
+      cluster.recordCase(
+          CoverageCase.ENDED_WHILE_STARTING, ending && callbacks.isStarting(lifecycle));
       boolean neverStarted =
           lifecycle.phase() == LeaseLifecycle.Phase.STOPPED && !service.hasStarted(lifecycle);
-      cluster.recordCase(CoverageCase.REPEATED_GRANT, neverStarted && lifecycle.cause() == Cause.LOST);
+      cluster.recordCase(
+          CoverageCase.REPEATED_GRANT, neverStarted && lifecycle.cause() == Cause.LOST);
       cluster.trace(id, lifecycle::toString);
     }
 

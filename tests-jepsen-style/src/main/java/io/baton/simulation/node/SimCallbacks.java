@@ -9,7 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the callbacks of one process, which run one at a time. A callback takes a random time, can fail, and usually responds to an interrupt. As in the real runtime, {@code onPassive} does not return before the tasks in flight have finished.
+ * Simulates the callbacks of one process, which run one at a time. A callback takes a random time,
+ * can fail, and usually responds to an interrupt. As in the real runtime, {@code onPassive} does
+ * not return before the tasks in flight have finished.
  */
 final class SimCallbacks {
   private final SimulatedCluster cluster;
@@ -22,23 +24,18 @@ final class SimCallbacks {
 
   private record RunningCall(List<LeaseLifecycle> lifecycles, CallbackType type, long number) {}
 
-  /**
-   * Receives the result of each callback. A call is identified by its first lease.
-   */
+  /** Receives the result of each callback. A call is identified by its first lease. */
   interface Listener {
-    /**
-     * Reports that a callback has returned. The error is null on success.
-     */
+    /** Reports that a callback has returned. The error is null on success. */
     void returned(LeaseLifecycle first, CallbackType type, @Nullable String error);
 
-    /**
-     * Reports that {@code onPassive} threw a {@code ForcedStopException}.
-     */
+    /** Reports that {@code onPassive} threw a {@code ForcedStopException}. */
     void stoppedByForce(LeaseLifecycle first);
   }
 
   /**
    * Creates an instance with no callback running.
+   *
    * @param process runs an action in the agent's process, as soon as that is not paused
    */
   SimCallbacks(
@@ -58,9 +55,7 @@ final class SimCallbacks {
     cluster.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
 
-  /**
-   * Interrupts the lease's callback, or a graceful stop that the lease is waiting for.
-   */
+  /** Interrupts the lease's callback, or a graceful stop that the lease is waiting for. */
   void interrupt(LeaseLifecycle lifecycle) {
     RunningCall call = running;
     if (call == null
@@ -86,7 +81,9 @@ final class SimCallbacks {
 
   boolean isStarting(LeaseLifecycle lifecycle) {
     RunningCall call = running;
-    return call != null && call.type == CallbackType.ON_ACTIVE && call.lifecycles.contains(lifecycle);
+    return call != null
+        && call.type == CallbackType.ON_ACTIVE
+        && call.lifecycles.contains(lifecycle);
   }
 
   private void end(RunningCall call, @Nullable String error) {

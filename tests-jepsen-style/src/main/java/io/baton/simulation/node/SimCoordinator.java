@@ -29,13 +29,15 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * A simulated coordinator. It runs the real {@link CoordinatorCore} and replaces all of its adapters with a simulated process, log and disk.
+ * A simulated coordinator. It runs the real {@link CoordinatorCore} and replaces all of its
+ * adapters with a simulated process, log and disk.
  */
 public final class SimCoordinator implements SimMachine {
   private static final int SNAPSHOT_EVERY = 150;
 
   /**
-   * The number of entries that the log keeps after a snapshot, so that slightly lagging followers can catch up without the snapshot.
+   * The number of entries that the log keeps after a snapshot, so that slightly lagging followers
+   * can catch up without the snapshot.
    */
   private static final int ENTRIES_KEPT = 20;
 
@@ -59,14 +61,10 @@ public final class SimCoordinator implements SimMachine {
   private long readyIndex;
   private long readyTerm;
 
-  /**
-   * The latest snapshot on disk.
-   */
+  /** The latest snapshot on disk. */
   private Snapshot snapshot;
 
-  /**
-   * The state at a log index, and the history up to that index.
-   */
+  /** The state at a log index, and the history up to that index. */
   record Snapshot(long index, long term, List<Entity> entities, InMemoryStore store) {}
 
   public SimCoordinator(SimulatedCluster cluster, int index, DriftingClock clock) {
@@ -133,9 +131,7 @@ public final class SimCoordinator implements SimMachine {
     return wire;
   }
 
-  /**
-   * Schedules the first tick.
-   */
+  /** Schedules the first tick. */
   public void begin() {
     scheduleTick();
   }
@@ -180,16 +176,12 @@ public final class SimCoordinator implements SimMachine {
     scheduleTick();
   }
 
-  /**
-   * Schedules the next tick. A tick that is already scheduled is never postponed.
-   */
+  /** Schedules the next tick. A tick that is already scheduled is never postponed. */
   private void scheduleTick() {
     ticks.setEarlier(clock.trueTimeOf(core.nextTickNanos()));
   }
 
-  /**
-   * Runs an action against the core, as an adapter would.
-   */
+  /** Runs an action against the core, as an adapter would. */
   public void runStep(Runnable action) {
     process.run(
         () -> {
@@ -198,23 +190,21 @@ public final class SimCoordinator implements SimMachine {
         });
   }
 
-  /**
-   * Sends a leader hint to all agents now and whenever the leader changes.
-   */
+  /** Sends a leader hint to all agents now and whenever the leader changes. */
   private void publishLeaderHints() {
     SimProcess owner = process;
     core.watchLeader(
         hint -> {
           byte[] encoded = wire.encodeHint(hint);
-          cluster.agents().forEach(agent -> cluster.network().sendHint(owner, this, agent, encoded));
+          cluster
+              .agents()
+              .forEach(agent -> cluster.network().sendHint(owner, this, agent, encoded));
         });
   }
 
   // ------------------------------------------------------------------ the log
 
-  /**
-   * Applies the committed entries, occasionally after a short delay.
-   */
+  /** Applies the committed entries, occasionally after a short delay. */
   void applySoon() {
     if (applying || random.nextInt(16) != 0) {
       applyCommitted();
@@ -232,9 +222,7 @@ public final class SimCoordinator implements SimMachine {
                 }));
   }
 
-  /**
-   * Applies the committed entries one at a time.
-   */
+  /** Applies the committed entries one at a time. */
   void applyCommitted() {
     if (applying) {
       return;
@@ -276,7 +264,8 @@ public final class SimCoordinator implements SimMachine {
   }
 
   /**
-   * Records that this coordinator is the leader, and becomes ready once it has applied the given entry of its own term.
+   * Records that this coordinator is the leader, and becomes ready once it has applied the given
+   * entry of its own term.
    */
   void readyAt(long entry, long term) {
     readyIndex = entry;
@@ -288,33 +277,25 @@ public final class SimCoordinator implements SimMachine {
     scheduleTick();
   }
 
-  /**
-   * Handles the loss of leadership.
-   */
+  /** Handles the loss of leadership. */
   void onLeadershipLost() {
     readyIndex = 0;
     core.notLeader();
     scheduleTick();
   }
 
-  /**
-   * Returns whether this coordinator is the leader and is ready to serve requests.
-   */
+  /** Returns whether this coordinator is the leader and is ready to serve requests. */
   public boolean isReady() {
     return process.alive() && readyIndex != 0 && applied >= readyIndex && raft.isLeader();
   }
 
-  /**
-   * Handles a failed proposal.
-   */
+  /** Handles a failed proposal. */
   void onProposalFailed(RoundId round) {
     core.proposalFailed(round);
     scheduleTick();
   }
 
-  /**
-   * Installs the leader's snapshot in place of entries that this coordinator never received.
-   */
+  /** Installs the leader's snapshot in place of entries that this coordinator never received. */
   void install(Snapshot installed) {
     long before = state.revision();
     snapshot = installed;
@@ -337,7 +318,8 @@ public final class SimCoordinator implements SimMachine {
   }
 
   /**
-   * Suspends the machine, which also stops its monotonic clock. Does nothing if the process is not alive.
+   * Suspends the machine, which also stops its monotonic clock. Does nothing if the process is not
+   * alive.
    */
   @Override
   public void suspend(long nanos) {
@@ -361,9 +343,7 @@ public final class SimCoordinator implements SimMachine {
     crash(false);
   }
 
-  /**
-   * Kills the process. If power is lost, the unsynced log entries are lost too.
-   */
+  /** Kills the process. If power is lost, the unsynced log entries are lost too. */
   public void crash(boolean powerLost) {
     if (!process.alive()) {
       return;
@@ -376,9 +356,7 @@ public final class SimCoordinator implements SimMachine {
     cluster.network().coordinatorDied(this);
   }
 
-  /**
-   * Restarts from the latest snapshot. The log is replayed from there.
-   */
+  /** Restarts from the latest snapshot. The log is replayed from there. */
   @Override
   public void restart() {
     if (process.alive()) {
@@ -401,9 +379,7 @@ public final class SimCoordinator implements SimMachine {
     cluster.operator().onCoordinatorRestarted(this);
   }
 
-  /**
-   * The {@link ReplicatedLog} implementation for one run of the process.
-   */
+  /** The {@link ReplicatedLog} implementation for one run of the process. */
   private final class SimLog implements ReplicatedLog {
     private final SimProcess owner = process;
 

@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reference history of the cluster: every event as recorded by the first coordinator that applied it.
+ * The reference history of the cluster: every event as recorded by the first coordinator that
+ * applied it.
  */
 public final class SimHistory {
   /**
-   * The events that predate the run, from revision 1 without gaps. They are followed by {@code events}.
+   * The events that predate the run, from revision 1 without gaps. They are followed by {@code
+   * events}.
    */
   private final List<HistoryEvent> initialEvents;
 
@@ -20,16 +22,12 @@ public final class SimHistory {
     this.initialEvents = initialEvents;
   }
 
-  /**
-   * Returns the revision of the last event.
-   */
+  /** Returns the revision of the last event. */
   public long newest() {
     return initialEvents.size() + (long) events.size();
   }
 
-  /**
-   * Appends the events that the coordinator has applied and that are not yet in this history.
-   */
+  /** Appends the events that the coordinator has applied and that are not yet in this history. */
   public void appendNewEvents(SimCoordinator from) {
     if (from.state().revision() > newest()) {
       append(from.events(newest() + 1));
@@ -40,14 +38,14 @@ public final class SimHistory {
     events.addAll(newEvents);
   }
 
-  /**
-   * Returns the event at a revision, or null if there is none.
-   */
+  /** Returns the event at a revision, or null if there is none. */
   public @Nullable HistoryEvent event(long revision) {
     if (revision < 1 || revision > newest()) {
       return null;
     }
     int index = (int) revision - 1;
-    return index < initialEvents.size() ? initialEvents.get(index) : events.get(index - initialEvents.size());
+    return index < initialEvents.size()
+        ? initialEvents.get(index)
+        : events.get(index - initialEvents.size());
   }
 }

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Simulates the lock usage of one service process, which acquires and releases locks at random intervals.
+ * Simulates the lock usage of one service process, which acquires and releases locks at random
+ * intervals.
  */
 public final class SimLocks {
   private static final int MAX_CLAIMS = 3;
@@ -30,7 +31,8 @@ public final class SimLocks {
   }
 
   /**
-   * Returns the claims that the process currently considers valid by its own clock, even if it is paused.
+   * Returns the claims that the process currently considers valid by its own clock, even if it is
+   * paused.
    */
   public List<LockClaim> validClaims() {
     return claims.isEmpty() || !process.alive()
@@ -38,9 +40,7 @@ public final class SimLocks {
         : claims.stream().filter(claim -> claim.isValidAt(clock.nanos())).toList();
   }
 
-  /**
-   * Requests locks periodically until the faults end or the process dies.
-   */
+  /** Requests locks periodically until the faults end or the process dies. */
   void keepClaiming() {
     runAfter(
         cluster.random().nextInt(1_500),
@@ -65,9 +65,7 @@ public final class SimLocks {
         random.nextBoolean());
   }
 
-  /**
-   * Tracks a new claim and schedules its release. Some locks are held for longer than a TTL.
-   */
+  /** Tracks a new claim and schedules its release. Some locks are held for longer than a TTL. */
   private void onClaimed(LockClaim claim) {
     claims.add(claim);
     runAfter(

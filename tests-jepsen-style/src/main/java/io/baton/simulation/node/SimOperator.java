@@ -31,11 +31,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the clients of the cluster: operators who send commands, readers that continuously query one coordinator each, and watchers that resume after failures.
+ * Simulates the clients of the cluster: operators who send commands, readers that continuously
+ * query one coordinator each, and watchers that resume after failures.
  */
 public final class SimOperator {
   /**
-   * The prefix of all actor names. Each command has a unique actor, so that its effects can be identified.
+   * The prefix of all actor names. Each command has a unique actor, so that its effects can be
+   * identified.
    */
   public static final String ACTOR_PREFIX = "operator-";
 
@@ -82,9 +84,7 @@ public final class SimOperator {
     scheduleOldWatch();
   }
 
-  /**
-   * Resumes the watches on a coordinator that has restarted.
-   */
+  /** Resumes the watches on a coordinator that has restarted. */
   void onCoordinatorRestarted(SimCoordinator coordinator) {
     for (SimWatcher each : watchers) {
       if (each.watches(coordinator)) {
@@ -95,15 +95,14 @@ public final class SimOperator {
   }
 
   /**
-   * Checks at the end of the run that all permanent watchers have received everything up to the revision.
+   * Checks at the end of the run that all permanent watchers have received everything up to the
+   * revision.
    */
   public void checkAtEnd(long revision) {
     watchers.forEach(each -> each.checkAtEnd(revision));
   }
 
-  /**
-   * Periodically starts a watch from an old revision, which may already be compacted.
-   */
+  /** Periodically starts a watch from an old revision, which may already be compacted. */
   private void scheduleOldWatch() {
     scheduler.after(
         OLD_WATCH_EVERY,
@@ -113,7 +112,8 @@ public final class SimOperator {
           long floor = chosen.state().cluster().compactedRevision();
           long newest = chosen.state().revision();
           long from = random.nextInt(3) == 0 ? floor - 2 : newest - random.nextInt(900);
-          new SimWatcher(cluster, chosen, "", Math.max(1, from), SimWatcher.Behavior.PASSING).subscribe();
+          new SimWatcher(cluster, chosen, "", Math.max(1, from), SimWatcher.Behavior.PASSING)
+              .subscribe();
           scheduleOldWatch();
         });
   }
@@ -176,9 +176,7 @@ public final class SimOperator {
     sendWithRetries(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
   }
 
-  /**
-   * Drains a member, and undrains it as soon as the response arrives.
-   */
+  /** Drains a member, and undrains it as soon as the response arrives. */
   void drainAndUndrain(String group, String member) {
     sendWithRetries(
         new OperatorCommand.DrainMember(group, member, true),
@@ -199,9 +197,7 @@ public final class SimOperator {
     return cluster.groups().get(random.nextInt(cluster.groups().size()));
   }
 
-  /**
-   * Sends a command with retries, and ignores the response.
-   */
+  /** Sends a command with retries, and ignores the response. */
   public void sendWithRetries(Command command) {
     sendWithRetries(command, outcome -> {});
   }
@@ -241,9 +237,7 @@ public final class SimOperator {
     }
   }
 
-  /**
-   * A command that is retried with the same request ID until it receives a response.
-   */
+  /** A command that is retried with the same request ID until it receives a response. */
   private static final class PendingCommand {
     private final CommandRequest request;
     private final Consumer<Outcome> onOutcome;
@@ -261,9 +255,7 @@ public final class SimOperator {
     }
   }
 
-  /**
-   * One attempt to send a command to one coordinator.
-   */
+  /** One attempt to send a command to one coordinator. */
   private final class Attempt implements ResponseHandler<Outcome> {
     private final PendingCommand pending;
     private final SimCoordinator target;
@@ -276,7 +268,8 @@ public final class SimOperator {
     }
 
     /**
-     * Handles a response. A rejection of an abandoned attempt is ignored, because another attempt may still succeed.
+     * Handles a response. A rejection of an abandoned attempt is ignored, because another attempt
+     * may still succeed.
      */
     @Override
     public void onResponse(Outcome outcome) {
@@ -306,7 +299,8 @@ public final class SimOperator {
     @Override
     public void onFailure(RequestFailure failure) {
       pending.outcomeWasUnknown |= failure instanceof RequestFailure.OutcomeUnknown;
-      cluster.recordCase(CoverageCase.OUTCOME_UNKNOWN, failure instanceof RequestFailure.OutcomeUnknown);
+      cluster.recordCase(
+          CoverageCase.OUTCOME_UNKNOWN, failure instanceof RequestFailure.OutcomeUnknown);
       scheduler.after(50 * SimScheduler.MILLI, () -> attempt(pending));
     }
   }
@@ -314,7 +308,8 @@ public final class SimOperator {
   // ------------------------------------------------------------------ reads
 
   /**
-   * Reads periodically without waiting for responses. A reader that waited could miss a stale response.
+   * Reads periodically without waiting for responses. A reader that waited could miss a stale
+   * response.
    */
   private void readLoop(SimCoordinator pinned) {
     scheduler.after(

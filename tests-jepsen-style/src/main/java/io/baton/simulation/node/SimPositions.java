@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Simulates the replication positions of the members of the last group: active members advance, and the others trail behind. Members of other groups report no position, so that other failover rules decide there.
+ * Simulates the replication positions of the members of the last group: active members advance, and
+ * the others trail behind. Members of other groups report no position, so that other failover rules
+ * decide there.
  */
 public final class SimPositions {
   private static final long INTERVAL_NANOS = SimScheduler.SECOND / 2;

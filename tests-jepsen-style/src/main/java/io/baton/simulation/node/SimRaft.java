@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A global view of the simulated Raft cluster. Identifies the leader, and verifies that committed entries never change.
+ * A global view of the simulated Raft cluster. Identifies the leader, and verifies that committed
+ * entries never change.
  */
 public final class SimRaft {
   private final SimulatedCluster cluster;
@@ -17,7 +18,8 @@ public final class SimRaft {
   }
 
   /**
-   * Returns the live leader with the highest term, or null if there is none. The leader may be paused or partitioned.
+   * Returns the live leader with the highest term, or null if there is none. The leader may be
+   * paused or partitioned.
    */
   public @Nullable SimCoordinator leader() {
     SimCoordinator latest = null;
@@ -31,7 +33,9 @@ public final class SimRaft {
   }
 
   /**
-   * Verifies that an entry about to be applied matches the entry that other coordinators applied at that index.
+   * Verifies that an entry about to be applied matches the entry that other coordinators applied at
+   * that index.
+   *
    * @return whether this is the first time that any coordinator applies the entry
    */
   boolean recordApply(LogEntry entry) {
@@ -40,7 +44,8 @@ public final class SimRaft {
       return true;
     }
     if (entry.index() > committed.size() || !committed.get((int) entry.index() - 1).equals(entry)) {
-      throw new IllegalStateException("the simulated log is inconsistent at index " + entry.index());
+      throw new IllegalStateException(
+          "the simulated log is inconsistent at index " + entry.index());
     }
     return false;
   }

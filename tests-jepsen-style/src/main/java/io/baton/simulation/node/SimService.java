@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The simulated service on one node. Tracks the leases that the service holds, and writes to their fenced resources.
+ * The simulated service on one node. Tracks the leases that the service holds, and writes to their
+ * fenced resources.
  */
 final class SimService {
   /**
-   * The number of ended leases that are kept, so that the invariants would detect one becoming valid again.
+   * The number of ended leases that are kept, so that the invariants would detect one becoming
+   * valid again.
    */
   private static final int ENDED_LEASES_KEPT = 3;
 
@@ -31,9 +33,7 @@ final class SimService {
 
   // ------------------------------------------------------------------ queries
 
-  /**
-   * Returns the leases that are currently valid by the service's own clock.
-   */
+  /** Returns the leases that are currently valid by the service's own clock. */
   List<LeaseLifecycle> validLeases() {
     if (held.isEmpty()) {
       return held;
@@ -48,9 +48,7 @@ final class SimService {
     return valid;
   }
 
-  /**
-   * Returns whether a callback for the epoch is running or still has to run.
-   */
+  /** Returns whether a callback for the epoch is running or still has to run. */
   boolean isBusyWith(long epoch) {
     for (LeaseLifecycle lifecycle : held) {
       if (lifecycle.epoch() == epoch) {
@@ -60,18 +58,14 @@ final class SimService {
     return false;
   }
 
-  /**
-   * Returns whether the service has started the given lease.
-   */
+  /** Returns whether the service has started the given lease. */
   boolean hasStarted(LeaseLifecycle lifecycle) {
     return held.contains(lifecycle);
   }
 
   // ------------------------------------------------------------------ lifecycle
 
-  /**
-   * Starts work under a new lease.
-   */
+  /** Starts work under a new lease. */
   void begin(LeaseLifecycle lifecycle) {
     evictOldest();
     held.add(lifecycle);
@@ -88,16 +82,12 @@ final class SimService {
     }
   }
 
-  /**
-   * Discards all leases after the process has died.
-   */
+  /** Discards all leases after the process has died. */
   void clear() {
     held.clear();
   }
 
-  /**
-   * Writes at random intervals for as long as the process is alive and holds the lease.
-   */
+  /** Writes at random intervals for as long as the process is alive and holds the lease. */
   void keepWriting(SimProcess process, LeaseLifecycle lifecycle) {
     long pause = (150 + cluster.random().nextInt(400)) * SimScheduler.MILLI;
     cluster
@@ -117,7 +107,8 @@ final class SimService {
   }
 
   /**
-   * Performs a write, occasionally after a long delay. Anything can happen between the lease check and the write.
+   * Performs a write, occasionally after a long delay. Anything can happen between the lease check
+   * and the write.
    */
   private void write(SimProcess process, LeaseLifecycle lifecycle) {
     boolean slow = cluster.random().nextInt(30) == 0;
@@ -131,6 +122,7 @@ final class SimService {
                     () ->
                         cluster
                             .observer()
-                            .onWrite(agent, process, lifecycle, lifecycle.isValidAt(clock.nanos()))));
+                            .onWrite(
+                                agent, process, lifecycle, lifecycle.isValidAt(clock.nanos()))));
   }
 }

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch client of one coordinator. It can apply backpressure, and resumes from its last revision after the coordinator restarts.
+ * A watch client of one coordinator. It can apply backpressure, and resumes from its last revision
+ * after the coordinator restarts.
  */
 final class SimWatcher implements CoordinatorApi.WatchSink {
   private final SimulatedCluster cluster;
@@ -24,30 +25,27 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
   private long next;
   private boolean busy;
 
-  /**
-   * The behavior of a watcher.
-   */
+  /** The behavior of a watcher. */
   enum Behavior {
-    /**
-     * Accepts every delivery immediately, until the end of the run.
-     */
+    /** Accepts every delivery immediately, until the end of the run. */
     STEADY,
-    /**
-     * Pauses occasionally, and watches until the end of the run.
-     */
+    /** Pauses occasionally, and watches until the end of the run. */
     SLOW,
-    /**
-     * Stops once it has caught up or has received COMPACTED.
-     */
+    /** Stops once it has caught up or has received COMPACTED. */
     PASSING
   }
 
   /**
    * Creates a watcher.
+   *
    * @param group the group to watch, or empty for all groups
    */
   SimWatcher(
-      SimulatedCluster cluster, SimCoordinator coordinator, String group, long from, Behavior behavior) {
+      SimulatedCluster cluster,
+      SimCoordinator coordinator,
+      String group,
+      long from,
+      Behavior behavior) {
     this.cluster = cluster;
     this.revisions = cluster.revisions();
     this.coordinator = coordinator;
@@ -68,11 +66,10 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
     }
   }
 
-  /**
-   * Checks at the end of the run that this watcher has received everything up to the revision.
-   */
+  /** Checks at the end of the run that this watcher has received everything up to the revision. */
   void checkAtEnd(long revision) {
-    String name = "the watch of " + (group.isEmpty() ? "all groups" : group) + " at " + coordinator.id();
+    String name =
+        "the watch of " + (group.isEmpty() ? "all groups" : group) + " at " + coordinator.id();
     cluster.watches().checkAtEnd(name, next, revision);
   }
 
@@ -91,11 +88,14 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
     }
     next = Math.max(next, revision + 1);
     if (!events.isEmpty()) {
-      cluster.recordCase(CoverageCase.WATCH_READ_OLD, revision < coordinator.state().revision() - 100);
+      cluster.recordCase(
+          CoverageCase.WATCH_READ_OLD, revision < coordinator.state().revision() - 100);
       maybePause();
     }
     CoordinatorApi.Subscription current = subscription;
-    if (behavior == Behavior.PASSING && current != null && revision == coordinator.state().revision()) {
+    if (behavior == Behavior.PASSING
+        && current != null
+        && revision == coordinator.state().revision()) {
       coordinator.runStep(current::cancel);
     }
   }

@@ -13,7 +13,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the work of one service process, from {@code onActive} until {@code onPassive} returns. If the agent handles release requests, a request may find a task in flight, and a stop may take many TTLs.
+ * Simulates the work of one service process, from {@code onActive} until {@code onPassive} returns.
+ * If the agent handles release requests, a request may find a task in flight, and a stop may take
+ * many TTLs.
  */
 public final class SimWork {
   private static final int LONGEST_MILLIS = 30_000;
@@ -26,6 +28,7 @@ public final class SimWork {
 
   /**
    * Creates an instance without any work.
+   *
    * @param taskReturned runs in the agent's process after each task
    */
   SimWork(SimulatedCluster cluster, SimAgent agent, Runnable taskReturned) {
@@ -35,9 +38,7 @@ public final class SimWork {
     this.taskReturned = taskReturned;
   }
 
-  /**
-   * Returns the work of every lease whose {@code onPassive} has not returned.
-   */
+  /** Returns the work of every lease whose {@code onPassive} has not returned. */
   public Collection<LeaseWork> unfinished() {
     return unfinished.values();
   }
@@ -81,9 +82,7 @@ public final class SimWork {
     return work != null && work.taskRunning;
   }
 
-  /**
-   * Interrupts the lease's task, if there is one. Most tasks respond to the interrupt.
-   */
+  /** Interrupts the lease's task, if there is one. Most tasks respond to the interrupt. */
   void interruptTask(LeaseLifecycle lifecycle) {
     if (hasTask(lifecycle)) {
       interrupted(lifecycle);
@@ -116,15 +115,14 @@ public final class SimWork {
   }
 
   /**
-   * Randomly decides whether an {@code onPassive} call that was not interrupted had to stop the service by force.
+   * Randomly decides whether an {@code onPassive} call that was not interrupted had to stop the
+   * service by force.
    */
   boolean stopsByForce() {
     return agent.handlesReleaseRequests() && cluster.faults().shouldFailCallback();
   }
 
-  /**
-   * Records that a task or the {@code onPassive} call of this lease was interrupted.
-   */
+  /** Records that a task or the {@code onPassive} call of this lease was interrupted. */
   void interrupted(LeaseLifecycle lifecycle) {
     LeaseWork work = of(lifecycle);
     work.cutShort = true;

@@ -1,7 +1,8 @@
 package io.baton.simulation.platform;
 
 /**
- * A timer that can be rescheduled cheaply. Postponing it schedules no new task: the existing task runs, finds that it is too early, and reschedules itself.
+ * A timer that can be rescheduled cheaply. Postponing it schedules no new task: the existing task
+ * runs, finds that it is too early, and reschedules itself.
  */
 public final class Alarm {
   private static final long NEVER = Long.MAX_VALUE;
@@ -16,9 +17,7 @@ public final class Alarm {
     this.action = action;
   }
 
-  /**
-   * Sets the time at which the alarm fires. {@code Long.MAX_VALUE} cancels it.
-   */
+  /** Sets the time at which the alarm fires. {@code Long.MAX_VALUE} cancels it. */
   public void set(long time) {
     due = time;
     if (time < pending) {
@@ -28,9 +27,7 @@ public final class Alarm {
     }
   }
 
-  /**
-   * Sets the time at which the alarm fires, unless it is already set to fire earlier.
-   */
+  /** Sets the time at which the alarm fires, unless it is already set to fire earlier. */
   public void setEarlier(long time) {
     if (time < due) {
       set(time);

@@ -10,14 +10,14 @@ import io.baton.proto.v1.JoinAnswer;
 import io.baton.proto.v1.Report;
 
 /**
- * Removes the fields that an older release does not support from session messages. A sender of that release would not write them and a receiver would ignore them, so a stream carries only what the older of its two ends supports.
+ * Removes the fields that an older release does not support from session messages. A sender of that
+ * release would not write them and a receiver would ignore them, so a stream carries only what the
+ * older of its two ends supports.
  */
 final class OlderMessages {
   private OlderMessages() {}
 
-  /**
-   * Returns the message as seen by a release that supports feature levels up to {@code level}.
-   */
+  /** Returns the message as seen by a release that supports feature levels up to {@code level}. */
   static AgentMessage downgrade(int level, AgentMessage message) {
     if (level >= FeatureLevel.THIRD) {
       return message;
@@ -33,9 +33,7 @@ final class OlderMessages {
     return older.build();
   }
 
-  /**
-   * Returns the message as seen by a release that supports feature levels up to {@code level}.
-   */
+  /** Returns the message as seen by a release that supports feature levels up to {@code level}. */
   static CoordinatorMessage downgrade(int level, CoordinatorMessage message) {
     if (level >= FeatureLevel.THIRD) {
       return message;

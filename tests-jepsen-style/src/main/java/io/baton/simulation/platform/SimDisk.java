@@ -2,9 +2,7 @@ package io.baton.simulation.platform;
 
 import java.util.random.RandomGenerator;
 
-/**
- * Simulates the sync latency of one machine's disk.
- */
+/** Simulates the sync latency of one machine's disk. */
 public final class SimDisk {
   private final SimScheduler scheduler;
   private final RandomGenerator random;
@@ -16,16 +14,12 @@ public final class SimDisk {
     this.random = random;
   }
 
-  /**
-   * Prevents syncs from completing for the given duration.
-   */
+  /** Prevents syncs from completing for the given duration. */
   public void stall(long nanos) {
     stalledUntil = Math.max(stalledUntil, scheduler.now() + nanos);
   }
 
-  /**
-   * Ends any stall and makes all later syncs fast.
-   */
+  /** Ends any stall and makes all later syncs fast. */
   public void repair() {
     stalledUntil = 0;
     spikes = false;
@@ -36,7 +30,8 @@ public final class SimDisk {
   }
 
   /**
-   * Returns the time at which a sync that starts now completes. A few syncs take much longer than usual.
+   * Returns the time at which a sync that starts now completes. A few syncs take much longer than
+   * usual.
    */
   public long nextSyncDoneAt() {
     long latency = 100_000L + random.nextInt(1_200_000);

@@ -3,12 +3,11 @@ package io.baton.simulation.platform;
 import java.util.random.RandomGenerator;
 
 /**
- * Simulates the partitions and latency of every directed link between nodes. A cut link either drops messages, or delays them until the link is restored, as retransmission would.
+ * Simulates the partitions and latency of every directed link between nodes. A cut link either
+ * drops messages, or delays them until the link is restored, as retransmission would.
  */
 public final class SimLinks {
-  /**
-   * The arrival time of a message that is dropped.
-   */
+  /** The arrival time of a message that is dropped. */
   public static final long LOST = -1;
 
   private final SimScheduler scheduler;
@@ -21,6 +20,7 @@ public final class SimLinks {
 
   /**
    * Creates the links between the given number of nodes.
+   *
    * @param spikes whether any message can be hit by a random latency spike
    */
   public SimLinks(SimScheduler scheduler, RandomGenerator random, int nodes, boolean spikes) {
@@ -37,23 +37,17 @@ public final class SimLinks {
     holds[from][to] = hold;
   }
 
-  /**
-   * Raises the latency of all links for the given duration.
-   */
+  /** Raises the latency of all links for the given duration. */
   public void lag(long nanos) {
     lagUntil = Math.max(lagUntil, scheduler.now() + nanos);
   }
 
-  /**
-   * Returns whether any message can be hit by a random latency spike.
-   */
+  /** Returns whether any message can be hit by a random latency spike. */
   boolean spikes() {
     return spikes;
   }
 
-  /**
-   * Restores all links and ends lag and latency spikes.
-   */
+  /** Restores all links and ends lag and latency spikes. */
   public void repair() {
     for (long[] row : cutUntil) {
       java.util.Arrays.fill(row, 0);
@@ -66,9 +60,7 @@ public final class SimLinks {
     return scheduler.now() < cutUntil[from][to];
   }
 
-  /**
-   * Returns whether the link between two nodes is cut in either direction.
-   */
+  /** Returns whether the link between two nodes is cut in either direction. */
   public boolean isCutBetween(int one, int other) {
     return isCut(one, other) || isCut(other, one);
   }
@@ -77,9 +69,7 @@ public final class SimLinks {
     return scheduler.now() < lagUntil;
   }
 
-  /**
-   * Returns the arrival time of a message that is sent now, or {@link #LOST}.
-   */
+  /** Returns the arrival time of a message that is sent now, or {@link #LOST}. */
   long arrival(int from, int to) {
     if (!isCut(from, to)) {
       return scheduler.now() + delay();
@@ -87,9 +77,7 @@ public final class SimLinks {
     return holds[from][to] ? cutUntil[from][to] + delay() : LOST;
   }
 
-  /**
-   * Like {@link #arrival}, but preserves the order of the messages on the link.
-   */
+  /** Like {@link #arrival}, but preserves the order of the messages on the link. */
   public long arrivalInOrder(int from, int to) {
     long at = arrival(from, to);
     if (at != LOST) {

@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the streams between agents and coordinators.
- * <p>Messages are ordered within a stream but not across streams, so a message can arrive after its stream was closed and another was opened. A stream that loses a message delivers nothing further in that direction. A retransmission delays one stream for seconds, without affecting other streams on the same link. Leader hints use separate connections and can be lost, duplicated or delayed.
+ *
+ * <p>Messages are ordered within a stream but not across streams, so a message can arrive after its
+ * stream was closed and another was opened. A stream that loses a message delivers nothing further
+ * in that direction. A retransmission delays one stream for seconds, without affecting other
+ * streams on the same link. Leader hints use separate connections and can be lost, duplicated or
+ * delayed.
  */
 public final class SimNetwork {
   private static final int EARLY_MESSAGES = 4;
@@ -41,15 +46,18 @@ public final class SimNetwork {
   }
 
   /**
-   * Returns a random retransmission delay for a message, usually 0. The first messages of a stream are delayed more often.
+   * Returns a random retransmission delay for a message, usually 0. The first messages of a stream
+   * are delayed more often.
    */
   private long holdUp(int sent) {
-    boolean retransmitted = links.spikes() && random.nextInt(sent < EARLY_MESSAGES ? 50 : 3_000) == 0;
+    boolean retransmitted =
+        links.spikes() && random.nextInt(sent < EARLY_MESSAGES ? 50 : 3_000) == 0;
     return retransmitted ? (long) (random.nextDouble() * MAX_RETRANSMIT_NANOS) : 0;
   }
 
   /**
-   * Opens a stream. A dead coordinator refuses the connection immediately; over a cut link there is no response.
+   * Opens a stream. A dead coordinator refuses the connection immediately; over a cut link there is
+   * no response.
    */
   public Stream open(SimAgent agent, SimCoordinator to, long number, OutboundMessage.Open open) {
     Stream stream = new Stream(agent, to, number);
@@ -63,9 +71,7 @@ public final class SimNetwork {
     return stream;
   }
 
-  /**
-   * Resets all streams of an agent.
-   */
+  /** Resets all streams of an agent. */
   public void reset(SimAgent agent) {
     for (Stream stream : List.copyOf(streams)) {
       if (stream.agent == agent) {
@@ -74,9 +80,7 @@ public final class SimNetwork {
     }
   }
 
-  /**
-   * Delays the messages that an agent sends on its current streams for the given duration.
-   */
+  /** Delays the messages that an agent sends on its current streams for the given duration. */
   public void holdUp(SimAgent agent, long nanos) {
     long until = scheduler.now() + nanos;
     streams.stream().filter(s -> s.agent == agent).forEach(s -> s.holdUp(until));
@@ -91,7 +95,8 @@ public final class SimNetwork {
   }
 
   /**
-   * Handles the death of an agent. Its messages may still arrive, even after the first messages of its successor.
+   * Handles the death of an agent. Its messages may still arrive, even after the first messages of
+   * its successor.
    */
   public void agentDied(SimAgent agent) {
     if (random.nextBoolean()) {
@@ -102,10 +107,9 @@ public final class SimNetwork {
     }
   }
 
-  /**
-   * Sends a leader hint on the idle connection that every agent keeps to every coordinator.
-   */
-  public void sendHint(SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
+  /** Sends a leader hint on the idle connection that every agent keeps to every coordinator. */
+  public void sendHint(
+      SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
     SimProcess to = agent.process();
     if (!from.alive() || !to.alive()) {
       return;
@@ -114,15 +118,18 @@ public final class SimNetwork {
     for (int i = 0; i < copies; i++) {
       long at = links.arrival(coordinator.index(), agent.index());
       if (at != SimLinks.LOST) {
-        scheduler.at(at, () -> to.run(() -> agent.onLeaderHint(to, WireRoundTrip.decodeHint(encodedHint))));
+        scheduler.at(
+            at, () -> to.run(() -> agent.onLeaderHint(to, WireRoundTrip.decodeHint(encodedHint))));
       }
     }
   }
 
   /**
-   * Sends a promise request from one member to another. The request and the response can each be lost or delayed.
+   * Sends a promise request from one member to another. The request and the response can each be
+   * lost or delayed.
    */
-  public void requestPromise(SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
+  public void requestPromise(
+      SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
     SimProcess requester = from.process();
     deliver(
         from,
@@ -131,7 +138,8 @@ public final class SimNetwork {
             to.onRequest(
                 request,
                 promise ->
-                    deliver(to, from, () -> requester.run(() -> promised.accept(promise.millis())))));
+                    deliver(
+                        to, from, () -> requester.run(() -> promised.accept(promise.millis())))));
   }
 
   private void deliver(SimAgent from, SimAgent to, Runnable action) {
@@ -141,9 +149,7 @@ public final class SimNetwork {
     }
   }
 
-  /**
-   * One stream, including both of its ends and the connection between them.
-   */
+  /** One stream, including both of its ends and the connection between them. */
   public final class Stream implements AgentStream {
     private final SimAgent agent;
     private final SimProcess agentProcess;
@@ -153,9 +159,7 @@ public final class SimNetwork {
 
     private final int agentLevel;
 
-    /**
-     * The feature level that the older of the two ends supports.
-     */
+    /** The feature level that the older of the two ends supports. */
     private final int level;
 
     private CoordinatorApi.@Nullable AgentConnection connection;
@@ -179,7 +183,9 @@ public final class SimNetwork {
     }
 
     /**
-     * Returns whether messages should currently pass in both directions without delay. A lost message counts only as the longest retransmission delay, because by then the agent must have abandoned the stream.
+     * Returns whether messages should currently pass in both directions without delay. A lost
+     * message counts only as the longest retransmission delay, because by then the agent must have
+     * abandoned the stream.
      */
     public boolean isFlowing() {
       return scheduler.now() >= delayedUntil;
@@ -194,9 +200,7 @@ public final class SimNetwork {
       delayedUntil = Math.max(delayedUntil, until);
     }
 
-    /**
-     * Adds a random retransmission delay to the time at which the link would deliver a message.
-     */
+    /** Adds a random retransmission delay to the time at which the link would deliver a message. */
     private long arrival(long at, int sent) {
       long held = SimNetwork.this.holdUp(sent);
       if (held > 0) {
@@ -244,9 +248,7 @@ public final class SimNetwork {
           });
     }
 
-    /**
-     * Closes the stream on the agent's side. The coordinator detects this later, or never.
-     */
+    /** Closes the stream on the agent's side. The coordinator detects this later, or never. */
     public void closedByAgent() {
       ended = true;
       if (!links.isCut(agent.index(), coordinator.index()) && random.nextInt(4) != 0) {
@@ -272,7 +274,8 @@ public final class SimNetwork {
     // ---------------------------------------------------------------- coordinator to agent
 
     private void sendDownstream(Runnable action) {
-      long at = downstreamBroken ? SimLinks.LOST : links.arrival(coordinator.index(), agent.index());
+      long at =
+          downstreamBroken ? SimLinks.LOST : links.arrival(coordinator.index(), agent.index());
       if (at == SimLinks.LOST) {
         if (!downstreamBroken) {
           onMessageLost();
@@ -297,7 +300,8 @@ public final class SimNetwork {
         cluster.releases().onStreamAccepted(welcome.session(), agentLevel);
         cluster
             .newestStream()
-            .onStreamAccepted(coordinator, coordinatorProcess, agent, agentProcess, welcome.session(), number);
+            .onStreamAccepted(
+                coordinator, coordinatorProcess, agent, agentProcess, welcome.session(), number);
       }
       sendDownstream(() -> receive(encoded));
     }
@@ -313,7 +317,8 @@ public final class SimNetwork {
     public void close(RequestFailure reason) {
       cluster.recordCase(
           CoverageCase.STALE_OPEN_IGNORED,
-          reason instanceof RequestFailure.Replaced replaced && replaced.reason().contains("not newer"));
+          reason instanceof RequestFailure.Replaced replaced
+              && replaced.reason().contains("not newer"));
       StatusRuntimeException end = coordinator.wire().encodeFailure(reason);
       sendDownstream(() -> endForAgentNow(WireRoundTrip.decodeFailure(end)));
     }
@@ -330,9 +335,7 @@ public final class SimNetwork {
       scheduler.after(links.delay(), () -> agentProcess.run(() -> endForAgentNow(end)));
     }
 
-    /**
-     * Breaks the connection, and notifies each end that is reachable.
-     */
+    /** Breaks the connection, and notifies each end that is reachable. */
     void reset(String reason) {
       upstreamBroken = true;
       downstreamBroken = true;

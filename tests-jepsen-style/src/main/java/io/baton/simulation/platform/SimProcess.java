@@ -1,7 +1,8 @@
 package io.baton.simulation.platform;
 
 /**
- * One run of a program, which can be paused or permanently killed. Actions that are submitted during a pause run in order when the pause ends.
+ * One run of a program, which can be paused or permanently killed. Actions that are submitted
+ * during a pause run in order when the pause ends.
  */
 public final class SimProcess {
   private final SimScheduler scheduler;

@@ -3,8 +3,11 @@ package io.baton.simulation.platform;
 import java.util.Arrays;
 
 /**
- * Keeps the true time of the simulation and runs the scheduled tasks. Tasks with the same time run in the order in which they were scheduled.
- * <p>The queue is a binary heap over parallel arrays, because it accounts for half of a simulation's CPU time.
+ * Keeps the true time of the simulation and runs the scheduled tasks. Tasks with the same time run
+ * in the order in which they were scheduled.
+ *
+ * <p>The queue is a binary heap over parallel arrays, because it accounts for half of a
+ * simulation's CPU time.
  */
 public final class SimScheduler {
   public static final long MILLI = 1_000_000L;
@@ -13,9 +16,7 @@ public final class SimScheduler {
   private long[] times = new long[256];
   private long[] sequences = new long[256];
 
-  /**
-   * The index in {@code actions} for each heap entry. The actions themselves never move.
-   */
+  /** The index in {@code actions} for each heap entry. The actions themselves never move. */
   private int[] slots = slots(0, 256);
 
   private Runnable[] actions = new Runnable[256];
@@ -23,16 +24,12 @@ public final class SimScheduler {
   private long now;
   private long sequence;
 
-  /**
-   * Returns the true time, in nanoseconds since the start of the simulation.
-   */
+  /** Returns the true time, in nanoseconds since the start of the simulation. */
   public long now() {
     return now;
   }
 
-  /**
-   * Returns the number of tasks scheduled so far.
-   */
+  /** Returns the number of tasks scheduled so far. */
   public long scheduledCount() {
     return sequence;
   }
@@ -50,9 +47,7 @@ public final class SimScheduler {
     at(now + delay, action);
   }
 
-  /**
-   * Runs all tasks that are due up to {@code end}, and advances the time to {@code end}.
-   */
+  /** Runs all tasks that are due up to {@code end}, and advances the time to {@code end}. */
   public void runUntil(long end) {
     while (size > 0 && times[0] <= end) {
       now = times[0];
@@ -75,7 +70,8 @@ public final class SimScheduler {
   }
 
   /**
-   * Returns an array of length {@code to} that lists the free slots from {@code from} onwards. Free slots are stored after the heap's entries.
+   * Returns an array of length {@code to} that lists the free slots from {@code from} onwards. Free
+   * slots are stored after the heap's entries.
    */
   private static int[] slots(int from, int to) {
     int[] all = new int[to];

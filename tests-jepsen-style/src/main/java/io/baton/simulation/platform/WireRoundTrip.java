@@ -28,9 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class WireRoundTrip {
   private final CoordinatorMessageCodec codec;
 
-  /**
-   * Creates an instance for one run of a coordinator process.
-   */
+  /** Creates an instance for one run of a coordinator process. */
   public WireRoundTrip(CoordinatorApi api) {
     this.codec = new CoordinatorMessageCodec(api);
   }
@@ -49,9 +47,7 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ agent to coordinator
 
-  /**
-   * Encodes a message with the fields that releases of the given feature level support.
-   */
+  /** Encodes a message with the fields that releases of the given feature level support. */
   static byte[] encodeFromAgent(int level, OutboundMessage message) {
     return serialize(OlderMessages.downgrade(level, message.accept(OutboundCodec.INSTANCE)));
   }
@@ -66,16 +62,12 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ coordinator to agent
 
-  /**
-   * Encodes a message with the fields that releases of the given feature level support.
-   */
+  /** Encodes a message with the fields that releases of the given feature level support. */
   byte[] encodeToAgent(int level, ToAgent message) {
     return serialize(OlderMessages.downgrade(level, codec.encode(message)));
   }
 
-  /**
-   * Decodes a message for the agent, or returns null if the agent does not recognize it.
-   */
+  /** Decodes a message for the agent, or returns null if the agent does not recognize it. */
   static @Nullable InboundMessage decodeToAgent(byte[] message) {
     return InboundCodec.message(parse(CoordinatorMessage.parser(), message));
   }
@@ -88,9 +80,7 @@ public final class WireRoundTrip {
     return InboundCodec.hint(parse(io.baton.proto.v1.LeaderHint.parser(), hint));
   }
 
-  /**
-   * Encodes a failure as the status and trailers that gRPC would transmit.
-   */
+  /** Encodes a failure as the status and trailers that gRPC would transmit. */
   StatusRuntimeException encodeFailure(RequestFailure failure) {
     return codec.encode(failure);
   }

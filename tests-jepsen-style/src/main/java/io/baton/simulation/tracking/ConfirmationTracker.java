@@ -7,7 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Computes a lower bound for how long one process's leases are confirmed, from the keepalives that it sent and the acknowledgements that it received. All times are on the agent's clock.
+ * Computes a lower bound for how long one process's leases are confirmed, from the keepalives that
+ * it sent and the acknowledgements that it received. All times are on the agent's clock.
  */
 public final class ConfirmationTracker {
   private static final long MIN_MARGIN_NANOS = 250 * SimScheduler.MILLI;
@@ -30,21 +31,23 @@ public final class ConfirmationTracker {
     }
   }
 
-  /**
-   * Records a message that was received on the current stream.
-   */
+  /** Records a message that was received on the current stream. */
   public void received(InboundMessage message) {
     if (message instanceof InboundMessage.Ack ack) {
       Long sendTime = sentAt.remove(ack.number());
       if (sendTime != null && !ack.covered().isEmpty()) {
         long ttl = ack.covered().get(0).ttlMillis() * SimScheduler.MILLI;
-        until = Math.max(until, sendTime + (long) (ttl * SAFE_TTL_FRACTION) - Math.max(MIN_MARGIN_NANOS, ttl / 10));
+        until =
+            Math.max(
+                until,
+                sendTime + (long) (ttl * SAFE_TTL_FRACTION) - Math.max(MIN_MARGIN_NANOS, ttl / 10));
       }
     }
   }
 
   /**
-   * Discards all confirmations, because a keepalive sent before a suspension confirms nothing after it (protocol rule 12).
+   * Discards all confirmations, because a keepalive sent before a suspension confirms nothing after
+   * it (protocol rule 12).
    */
   public void suspended() {
     sentAt.clear();

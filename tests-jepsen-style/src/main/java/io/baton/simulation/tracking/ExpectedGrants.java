@@ -14,14 +14,14 @@ import io.baton.coordinator.state.spec.Preference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which grants the rules in docs/concepts/failover.md definitely require now, independently of the production code. A result of false means only that the grant is not known to be required.
+ * Determines which grants the rules in docs/concepts/failover.md definitely require now,
+ * independently of the production code. A result of false means only that the grant is not known to
+ * be required.
  */
 public final class ExpectedGrants {
   private ExpectedGrants() {}
 
-  /**
-   * Returns whether this free slot must be granted to some member.
-   */
+  /** Returns whether this free slot must be granted to some member. */
   public static boolean slot(ClusterState state, Group group, Slot slot) {
     if (isHeldBack(state, group.info(), slot)) {
       return false;
@@ -29,9 +29,7 @@ public final class ExpectedGrants {
     return group.members().values().stream().anyMatch(m -> isCandidate(state, group, m));
   }
 
-  /**
-   * Returns whether this member must get a slot, in a group in which every member has its own.
-   */
+  /** Returns whether this member must get a slot, in a group in which every member has its own. */
   public static boolean member(ClusterState state, Group group, Member member) {
     return group.info().spec().mode() == GroupMode.ALL_ACTIVE && isCandidate(state, group, member);
   }
@@ -62,9 +60,11 @@ public final class ExpectedGrants {
   }
 
   /**
-   * Returns whether the member's process is in the peer list of a previous holder that may still be active. Returns true if there is no such holder.
+   * Returns whether the member's process is in the peer list of a previous holder that may still be
+   * active. Returns true if there is no such holder.
    */
-  private static boolean isInPeerList(@Nullable PeerAgreement agreement, Group group, Member member) {
+  private static boolean isInPeerList(
+      @Nullable PeerAgreement agreement, Group group, Member member) {
     return agreement == null
         || !agreement.mayBeRunningWithoutLease(group)
         || agreement.acknowledged().peers().stream()

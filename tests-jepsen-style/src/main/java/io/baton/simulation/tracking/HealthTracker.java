@@ -9,17 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which coordinators and agent connections are healthy, and since when. Updated periodically.
+ * Tracks which coordinators and agent connections are healthy, and since when. Updated
+ * periodically.
  */
 public final class HealthTracker {
-  /**
-   * The time that a recovered coordinator has to catch up before it counts as healthy.
-   */
+  /** The time that a recovered coordinator has to catch up before it counts as healthy. */
   private static final long RECOVERY_NANOS = SimScheduler.SECOND;
 
-  /**
-   * A leader's lease clock has certainly stopped once its oldest round in flight is this old.
-   */
+  /** A leader's lease clock has certainly stopped once its oldest round in flight is this old. */
   private static final long STALLED_NANOS = 400 * SimScheduler.MILLI;
 
   private final SimulatedCluster cluster;
@@ -82,39 +79,33 @@ public final class HealthTracker {
   }
 
   private boolean isConnected(SimAgent agent, SimCoordinator coordinator) {
-    return agent.isConnectedTo(coordinator) && !cluster.links().isCutBetween(agent.index(), coordinator.index());
+    return agent.isConnectedTo(coordinator)
+        && !cluster.links().isCutBetween(agent.index(), coordinator.index());
   }
 
-  /**
-   * Returns the current leader, or null if there is none or it is not ready.
-   */
+  /** Returns the current leader, or null if there is none or it is not ready. */
   public @Nullable SimCoordinator leader() {
     return leader;
   }
 
-  /**
-   * Returns the time at which the coordinator last became a ready leader.
-   */
+  /** Returns the time at which the coordinator last became a ready leader. */
   public long readyAt(SimCoordinator coordinator) {
     return readyAt.getOrDefault(coordinator, 0L);
   }
 
-  /**
-   * Returns the time at which the current leader became ready.
-   */
+  /** Returns the time at which the current leader became ready. */
   public long readyAt() {
     return readyAt.getOrDefault(leader, 0L);
   }
 
-  /**
-   * Returns the time since which the current leader and a majority have been healthy.
-   */
+  /** Returns the time since which the current leader and a majority have been healthy. */
   public long healthySince() {
     return Math.max(clusterUnhealthyAt, unhealthyAt.getOrDefault(leader, 0L));
   }
 
   /**
-   * Returns the time since which a session's agent has had a working connection to the leader, or {@code Long.MAX_VALUE} if no agent has that session.
+   * Returns the time since which a session's agent has had a working connection to the leader, or
+   * {@code Long.MAX_VALUE} if no agent has that session.
    */
   public long connectedSince(long session) {
     boolean exists = cluster.agents().stream().anyMatch(agent -> agent.session() == session);

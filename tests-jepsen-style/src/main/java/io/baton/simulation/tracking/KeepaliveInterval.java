@@ -15,7 +15,8 @@ public final class KeepaliveInterval {
   }
 
   /**
-   * Returns the grace period, in nanoseconds, that a new leader gives agents to reconnect (protocol rule 9).
+   * Returns the grace period, in nanoseconds, that a new leader gives agents to reconnect (protocol
+   * rule 9).
    */
   public static long graceNanos(GroupSpec spec) {
     long ttl = spec.ttlMillis() * SimScheduler.MILLI;

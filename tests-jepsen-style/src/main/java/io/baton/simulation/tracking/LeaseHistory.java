@@ -40,9 +40,7 @@ public final class LeaseHistory {
     this.epoch = grant.epoch();
   }
 
-  /**
-   * Returns whether the coordinators still renew the lease.
-   */
+  /** Returns whether the coordinators still renew the lease. */
   public boolean isInForce() {
     return !revoked && !ended;
   }

@@ -9,7 +9,8 @@ public final class LeaseMoveClassifier {
   private LeaseMoveClassifier() {}
 
   /**
-   * Returns whether the event is the first step of a move: a release, or a revocation that does not merely conclude a release. The failover rules are checked against this step.
+   * Returns whether the event is the first step of a move: a release, or a revocation that does not
+   * merely conclude a release. The failover rules are checked against this step.
    */
   public static boolean startsMove(HistoryEvent event) {
     return event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED
@@ -17,23 +18,23 @@ public final class LeaseMoveClassifier {
   }
 
   /**
-   * Returns the trigger that turned a release into this revocation, or an empty string if there was no release.
+   * Returns the trigger that turned a release into this revocation, or an empty string if there was
+   * no release.
    */
   public static String trigger(HistoryEvent event) {
     return event.details().getOrDefault("trigger", "");
   }
 
   /**
-   * Returns whether the event withdraws a release request, rather than only cancelling a queued drain.
+   * Returns whether the event withdraws a release request, rather than only cancelling a queued
+   * drain.
    */
   static boolean withdrawsRequest(HistoryEvent event) {
     return event.type() == HistoryEvent.Type.LEASE_RELEASE_ABORTED
         && !event.details().containsKey("queued");
   }
 
-  /**
-   * Returns whether a move with this cause waits for a holder that handles release requests.
-   */
+  /** Returns whether a move with this cause waits for a holder that handles release requests. */
   public static boolean isPlanned(@Nullable Cause cause) {
     return cause == Cause.SWITCHOVER
         || cause == Cause.DRAINED

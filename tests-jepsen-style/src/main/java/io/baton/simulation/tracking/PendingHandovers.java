@@ -10,32 +10,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks, from the history, the handovers whose new holder has not yet become active. If that holder fails first, the same handover continues with the next candidate.
+ * Tracks, from the history, the handovers whose new holder has not yet become active. If that
+ * holder fails first, the same handover continues with the next candidate.
  */
 public final class PendingHandovers {
   private final Map<SimSlot, Reason> open = new HashMap<>();
   private final Set<SimSlot> approved = new HashSet<>();
 
-  /**
-   * The reason for a handover.
-   */
+  /** The reason for a handover. */
   public enum Reason {
-    /**
-     * An operator requested the handover, or a failover rule moved the lease.
-     */
+    /** An operator requested the handover, or a failover rule moved the lease. */
     UNDER_WAY,
-    /**
-     * The previous holder failed.
-     */
+    /** The previous holder failed. */
     FAILURE,
-    /**
-     * The slot had no holder, or its holder resigned.
-     */
+    /** The slot had no holder, or its holder resigned. */
     FREE
   }
 
   /**
-   * Records a history event. For a grant, query {@link #pending} and {@link #isApproved} before calling this method.
+   * Records a history event. For a grant, query {@link #pending} and {@link #isApproved} before
+   * calling this method.
    */
   public void onEvent(HistoryEvent event) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
@@ -61,15 +55,14 @@ public final class PendingHandovers {
         (pending, now) -> deliberate || pending == Reason.FREE ? now : pending);
   }
 
-  /**
-   * Returns whether an operator has approved granting the slot, overriding whatever blocks it.
-   */
+  /** Returns whether an operator has approved granting the slot, overriding whatever blocks it. */
   public boolean isApproved(SimSlot slot) {
     return approved.contains(slot);
   }
 
   /**
-   * Returns the reason for the handover that a grant would now continue, or null if a grant would start a new one.
+   * Returns the reason for the handover that a grant would now continue, or null if a grant would
+   * start a new one.
    */
   public @Nullable Reason pending(SimSlot slot) {
     return open.get(slot);

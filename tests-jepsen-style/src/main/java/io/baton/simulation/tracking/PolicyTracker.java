@@ -17,7 +17,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Forwards events to the policy invariants, together with the group spec that applies to each event.
+ * Forwards events to the policy invariants, together with the group spec that applies to each
+ * event.
  */
 public final class PolicyTracker {
   private final PolicyIsRespected grantPolicy = new PolicyIsRespected();
@@ -42,15 +43,14 @@ public final class PolicyTracker {
     return minActive;
   }
 
-  /**
-   * Forwards a command that a leader adds to a round.
-   */
+  /** Forwards a command that a leader adds to a round. */
   public void onProposal(Command command, ClusterState state, SimulatedCluster cluster) {
     delays.onProposal(command, state, cluster);
   }
 
   /**
    * Forwards a history event when it is first applied.
+   *
    * @param state the state after the event's round
    */
   public void onEvent(HistoryEvent event, ClusterState state, SimulatedCluster cluster) {

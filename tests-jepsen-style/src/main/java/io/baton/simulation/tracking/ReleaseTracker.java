@@ -36,7 +36,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks each lease through the history and in its holder's process, and forwards its events to the invariants for graceful handovers (feature level 3).
+ * Tracks each lease through the history and in its holder's process, and forwards its events to the
+ * invariants for graceful handovers (feature level 3).
  */
 public final class ReleaseTracker {
   /** A release that lasts this many TTLs could not have finished under a revocation. */
@@ -59,9 +60,7 @@ public final class ReleaseTracker {
   private final Map<String, Long> specChangedAt = new HashMap<>();
   private int level = FeatureLevel.FIRST;
 
-  /**
-   * The sessions that the coordinators have recorded as handling release requests.
-   */
+  /** The sessions that the coordinators have recorded as handling release requests. */
   private final Set<Long> handlingRequests = new HashSet<>();
 
   public ReleaseTracker(SimulatedCluster cluster, ValidLeaseIsCovered leaseValidity) {
@@ -75,15 +74,14 @@ public final class ReleaseTracker {
 
   // ------------------------------------------------------------------ the history
 
-  /**
-   * Records a command that an operator sends. Each command has a unique actor name.
-   */
+  /** Records a command that an operator sends. Each command has a unique actor name. */
   public void onCommandSent(String actor, Command command) {
     waiting.onCommandSent(actor, command);
   }
 
   /**
    * Handles a history event when it is first applied.
+   *
    * @param state the state after the event's round
    */
   public void onEvent(HistoryEvent event, ClusterState state) {
@@ -93,7 +91,8 @@ public final class ReleaseTracker {
     switch (event.type()) {
       case GROUP_CREATED, GROUP_CHANGED -> onSpecChanged(group);
       case LEVEL_RAISED -> onLevelRaised(state.cluster().featureLevel());
-      case MEMBER_JOINED -> onMemberJoined(event, group == null ? null : group.member(event.member()));
+      case MEMBER_JOINED ->
+          onMemberJoined(event, group == null ? null : group.member(event.member()));
       case READINESS_CHANGED -> waiting.onReadinessChanged(event);
       case RELEASE_REQUESTS_ENABLED -> {
         handlingRequests.add(event.session());
@@ -151,7 +150,8 @@ public final class ReleaseTracker {
 
   private void onLeaseEvent(HistoryEvent event, LeaseHistory lease) {
     if (LeaseMoveClassifier.startsMove(event)) {
-      oldAgents.onMoveStarted(event, lease, agentLevels.getOrDefault(lease.session, level), level, cluster);
+      oldAgents.onMoveStarted(
+          event, lease, agentLevels.getOrDefault(lease.session, level), level, cluster);
     }
     switch (event.type()) {
       case LEASE_STARTED -> lease.started = true;
@@ -184,7 +184,8 @@ public final class ReleaseTracker {
     String trigger = LeaseMoveClassifier.trigger(event);
     long millis = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
     if (trigger.equals(Cause.STOPPED.name()) && millis > MANY_TTLS * spec.ttlMillis()) {
-      cluster.recordCase(CoverageCase.WAITED_MANY_TTLS, LeaseMoveClassifier.isPlanned(lease.release));
+      cluster.recordCase(
+          CoverageCase.WAITED_MANY_TTLS, LeaseMoveClassifier.isPlanned(lease.release));
       cluster.recordCase(CoverageCase.RESIGNED_SLOWLY, lease.release == Cause.RESIGNED);
       cluster.recordCase(CoverageCase.CLOSED_SLOWLY, lease.release == Cause.LEFT);
     }
@@ -207,9 +208,7 @@ public final class ReleaseTracker {
     }
   }
 
-  /**
-   * Checks that pending releases finish in time. Called ten times a second.
-   */
+  /** Checks that pending releases finish in time. Called ten times a second. */
   public void checkPeriodically(HealthTracker health) {
     if (level < FeatureLevel.THIRD || health.leader() == null || !cluster.isWithinDriftBound()) {
       return;
@@ -217,23 +216,23 @@ public final class ReleaseTracker {
     for (LeaseHistory lease : held.values()) {
       if (!lease.revoked && (lease.release != null || lease.aborted)) {
         ending.check(
-            lease, spec(lease), specChangedAt.getOrDefault(lease.slot.group(), 0L), health, cluster);
+            lease,
+            spec(lease),
+            specChangedAt.getOrDefault(lease.slot.group(), 0L),
+            health,
+            cluster);
       }
     }
   }
 
   // ------------------------------------------------------------------ agents
 
-  /**
-   * Records the feature level of an agent whose session a coordinator has accepted.
-   */
+  /** Records the feature level of an agent whose session a coordinator has accepted. */
   public void onStreamAccepted(long session, int agentLevel) {
     agentLevels.put(session, agentLevel);
   }
 
-  /**
-   * Handles a call to {@code onActive}.
-   */
+  /** Handles a call to {@code onActive}. */
   public void onActive(SimAgent agent, LeaseWork work) {
     LeaseHistory lease = historyOf(work);
     lease.work = work;

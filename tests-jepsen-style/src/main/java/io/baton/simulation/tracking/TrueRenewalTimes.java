@@ -11,14 +11,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Records, in true time, when each coordinator applied each session's last renewal (protocol rule 5), and for how long the coordinator's lease clock was stopped (protocol rule 6). This is the reference for the times that a coordinator records by its own clock.
+ * Records, in true time, when each coordinator applied each session's last renewal (protocol rule
+ * 5), and for how long the coordinator's lease clock was stopped (protocol rule 6). This is the
+ * reference for the times that a coordinator records by its own clock.
  */
 public final class TrueRenewalTimes {
   /**
    * An applied renewal.
+   *
    * @param number the renewal number
    * @param at the true time at which it was applied
-   * @param stalledNanos the total time for which the coordinator's lease clock had been stopped by then
+   * @param stalledNanos the total time for which the coordinator's lease clock had been stopped by
+   *     then
    */
   public record AppliedRenewal(long number, long at, long stalledNanos) {}
 
@@ -32,9 +36,7 @@ public final class TrueRenewalTimes {
     this.scheduler = scheduler;
   }
 
-  /**
-   * Records the renewals in a round that a coordinator has applied.
-   */
+  /** Records the renewals in a round that a coordinator has applied. */
   public void onRoundApplied(SimCoordinator coordinator, Round round) {
     for (Renewal renewal : round.renewals()) {
       Session session = coordinator.state().session(renewal.session());
@@ -53,11 +55,16 @@ public final class TrueRenewalTimes {
   }
 
   private void recordRenewal(SimCoordinator coordinator, Session session) {
-    of(coordinator).put(session.id(), new AppliedRenewal(session.renewalNumber(), scheduler.now(), stalledNanos(coordinator)));
+    of(coordinator)
+        .put(
+            session.id(),
+            new AppliedRenewal(
+                session.renewalNumber(), scheduler.now(), stalledNanos(coordinator)));
   }
 
   /**
-   * Records the sessions in a snapshot that a coordinator has loaded, either from its own disk after a restart or from the leader.
+   * Records the sessions in a snapshot that a coordinator has loaded, either from its own disk
+   * after a restart or from the leader.
    */
   public void onSnapshotLoaded(SimCoordinator coordinator, boolean restarted) {
     Map<Long, AppliedRenewal> bySession = of(coordinator);
@@ -76,23 +83,17 @@ public final class TrueRenewalTimes {
     return renewals.computeIfAbsent(coordinator, c -> new HashMap<>());
   }
 
-  /**
-   * Returns the last renewal of a session that a coordinator has applied.
-   */
+  /** Returns the last renewal of a session that a coordinator has applied. */
   public AppliedRenewal of(SimCoordinator coordinator, long session) {
     return of(coordinator).getOrDefault(session, NEVER);
   }
 
-  /**
-   * Adds time during which a coordinator's lease clock was certainly stopped.
-   */
+  /** Adds time during which a coordinator's lease clock was certainly stopped. */
   void addStalledTime(SimCoordinator coordinator, long nanos) {
     stalledNanos.merge(coordinator, nanos, Long::sum);
   }
 
-  /**
-   * Returns the total time for which a coordinator's lease clock was certainly stopped.
-   */
+  /** Returns the total time for which a coordinator's lease clock was certainly stopped. */
   public long stalledNanos(SimCoordinator coordinator) {
     return stalledNanos.getOrDefault(coordinator, 0L);
   }

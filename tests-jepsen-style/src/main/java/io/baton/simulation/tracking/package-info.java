@@ -1,6 +1,4 @@
-/**
- * Models that track the state of a simulation and provide expected values to the invariants.
- */
+/** Models that track the state of a simulation and provide expected values to the invariants. */
 @NullMarked
 package io.baton.simulation.tracking;
 

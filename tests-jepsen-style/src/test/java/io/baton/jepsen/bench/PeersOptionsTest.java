@@ -57,7 +57,8 @@ class PeersOptionsTest {
     assertRejected("unknown option --hom", "--hom", "x");
     assertRejected("--rounds needs a value", "--rounds");
     assertRejected("--rounds: '0' is not a number from 1 to 999", "--rounds", "0");
-    assertRejected("--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
+    assertRejected(
+        "--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
     assertRejected("--home: there is no bin/baton in " + folder, "--home", "old=" + folder);
   }
 

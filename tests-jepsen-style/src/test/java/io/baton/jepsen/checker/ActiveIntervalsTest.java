@@ -67,7 +67,11 @@ final class ActiveIntervalsTest {
 
     intervals.recordActive(new SlotName("g", 1), "m1", 3, 120);
     intervals.recordActive(new SlotName("g", 1), "m2", 2, 130);
-    assertThat(intervals.overlaps()).singleElement().asString().contains("g/1").doesNotContain("g/0");
+    assertThat(intervals.overlaps())
+        .singleElement()
+        .asString()
+        .contains("g/1")
+        .doesNotContain("g/0");
   }
 
   @Test

@@ -21,7 +21,8 @@ final class CleanStopCheckerTest {
             passive(Map.of("epoch", "3", "interrupted", "true")));
 
     assertThat(
-            checker.findViolations(List.of(new ProcessLifetime("m1", events, Long.MAX_VALUE, List.of()))))
+            checker.findViolations(
+                List.of(new ProcessLifetime("m1", events, Long.MAX_VALUE, List.of()))))
         .singleElement()
         .asString()
         .contains("m1", "epoch 3");

@@ -180,7 +180,8 @@ class LinearizabilityCheckerTest {
   void acceptsHistoriesOfACorrectRegister(long seed) {
     List<Operation<GroupAction>> operations = new RandomHistory(seed).generate(60, 4);
 
-    assertThat(LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
+    assertThat(
+            LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
         .isEqualTo(Conclusion.LINEARIZABLE);
   }
 
@@ -193,10 +194,12 @@ class LinearizabilityCheckerTest {
     operations.add(Operation.of("c", after, after + 1, new Update(7, 0, random.nextRevision())));
     operations.add(Operation.of("c", after + 2, after + 3, new Delete(true)));
     operations.add(Operation.of("c", after + 4, after + 5, new Create(8, random.nextRevision())));
-    operations.add(Operation.of("c", after + 6, after + 7, new Update(9, 0, random.nextRevision())));
+    operations.add(
+        Operation.of("c", after + 6, after + 7, new Update(9, 0, random.nextRevision())));
     operations.add(Operation.of("d", after + 8, after + 9, new Read(8, random.nextRevision())));
 
-    assertThat(LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
+    assertThat(
+            LinearizabilityChecker.check(new GroupModel(), operations, SEARCH_LIMIT).conclusion())
         .isEqualTo(Conclusion.BROKEN);
   }
 

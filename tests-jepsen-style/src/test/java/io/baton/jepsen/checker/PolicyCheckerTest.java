@@ -71,7 +71,10 @@ final class PolicyCheckerTest {
     host("HOST_UNDRAINED", "h1");
     granted("shared", "m1", 1, "FREE_SLOT", "");
 
-    assertThat(policy.violations()).singleElement().asString().contains("shared/0 for m1", "drained");
+    assertThat(policy.violations())
+        .singleElement()
+        .asString()
+        .contains("shared/0 for m1", "drained");
   }
 
   @Test
@@ -232,7 +235,10 @@ final class PolicyCheckerTest {
     assertThat(policy.violations()).isEmpty();
 
     revoked("budget", "m1", 0, "UNHEALTHY");
-    assertThat(policy.violations()).singleElement().asString().contains("the flap budget is exhausted");
+    assertThat(policy.violations())
+        .singleElement()
+        .asString()
+        .contains("the flap budget is exhausted");
     ended("budget", "m1", 0);
     granted("budget", "m2", 0, "UNHEALTHY", "m1");
     started("budget", "m2");

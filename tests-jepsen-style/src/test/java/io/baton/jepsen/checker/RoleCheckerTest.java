@@ -54,9 +54,13 @@ final class RoleCheckerTest {
   void aProcessCountsAsActiveUntilItExits() {
     ProcessLifetime survivor = lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6));
 
-    assertThat(RoleChecker.findViolations(List.of(lifetime("a", 21, event(ACTIVATING, 10, 5)), survivor)))
+    assertThat(
+            RoleChecker.findViolations(
+                List.of(lifetime("a", 21, event(ACTIVATING, 10, 5)), survivor)))
         .isEmpty();
-    assertThat(RoleChecker.findViolations(List.of(lifetime("a", 23, event(ACTIVATING, 10, 5)), survivor)))
+    assertThat(
+            RoleChecker.findViolations(
+                List.of(lifetime("a", 23, event(ACTIVATING, 10, 5)), survivor)))
         .hasSize(1);
   }
 
@@ -69,7 +73,9 @@ final class RoleCheckerTest {
             STILL_RUNNING,
             List.of(20L));
 
-    assertThat(RoleChecker.findViolations(List.of(frozen, lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6)))))
+    assertThat(
+            RoleChecker.findViolations(
+                List.of(frozen, lifetime("b", STILL_RUNNING, event(ACTIVATING, 22, 6)))))
         .isEmpty();
   }
 
@@ -87,7 +93,8 @@ final class RoleCheckerTest {
   void detectsCallbacksOutOfOrder() {
     assertThat(
             RoleChecker.findViolations(
-                List.of(lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5), event(PASSIVE, 12, 5)))))
+                List.of(
+                    lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 5), event(PASSIVE, 12, 5)))))
         .containsExactly("a received PASSIVE out of order");
   }
 

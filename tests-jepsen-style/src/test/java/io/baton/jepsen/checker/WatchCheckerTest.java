@@ -27,7 +27,8 @@ final class WatchCheckerTest {
     assertThat(checker.drainViolations()).isEmpty();
 
     checker.delivered("b", 1, event(1_001));
-    assertThat(checker.drainViolations()).containsExactly("b expected revision 1 but received 1001");
+    assertThat(checker.drainViolations())
+        .containsExactly("b expected revision 1 but received 1001");
   }
 
   @Test
@@ -97,7 +98,8 @@ final class WatchCheckerTest {
     return seen(revision, epoch > 0 ? ObservedEvent.GRANT : first, group, epoch, fingerprint);
   }
 
-  private static ReceivedEvent seen(long revision, String type, String group, long epoch, int fingerprint) {
+  private static ReceivedEvent seen(
+      long revision, String type, String group, long epoch, int fingerprint) {
     return new ReceivedEvent(
         new ObservedEvent(revision, type, group, "", 0, epoch, 0, "", Map.of(), List.of(), 0),
         fingerprint);

@@ -28,9 +28,17 @@ final class GroupPlansTest {
 
     assertThat(plans)
         .extracting(GroupPlan::mode)
-        .containsExactly(ALL_MODES.get(0), ALL_MODES.get(1), ALL_MODES.get(2), ALL_MODES.get(3), ALL_MODES.get(0));
+        .containsExactly(
+            ALL_MODES.get(0),
+            ALL_MODES.get(1),
+            ALL_MODES.get(2),
+            ALL_MODES.get(3),
+            ALL_MODES.get(0));
     assertThat(plans).extracting(GroupPlan::name).containsExactly("g1", "g2", "g3", "g4", "g5");
-    assertThat(plans.stream().flatMap(plan -> plan.members().stream()).map(GroupPlan.MemberPlan::member))
+    assertThat(
+            plans.stream()
+                .flatMap(plan -> plan.members().stream())
+                .map(GroupPlan.MemberPlan::member))
         .doesNotHaveDuplicates();
   }
 

@@ -141,7 +141,8 @@ final class Decoders {
 
   private static List<FuzzTarget> valueTargets() {
     return List.of(
-        valueTarget("Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
+        valueTarget(
+            "Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
         valueTarget("Quantities", Quantities::bytes, "64KB", "1.5 GiB"),
         valueTarget("Quantities", Quantities::wholeNumber, "10_000", "1e+04", "-5.0", "1,000"),
         valueTarget(

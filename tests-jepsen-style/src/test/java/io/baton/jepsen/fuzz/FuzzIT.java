@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 @Tag("long")
 final class FuzzIT {
-  private final Campaign campaign = new Campaign(1);
+  private final FuzzCampaign campaign = new FuzzCampaign(1);
 
   @Test
   void decodersAcceptOrRejectEveryInput() throws InterruptedException {
@@ -41,7 +41,7 @@ final class FuzzIT {
         List.of(
             FuzzTarget.ofText("deliberately faulty", Long::decode, "17")
                 .rejectingWith(IOException.class));
-    Campaign again = new Campaign(1);
+    FuzzCampaign again = new FuzzCampaign(1);
 
     campaign.run(faulty, 20, 1);
     again.run(faulty, 20, 1);

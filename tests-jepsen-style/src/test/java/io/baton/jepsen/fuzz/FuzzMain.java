@@ -18,7 +18,7 @@ public final class FuzzMain {
    * the number of messages for each port.
    */
   public static void main(String[] args) throws Exception {
-    Campaign campaign = new Campaign(Long.parseLong(args[0]));
+    FuzzCampaign campaign = new FuzzCampaign(Long.parseLong(args[0]));
     long portMessages = Long.parseLong(args[2]);
     try {
       campaign.run(

@@ -80,8 +80,8 @@ public record FuzzTarget(String name, int weight, Function<Mutator, byte[]> inpu
   }
 
   /**
-   * Returns a copy with a weight other than the default of {@value #DEFAULT_WEIGHT}. Slow targets get
-   * a lower weight.
+   * Returns a copy with a weight other than the default of {@value #DEFAULT_WEIGHT}. Slow targets
+   * get a lower weight.
    */
   public FuzzTarget withWeight(int newWeight) {
     return new FuzzTarget(name, newWeight, input, reader);

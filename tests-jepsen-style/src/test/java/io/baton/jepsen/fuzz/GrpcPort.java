@@ -54,10 +54,10 @@ final class GrpcPort implements AutoCloseable {
 
   private final String name;
   private final int port;
-  private final Visitor client;
+  private final PortClient client;
   private final ManagedChannel channel;
 
-  GrpcPort(String name, int port, Visitor client) {
+  GrpcPort(String name, int port, PortClient client) {
     this.name = name;
     this.port = port;
     this.client = client;
@@ -158,10 +158,11 @@ final class GrpcPort implements AutoCloseable {
    * Returns a target for every Ratis method. Ratis may reject a message with any status. No message
    * has the real Raft group ID, because Raft trusts any sender that has it.
    *
-   * @param separateConnections whether each call uses its own connection, which is needed for a client that the
-   *     port disconnects
+   * @param separateConnections whether each call uses its own connection, which is needed for a
+   *     client that the port disconnects
    */
-  List<FuzzTarget> ratisMethods(boolean separateConnections) throws IOException, DescriptorValidationException {
+  List<FuzzTarget> ratisMethods(boolean separateConnections)
+      throws IOException, DescriptorValidationException {
     // Ratis shades Protobuf, so its descriptors are copied as bytes.
     FileDescriptor types =
         FileDescriptor.buildFrom(
@@ -176,7 +177,11 @@ final class GrpcPort implements AutoCloseable {
                   DynamicMessage.getDefaultInstance(
                       types.findMessageTypeByName(method.getInputType().getName()));
               return target(
-                  type, input -> separateConnections ? ratisAcceptsOnNewConnection(path, input) : ratisAccepts(path, input));
+                  type,
+                  input ->
+                      separateConnections
+                          ? ratisAcceptsOnNewConnection(path, input)
+                          : ratisAccepts(path, input));
             })
         .toList();
   }
@@ -215,7 +220,9 @@ final class GrpcPort implements AutoCloseable {
           byte[] input = mutator.mutated(Samples.of(type, mutator));
           return parsed(type, input)
               .flatMap(
-                  message -> Optional.of(withLocalAddresses(message)).filter(other -> !other.equals(message)))
+                  message ->
+                      Optional.of(withLocalAddresses(message))
+                          .filter(other -> !other.equals(message)))
               .map(Message::toByteArray)
               .orElse(input);
         },
@@ -256,7 +263,7 @@ final class GrpcPort implements AutoCloseable {
 
   /**
    * Makes a call and returns its final status. If the call may stay open, the method waits only
-   * briefly and returns empty on timeout. Otherwise it waits indefinitely, and {@link Campaign}
+   * briefly and returns empty on timeout. Otherwise it waits indefinitely, and {@link FuzzCampaign}
    * reports a hang.
    */
   private Optional<Status> call(
@@ -290,7 +297,8 @@ final class GrpcPort implements AutoCloseable {
     call.halfClose();
     Optional<Status> status =
         (mayStayOpen
-                ? end.completeOnTimeout(Optional.empty(), OPEN_STREAM_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                ? end.completeOnTimeout(
+                    Optional.empty(), OPEN_STREAM_WAIT_MILLIS, TimeUnit.MILLISECONDS)
                 : end)
             .join();
     call.cancel("no more responses are needed", null);

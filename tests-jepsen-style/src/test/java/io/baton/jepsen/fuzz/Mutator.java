@@ -117,7 +117,8 @@ public final class Mutator {
       return message.getDescriptorForType().getOptions().getMapEntry()
           ? message
           : builder
-              .setUnknownFields(UnknownFieldSet.newBuilder().addField(1 + nextInt(40), value).build())
+              .setUnknownFields(
+                  UnknownFieldSet.newBuilder().addField(1 + nextInt(40), value).build())
               .build();
     }
     FieldDescriptor field = oneOf(fields);

@@ -3,7 +3,7 @@ package io.baton.jepsen.fuzz;
 import java.util.List;
 
 /** Sends the given number of messages to each port of a cluster without TLS. */
-record PlainTraffic(Campaign campaign, long messages) implements Traffic {
+record PlainTraffic(FuzzCampaign campaign, long messages) implements Traffic {
   @Override
   public String memberCredentials() {
     return "";
@@ -11,12 +11,12 @@ record PlainTraffic(Campaign campaign, long messages) implements Traffic {
 
   @Override
   public void http(String name, int port, String... pages) throws InterruptedException {
-    campaign.run(List.of(RawPort.http(name, Visitor.PLAIN, port, pages)), messages, CALLERS);
+    campaign.run(List.of(RawPort.http(name, PortClient.PLAIN, port, pages)), messages, CALLERS);
   }
 
   @Override
   public void grpc(String name, int port, String method, Methods methods) throws Exception {
-    try (GrpcPort grpc = new GrpcPort(name, port, Visitor.PLAIN)) {
+    try (GrpcPort grpc = new GrpcPort(name, port, PortClient.PLAIN)) {
       campaign.run(grpc.withRawBytes(methods.of(grpc), method), messages, CALLERS);
     }
   }

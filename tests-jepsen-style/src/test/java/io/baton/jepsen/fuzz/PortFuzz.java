@@ -47,7 +47,7 @@ final class PortFuzz {
   }
 
   /** Sends the given number of messages to each port of a cluster without TLS. */
-  static void run(Campaign campaign, long messages) throws Exception {
+  static void run(FuzzCampaign campaign, long messages) throws Exception {
     run(
         campaign,
         cluster -> {
@@ -61,7 +61,7 @@ final class PortFuzz {
    * Sends the given number of messages of each inexpensive kind to each port of a cluster with TLS
    * and access control.
    */
-  static void runSecured(Campaign campaign, long messages) throws Exception {
+  static void runSecured(FuzzCampaign campaign, long messages) throws Exception {
     run(
         campaign,
         cluster -> {
@@ -74,7 +74,7 @@ final class PortFuzz {
     Traffic start(LocalCluster cluster) throws Exception;
   }
 
-  private static void run(Campaign campaign, Starter starter) throws Exception {
+  private static void run(FuzzCampaign campaign, Starter starter) throws Exception {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
       int earlierFailures = campaign.failures().size();
       boolean passed = false;
@@ -167,13 +167,13 @@ final class PortFuzz {
 
   private void addGroup(String group) {
     cluster
-        .admin(0, Campaign.TIMEOUT)
+        .admin(0, FuzzCampaign.TIMEOUT)
         .createGroup(
             CreateGroupRequest.newBuilder().setId(newRequestId(cluster)).setName(group).build());
   }
 
   static RequestId newRequestId(LocalCluster cluster) {
-    var admin = cluster.admin(0, Campaign.TIMEOUT);
+    var admin = cluster.admin(0, FuzzCampaign.TIMEOUT);
     return RequestId.newBuilder()
         .setClient(UUID.randomUUID().toString())
         .setSequence(1)

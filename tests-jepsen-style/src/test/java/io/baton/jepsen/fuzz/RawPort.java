@@ -34,7 +34,7 @@ final class RawPort {
    * Returns a target that sends mutated HTTP requests for the given pages. A request counts as
    * accepted if its status is 200.
    */
-  static FuzzTarget http(String name, Visitor client, int port, String... pages) {
+  static FuzzTarget http(String name, PortClient client, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
             .flatMap(
@@ -50,15 +50,14 @@ final class RawPort {
                             + "{}\r\n"
                             + "0\r\n\r\n"))
             .toArray(String[]::new);
-    return FuzzTarget.of(
-        name, m -> m.text(requests), bytes -> isOk(exchange(client, port, bytes)));
+    return FuzzTarget.of(name, m -> m.text(requests), bytes -> isOk(exchange(client, port, bytes)));
   }
 
   /** Returns whether a valid request for the page gets status 200. */
   static boolean serves(int port, String page) {
     try {
       return isOk(
-          exchange(Visitor.PLAIN, port, ("GET " + page + " HTTP/1.0\r\n\r\n").getBytes(UTF_8)));
+          exchange(PortClient.PLAIN, port, ("GET " + page + " HTTP/1.0\r\n\r\n").getBytes(UTF_8)));
     } catch (IOException notListening) {
       return false;
     }
@@ -68,7 +67,7 @@ final class RawPort {
    * Returns a target that mutates the HTTP/2 frames of an empty call of the given method. An input
    * counts as accepted if the server responds without a reset.
    */
-  static FuzzTarget grpc(String name, Visitor client, int port, String method) {
+  static FuzzTarget grpc(String name, PortClient client, int port, String method) {
     ByteBuffer call =
         ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
     frame(call, SETTINGS, 0, "\0\4\0\1\0\0");
@@ -98,7 +97,7 @@ final class RawPort {
         name,
         ClientHellos::mutated,
         bytes -> {
-          byte[] response = exchange(Visitor.PLAIN, port, bytes);
+          byte[] response = exchange(PortClient.PLAIN, port, bytes);
           return response.length > 0 && response[0] == ClientHellos.HANDSHAKE;
         });
   }
@@ -129,9 +128,9 @@ final class RawPort {
     return offset == 0;
   }
 
-  private static byte[] exchange(Visitor client, int port, byte[] bytes) throws IOException {
+  private static byte[] exchange(PortClient client, int port, byte[] bytes) throws IOException {
     try (Socket socket = client.sockets().createSocket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(3 * (int) Campaign.TIMEOUT.toMillis());
+      socket.setSoTimeout(3 * (int) FuzzCampaign.TIMEOUT.toMillis());
       try {
         if (socket instanceof SSLSocket tls) {
           SSLParameters parameters = tls.getSSLParameters();

@@ -34,7 +34,10 @@ final class Samples {
   static List<Message> cached(Message type) {
     return CACHE.computeIfAbsent(
         type.getDescriptorForType(),
-        key -> IntStream.range(0, SAMPLES_PER_TYPE).mapToObj(seed -> of(type, new Mutator(seed))).toList());
+        key ->
+            IntStream.range(0, SAMPLES_PER_TYPE)
+                .mapToObj(seed -> of(type, new Mutator(seed)))
+                .toList());
   }
 
   static Message of(Message type, Mutator random) {
@@ -85,7 +88,8 @@ final class Samples {
       case "renewal", "slot", "if_revision", "answered_below" -> 0;
       case "protocol_min" -> 1;
       case "session" -> random.nextInt(2);
-      default -> field.endsWith("millis") ? 1_000L * (1 + random.nextInt(5)) : 1 + random.nextInt(2);
+      default ->
+          field.endsWith("millis") ? 1_000L * (1 + random.nextInt(5)) : 1 + random.nextInt(2);
     };
   }
 }

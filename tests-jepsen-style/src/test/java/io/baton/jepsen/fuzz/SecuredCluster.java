@@ -62,7 +62,8 @@ final class SecuredCluster {
    * Writes the credentials of all clients. The foreign certificate has a coordinator's name, but is
    * issued by another CA.
    */
-  private static void writeCredentials(Path directory) throws IOException, GeneralSecurityException {
+  private static void writeCredentials(Path directory)
+      throws IOException, GeneralSecurityException {
     Instant until = Instant.now().plus(Duration.ofDays(30));
     List<String> hosts = List.of("127.0.0.1");
     Authority own = Authority.create(directory.resolve("ca"), until);
@@ -73,7 +74,8 @@ final class SecuredCluster {
         .issue("coordinator-n1", hosts, until, directory.resolve("foreign"));
     String trusted = Files.readString(directory.resolve("ca/ca.crt"));
     for (String client : List.of("anonymous", "foreign", "token")) {
-      Files.writeString(Files.createDirectories(directory.resolve(client)).resolve("ca.crt"), trusted);
+      Files.writeString(
+          Files.createDirectories(directory.resolve(client)).resolve("ca.crt"), trusted);
     }
     Files.writeString(directory.resolve("token/token"), TOKEN);
   }
@@ -81,7 +83,7 @@ final class SecuredCluster {
   private static void change(LocalCluster cluster, ChangeAccessRequest.Builder change) {
     var unused =
         AccessServiceGrpc.newBlockingStub(cluster.channel(0))
-            .withDeadlineAfter(Campaign.TIMEOUT)
+            .withDeadlineAfter(FuzzCampaign.TIMEOUT)
             .changeAccess(change.setId(PortFuzz.newRequestId(cluster)).build());
   }
 }

@@ -14,19 +14,19 @@ final class SecuredTraffic implements Traffic {
   /** The cost of a message that needs its own handshake, measured in ordinary calls. */
   private static final int CALLS_PER_HANDSHAKE = 20;
 
-  private final Campaign campaign;
+  private final FuzzCampaign campaign;
   private final long messages;
   private final Path directory;
-  private final List<Visitor> unauthorized = new ArrayList<>();
-  private final Visitor member;
-  private final Visitor operator;
-  private final Visitor coordinator;
+  private final List<PortClient> unauthorized = new ArrayList<>();
+  private final PortClient member;
+  private final PortClient operator;
+  private final PortClient coordinator;
 
   /**
    * Creates traffic that sends the given number of messages of each inexpensive kind, using the
    * credentials under the given directory.
    */
-  SecuredTraffic(Campaign campaign, long messages, Path directory) throws SSLException {
+  SecuredTraffic(FuzzCampaign campaign, long messages, Path directory) throws SSLException {
     this.campaign = campaign;
     this.messages = messages;
     this.directory = directory;
@@ -38,8 +38,8 @@ final class SecuredTraffic implements Traffic {
     coordinator = client("coordinator");
   }
 
-  private Visitor client(String name) throws SSLException {
-    return Visitor.of(directory.resolve(name));
+  private PortClient client(String name) throws SSLException {
+    return PortClient.of(directory.resolve(name));
   }
 
   @Override
@@ -49,27 +49,27 @@ final class SecuredTraffic implements Traffic {
 
   @Override
   public void http(String name, int port, String... pages) throws InterruptedException {
-    send(RawPort.http(label(name, Visitor.PLAIN), Visitor.PLAIN, port, pages), messages);
+    send(RawPort.http(label(name, PortClient.PLAIN), PortClient.PLAIN, port, pages), messages);
     sendClientHellos(name, port);
-    for (Visitor client : unauthorizedAnd(member)) {
+    for (PortClient client : unauthorizedAnd(member)) {
       send(RawPort.http(label(name, client), client, port, pages), handshakeCount());
     }
   }
 
   @Override
   public void grpc(String name, int port, String method, Methods methods) throws Exception {
-    send(RawPort.grpc(label(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
+    send(RawPort.grpc(label(name, PortClient.PLAIN), PortClient.PLAIN, port, method), messages);
     sendClientHellos(name, port);
-    for (Visitor client : unauthorizedAnd(member)) {
+    for (PortClient client : unauthorizedAnd(member)) {
       sendCalls(name, port, method, methods, client);
     }
   }
 
   @Override
   public void raft(String name, int port, String method) throws Exception {
-    send(RawPort.grpc(label(name, Visitor.PLAIN), Visitor.PLAIN, port, method), messages);
+    send(RawPort.grpc(label(name, PortClient.PLAIN), PortClient.PLAIN, port, method), messages);
     sendClientHellos(name, port);
-    for (Visitor client : unauthorizedAnd(member)) {
+    for (PortClient client : unauthorizedAnd(member)) {
       try (GrpcPort grpc = new GrpcPort(label(name, client), port, client)) {
         campaign.run(grpc.ratisMethods(true), handshakeCount(), CALLERS);
       }
@@ -84,7 +84,7 @@ final class SecuredTraffic implements Traffic {
     try (GrpcPort grpc = new GrpcPort(name + ", mutated tokens", port, unauthorized.get(0))) {
       send(grpc.tokens(SecuredCluster.TOKEN), messages);
     }
-    for (Visitor client : unauthorizedAnd(operator)) {
+    for (PortClient client : unauthorizedAnd(operator)) {
       try (GrpcPort grpc = new GrpcPort(name, port, client)) {
         boolean served = grpc.canListGroups();
         if (served != client.equals(operator)) {
@@ -98,12 +98,14 @@ final class SecuredTraffic implements Traffic {
     }
   }
 
-  private void sendCalls(String name, int port, String method, Methods methods, Visitor client)
+  private void sendCalls(String name, int port, String method, Methods methods, PortClient client)
       throws Exception {
     String label = label(name, client);
     try (GrpcPort grpc = new GrpcPort(label, port, client)) {
       campaign.run(
-          methods.of(grpc).stream().map(target -> target.withWeight(1)).toList(), messages, CALLERS);
+          methods.of(grpc).stream().map(target -> target.withWeight(1)).toList(),
+          messages,
+          CALLERS);
     }
     send(RawPort.grpc(label + ", raw", client, port, method), handshakeCount());
   }
@@ -120,13 +122,13 @@ final class SecuredTraffic implements Traffic {
     return messages / CALLS_PER_HANDSHAKE + 2;
   }
 
-  private List<Visitor> unauthorizedAnd(Visitor authorized) {
-    List<Visitor> all = new ArrayList<>(unauthorized);
+  private List<PortClient> unauthorizedAnd(PortClient authorized) {
+    List<PortClient> all = new ArrayList<>(unauthorized);
     all.add(authorized);
     return all;
   }
 
-  private static String label(String port, Visitor client) {
+  private static String label(String port, PortClient client) {
     return port + ", " + client.name();
   }
 }

@@ -30,7 +30,7 @@ final class ApplyGroupsPageTest {
             + "---"
             + groups[2].replaceAll(DOCUMENTED_DEFAULTS, ""));
 
-    try (TimelessCoordinator coordinator = new TimelessCoordinator()) {
+    try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator()) {
       assertSucceeds(CommandLine.run(coordinator, "cluster", "raise-level"));
       assertSucceeds(CommandLine.run(coordinator, "apply", "-f", PAGE.toString()));
       assertSucceeds(

@@ -21,7 +21,7 @@ public record CommandLine(int status, String output) {
    * Runs the CLI in this process against the given coordinator, with a much longer timeout than the
    * default.
    */
-  public static CommandLine run(TimelessCoordinator coordinator, String... arguments) {
+  public static CommandLine run(FrozenClockCoordinator coordinator, String... arguments) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     Map<String, String> environment =

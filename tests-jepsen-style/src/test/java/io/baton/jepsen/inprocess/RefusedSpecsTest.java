@@ -25,15 +25,18 @@ final class RefusedSpecsTest {
     Path file = directory.resolve(FILE);
     List<String> actual = new ArrayList<>();
     List<String> expected = new ArrayList<>();
-    try (TimelessCoordinator coordinator = new TimelessCoordinator()) {
+    try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator()) {
       for (String testCase : cases()) {
         int last = testCase.lastIndexOf("\n=> ");
         int first = testCase.indexOf('\n');
         Files.writeString(file, testCase.substring(first + 1, last));
         CommandLine run = CommandLine.run(coordinator, "apply", "--dry-run", "-f", file.toString());
         actual.add(
-            testCase.substring(0, first) + ": " + run.output().strip().replace(file + ":", FILE + ":"));
-        expected.add(testCase.substring(0, first) + ": baton: " + testCase.substring(last + 4).strip());
+            testCase.substring(0, first)
+                + ": "
+                + run.output().strip().replace(file + ":", FILE + ":"));
+        expected.add(
+            testCase.substring(0, first) + ": baton: " + testCase.substring(last + 4).strip());
       }
     }
     assertThat(actual).isEqualTo(expected).hasSizeGreaterThan(20);

@@ -18,14 +18,18 @@ final class CoordinatorReplacementTest {
   void theLeaderCountsAsAMemberEvenIfTheListCannotBeRead() {
     assertThat(
             CoordinatorReplacement.hasJoined(
-                REPLACEMENT, OptionalInt.of(REPLACEMENT), CoordinatorReplacementTest::failToReadList))
+                REPLACEMENT,
+                OptionalInt.of(REPLACEMENT),
+                CoordinatorReplacementTest::failToReadList))
         .isTrue();
   }
 
   @Test
   void anyOtherCoordinatorCountsAsAMemberOnlyIfItIsListed() {
-    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.of(0), () -> true)).isTrue();
-    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.empty(), () -> false)).isFalse();
+    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.of(0), () -> true))
+        .isTrue();
+    assertThat(CoordinatorReplacement.hasJoined(REPLACEMENT, OptionalInt.empty(), () -> false))
+        .isFalse();
   }
 
   /**

@@ -20,7 +20,8 @@ final class Coordinator implements AutoCloseable {
   Coordinator(Map<String, String> environment) throws InterruptedException {
     CoordinatorPlacement placement =
         ids ->
-            List.of(CoordinatorPlacement.LOOPBACK.locations(ids).get(0).withEnvironment(environment));
+            List.of(
+                CoordinatorPlacement.LOOPBACK.locations(ids).get(0).withEnvironment(environment));
     // With -Xshare the launcher does not build a class-data archive in the background.
     cluster =
         LocalCluster.prepared(

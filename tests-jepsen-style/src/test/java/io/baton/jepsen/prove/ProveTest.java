@@ -146,7 +146,8 @@ final class ProveTest {
   void checksCanReadTheGitHistoryFromACopyOutsideTheRepository() throws Exception {
     write("../verdict", "git cat-file -e HEAD");
 
-    assertThat(prove("--folder", workDirectory.resolve("results").toString(), "compat").status()).isZero();
+    assertThat(prove("--folder", workDirectory.resolve("results").toString(), "compat").status())
+        .isZero();
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.baton.jepsen.recorded;
 
 import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.inprocess.TimelessCoordinator;
+import io.baton.jepsen.inprocess.FrozenClockCoordinator;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.Assignment;
@@ -42,7 +42,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   private static final int POLLS_PER_TICK = 10;
 
   private final List<CoordinatorMessage> received = new CopyOnWriteArrayList<>();
-  private final TimelessCoordinator coordinator;
+  private final FrozenClockCoordinator coordinator;
   private final Renumbering numbers;
   private final StreamObserver<AgentMessage> out;
   private @Nullable Assignment awaited;
@@ -50,7 +50,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   private int polls;
   private int assignmentIndex;
 
-  AgentReplay(TimelessCoordinator coordinator, Renumbering numbers) {
+  AgentReplay(FrozenClockCoordinator coordinator, Renumbering numbers) {
     this.coordinator = coordinator;
     this.numbers = numbers;
     this.out = SessionServiceGrpc.newStub(coordinator.channel()).session(this);
@@ -64,7 +64,9 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
     }
     AgentMessage.Builder current = recorded.toBuilder();
     if (recorded.hasLeave()) {
-      current.getLeaveBuilder().setJoinRevision(numbers.toCurrent(recorded.getLeave().getJoinRevision()));
+      current
+          .getLeaveBuilder()
+          .setJoinRevision(numbers.toCurrent(recorded.getLeave().getJoinRevision()));
     } else if (recorded.hasReport()) {
       current.setReport(report(recorded.getReport()));
     }
@@ -72,7 +74,8 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   }
 
   private Report report(Report recorded) {
-    Report.Builder current = recorded.toBuilder().setJoinRevision(numbers.toCurrent(recorded.getJoinRevision()));
+    Report.Builder current =
+        recorded.toBuilder().setJoinRevision(numbers.toCurrent(recorded.getJoinRevision()));
     current.getStartedBuilderList().forEach(this::renumber);
     current.getStoppedBuilderList().forEach(this::renumber);
     for (Lapse.Builder lapse : current.getLapsedBuilderList()) {
@@ -100,7 +103,8 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
       awaitAssignment();
       CoordinatorMessage current = awaitResponse(kind);
       if (!matches(recorded, current)) {
-        throw new AssertionError("received\n" + current + "but the recorded agent received\n" + recorded);
+        throw new AssertionError(
+            "received\n" + current + "but the recorded agent received\n" + recorded);
       }
     }
   }
@@ -163,9 +167,11 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
       case COMPLETE_SET -> matches(recorded.getCompleteSet(), current.getCompleteSet());
       case JOIN_ANSWER -> matches(recorded.getJoinAnswer(), current.getJoinAnswer());
       case ACK -> matches(recorded.getAck(), current.getAck());
-      case SESSION_GONE -> recorded.getSessionGone().getCause() == current.getSessionGone().getCause();
+      case SESSION_GONE ->
+          recorded.getSessionGone().getCause() == current.getSessionGone().getCause();
       default ->
-          throw new IllegalArgumentException("unexpected message type: " + recorded.getMessageCase());
+          throw new IllegalArgumentException(
+              "unexpected message type: " + recorded.getMessageCase());
     };
   }
 
@@ -193,7 +199,8 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
 
   private boolean matches(Ack recorded, Ack current) {
     boolean same =
-        recorded.getNumber() == current.getNumber() && recorded.getCoveredCount() == current.getCoveredCount();
+        recorded.getNumber() == current.getNumber()
+            && recorded.getCoveredCount() == current.getCoveredCount();
     for (int i = 0; same && i < recorded.getCoveredCount(); i++) {
       same = matches(recorded.getCovered(i), current.getCovered(i));
     }

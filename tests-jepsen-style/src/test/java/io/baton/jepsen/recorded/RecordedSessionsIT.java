@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.inprocess.CommandLine;
-import io.baton.jepsen.inprocess.TimelessCoordinator;
+import io.baton.jepsen.inprocess.FrozenClockCoordinator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class RecordedSessionsIT {
   }
 
   private void replay(String file, int level) throws IOException, InterruptedException {
-    try (TimelessCoordinator coordinator = new TimelessCoordinator(level)) {
+    try (FrozenClockCoordinator coordinator = new FrozenClockCoordinator(level)) {
       List<CompletableFuture<CommandLine>> commands = new ArrayList<>();
       for (RecordedSessions.Line line : RecordedSessions.read(RECORDED.resolve(file))) {
         if (line instanceof RecordedSessions.FromAgent sent) {
@@ -65,7 +65,7 @@ final class RecordedSessionsIT {
     }
   }
 
-  private AgentReplay stream(TimelessCoordinator coordinator, int number) {
+  private AgentReplay stream(FrozenClockCoordinator coordinator, int number) {
     return streams.computeIfAbsent(number, n -> new AgentReplay(coordinator, numbers));
   }
 
@@ -74,7 +74,7 @@ final class RecordedSessionsIT {
    * responded.
    */
   private static CompletableFuture<CommandLine> baton(
-      TimelessCoordinator coordinator, List<String> words) {
+      FrozenClockCoordinator coordinator, List<String> words) {
     return CompletableFuture.supplyAsync(
         () -> CommandLine.run(coordinator, words.toArray(String[]::new)));
   }

@@ -18,11 +18,11 @@ final class HtmlReportTest {
   void embedsTheDataOfTheRun() {
     Map<?, ?> data =
         dataOf(
-            new Timeline(
+            new RunTimeline(
                 "A run",
                 5_000,
                 List.of(new SummaryLine("seed", "7")),
-                List.of(new CheckSummary("one holder", "leases", 12, Verdict.FAILED, "two")),
+                List.of(new CheckSummary("one holder", "leases", 12, CheckerVerdict.FAILED, "two")),
                 List.of(
                     new Lane(
                         "n1",
@@ -68,12 +68,12 @@ final class HtmlReportTest {
   @Test
   void noLabelBreaksOutOfTheData() {
     String nasty = "</script><script>alert(1)</script><!--{{style}}{{script}}{{data}}";
-    Timeline timeline =
-        new Timeline(
+    RunTimeline timeline =
+        new RunTimeline(
             nasty,
             9,
             List.of(new SummaryLine(nasty, nasty)),
-            List.of(new CheckSummary(nasty, nasty, 1, Verdict.PASSED, nasty)),
+            List.of(new CheckSummary(nasty, nasty, 1, CheckerVerdict.PASSED, nasty)),
             List.of(new Lane(nasty, nasty, List.of(new Bar(0, 9, BarKind.ACTIVE, nasty, nasty)))),
             List.of(new FaultBand(nasty, nasty, 0, 1)),
             List.of(new ViolationMark(nasty, nasty, 0, 1)));
@@ -103,7 +103,7 @@ final class HtmlReportTest {
     }
   }
 
-  private static Map<?, ?> dataOf(Timeline timeline) {
+  private static Map<?, ?> dataOf(RunTimeline timeline) {
     Matcher matcher = DATA.matcher(HtmlReport.render(timeline));
     assertThat(matcher.find()).isTrue();
     Object read = new Load(LoadSettings.builder().build()).loadFromString(matcher.group(1));

@@ -32,7 +32,7 @@ final class SampleRun {
     end = minutes * 60L * SECOND;
   }
 
-  static Timeline of(int minutes, long seed) {
+  static RunTimeline of(int minutes, long seed) {
     SampleRun run = new SampleRun(minutes, seed);
     run.addFaults();
     run.addCoordinators();
@@ -42,7 +42,7 @@ final class SampleRun {
     run.addAvailability();
     run.addViolations(minutes);
     long acks = minutes * 60L * 1711;
-    return new Timeline(
+    return new RunTimeline(
         minutes + " minutes of faults, seed " + seed,
         run.end,
         List.of(
@@ -59,23 +59,28 @@ final class SampleRun {
                 "one active at a time",
                 "pairs of active intervals in one group",
                 48_211,
-                run.marks.isEmpty() ? Verdict.PASSED : Verdict.FAILED,
+                run.marks.isEmpty() ? CheckerVerdict.PASSED : CheckerVerdict.FAILED,
                 run.marks.isEmpty() ? "" : "2 overlaps, the longest of 212 ms: a-2.1 and a-2.3"),
-            new CheckSummary("epochs increase", "grants", 1_204, Verdict.PASSED, ""),
+            new CheckSummary("epochs increase", "grants", 1_204, CheckerVerdict.PASSED, ""),
             new CheckSummary(
-                "nothing acknowledged is lost", "acknowledged commands", acks, Verdict.PASSED, ""),
+                "nothing acknowledged is lost",
+                "acknowledged commands",
+                acks,
+                CheckerVerdict.PASSED,
+                ""),
             new CheckSummary(
                 "linearizable",
                 "commands and reads, by group",
                 acks + 991,
-                Verdict.PASSED,
+                CheckerVerdict.PASSED,
                 "4 histories; the longest search took 212,000 steps"),
-            new CheckSummary("fences hold", "writes to the register", 93_112, Verdict.PASSED, ""),
+            new CheckSummary(
+                "fences hold", "writes to the register", 93_112, CheckerVerdict.PASSED, ""),
             new CheckSummary(
                 "a full disk is detected",
                 "",
                 0,
-                Verdict.SKIPPED,
+                CheckerVerdict.SKIPPED,
                 "no permission to mount a file system")),
         run.lanes,
         run.bands,
@@ -186,7 +191,7 @@ final class SampleRun {
    * output file.
    */
   public static void main(String[] args) throws IOException {
-    Timeline run = of(Integer.parseInt(args[0]), Long.parseLong(args[1]));
+    RunTimeline run = of(Integer.parseInt(args[0]), Long.parseLong(args[1]));
     Files.writeString(Path.of(args[2]), HtmlReport.render(run));
   }
 }

@@ -248,7 +248,8 @@ final class ShimTest {
         .startsWith("IOException: No space left on device");
     assertThat(process.request("write", outside(), "10")).isEqualTo("10");
     control.failWrites(DiskError.EIO, 1);
-    assertThat(process.request("write", file("a"), "10")).startsWith("IOException: Input/output error");
+    assertThat(process.request("write", file("a"), "10"))
+        .startsWith("IOException: Input/output error");
     assertThat(process.request("write", file("a"), "10")).isEqualTo("10");
     assertThat(control.counters().writesFailed()).isEqualTo(2);
   }

@@ -68,7 +68,8 @@ final class ShimmedProcess implements AutoCloseable {
   }
 
   Clocks clocks() {
-    long[] nanos = Arrays.stream(request("clocks").split(" ", -1)).mapToLong(Long::parseLong).toArray();
+    long[] nanos =
+        Arrays.stream(request("clocks").split(" ", -1)).mapToLong(Long::parseLong).toArray();
     return new Clocks(nanos[0], nanos[1], nanos[2], nanos[3]);
   }
 

@@ -30,7 +30,10 @@ final class SlotBarsTest {
             List.of());
 
     assertThat(SlotBars.of(lifetime, lifetime.endNanos()))
-        .extracting(SlotBars.Interval::describe, SlotBars.Interval::fromNanos, SlotBars.Interval::untilNanos)
+        .extracting(
+            SlotBars.Interval::describe,
+            SlotBars.Interval::fromNanos,
+            SlotBars.Interval::untilNanos)
         .containsExactly(
             tuple("0-1", millis(10), millis(20)),
             tuple("0-1,3", millis(20), millis(30)),

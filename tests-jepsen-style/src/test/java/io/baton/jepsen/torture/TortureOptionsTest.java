@@ -47,13 +47,15 @@ final class TortureOptionsTest {
 
     assertThat(options.modes()).containsExactly(Mode.MODE_ALL_ACTIVE);
     assertThat(options.toCommandLine()).startsWith("--seed 7 --minutes 5.0 --mode all-active ");
-    assertThat(TortureOptions.parse(List.of("--mode", "every")).toCommandLine()).contains("--mode every");
+    assertThat(TortureOptions.parse(List.of("--mode", "every")).toCommandLine())
+        .contains("--mode every");
   }
 
   @Test
   void rejectsAnInvalidOptionAndNamesIt() {
     assertRejected("--nemesis: unknown nemesis 'kill-nobody'", "--nemesis", "kill-nobody");
-    assertRejected("--mode: 'some' is not one of active-passive, n-active, sharded, ", "--mode", "some");
+    assertRejected(
+        "--mode: 'some' is not one of active-passive, n-active, sharded, ", "--mode", "some");
     assertRejected("--workload: 'sleep'", "--workload", "sleep");
     assertRejected("--minutes: 'long' is not a number", "--minutes", "long");
     assertRejected("--minutes: 0 is out of range", "--minutes", "0");

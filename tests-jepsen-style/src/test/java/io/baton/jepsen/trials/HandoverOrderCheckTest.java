@@ -16,11 +16,17 @@ final class HandoverOrderCheckTest {
   private static final long STILL_RUNNING = Long.MAX_VALUE;
 
   private static final ProcessLifetime PREDECESSOR =
-      lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 3), event(PASSIVATING, 20, 3), event(PASSIVE, 25, 3));
+      lifetime(
+          "a",
+          STILL_RUNNING,
+          event(ACTIVATING, 10, 3),
+          event(PASSIVATING, 20, 3),
+          event(PASSIVE, 25, 3));
 
   @Test
   void acceptsAnActivationAfterThePredecessorsOnPassiveReturned() {
-    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 25, 3)))).isEmpty();
+    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 25, 3))))
+        .isEmpty();
   }
 
   @Test
@@ -33,7 +39,8 @@ final class HandoverOrderCheckTest {
   void detectsAnActivationIfThePredecessorWasNeverDeactivated() {
     ProcessLifetime neverNotified = lifetime("a", STILL_RUNNING, event(ACTIVATING, 10, 3));
 
-    assertThat(violations(neverNotified, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3)))).hasSize(1);
+    assertThat(violations(neverNotified, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 3))))
+        .hasSize(1);
   }
 
   @Test
@@ -45,7 +52,8 @@ final class HandoverOrderCheckTest {
 
   @Test
   void checksSlotsIndependently() {
-    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 4)))).isEmpty();
+    assertThat(violations(PREDECESSOR, lifetime("b", STILL_RUNNING, event(ACTIVATING, 24, 4))))
+        .isEmpty();
   }
 
   @Test

@@ -18,7 +18,8 @@ final class TrialEvaluationTest {
 
   @Test
   void aMedianAboveItsBoundIsAFailure() {
-    assertThat(evaluate(TimeBounds.median(100), 90, 101, 180).exitStatus()).isEqualTo(Experiment.FAILED);
+    assertThat(evaluate(TimeBounds.median(100), 90, 101, 180).exitStatus())
+        .isEqualTo(Experiment.FAILED);
   }
 
   @Test
@@ -29,7 +30,8 @@ final class TrialEvaluationTest {
 
   @Test
   void oneTimeAboveTheMaximumIsAFailure() {
-    assertThat(evaluate(TimeBounds.maximum(200), 1, 2, 201).exitStatus()).isEqualTo(Experiment.FAILED);
+    assertThat(evaluate(TimeBounds.maximum(200), 1, 2, 201).exitStatus())
+        .isEqualTo(Experiment.FAILED);
   }
 
   @Test

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Verifies how fault schedules are generated, formatted, parsed and validated.
- */
+/** Verifies how fault schedules are generated, formatted, parsed and validated. */
 final class FaultScheduleTest {
   @Property(seed = "3", tries = 200)
   void formattedScheduleParsesToAnEqualSchedule(@ForAll("schedules") FaultSchedule schedule) {
@@ -125,7 +123,8 @@ final class FaultScheduleTest {
     long faults = 0;
     Set<Fault.Kind> kinds = new HashSet<>();
     for (long seed = 1; seed <= 500; seed++) {
-      FaultSchedule generated = FaultSchedule.generate(Scenario.STANDARD, seed, Simulation.RUN_MILLIS);
+      FaultSchedule generated =
+          FaultSchedule.generate(Scenario.STANDARD, seed, Simulation.RUN_MILLIS);
       faults += generated.faults().size();
       generated.faults().forEach(each -> kinds.add(each.fault().kind()));
     }

@@ -5,9 +5,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/**
- * Generates fault schedules for jqwik. They shrink towards fewer, earlier and shorter faults.
- */
+/** Generates fault schedules for jqwik. They shrink towards fewer, earlier and shorter faults. */
 public final class Schedules {
   private Schedules() {}
 

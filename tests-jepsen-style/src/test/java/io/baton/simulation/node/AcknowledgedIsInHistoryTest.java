@@ -26,7 +26,8 @@ final class AcknowledgedIsInHistoryTest {
   private final AcknowledgedIsInHistory invariant = new AcknowledgedIsInHistory(history);
 
   /**
-   * Sets up a history in which revision 1 creates a group, 2 grants a lease, 3 changes the TTL, 4 starts a switchover, and 5 and 6 delete the group.
+   * Sets up a history in which revision 1 creates a group, 2 grants a lease, 3 changes the TTL, 4
+   * starts a switchover, and 5 and 6 delete the group.
    */
   AcknowledgedIsInHistoryTest() {
     history.append(
@@ -58,14 +59,18 @@ final class AcknowledgedIsInHistoryTest {
   void acknowledgedCreationMissingFromTheHistoryIsAViolation() {
     invariant.onResponse(request("late", CREATE), stored(1, 1));
 
-    assertThat(invariant.violation()).contains("late received the response").contains("GROUP_CREATED");
+    assertThat(invariant.violation())
+        .contains("late received the response")
+        .contains("GROUP_CREATED");
   }
 
   @Test
   void acknowledgedUpdateMissingFromTheHistoryIsAViolation() {
     invariant.onResponse(request("late", UPDATE), stored(2, 2));
 
-    assertThat(invariant.violation()).contains("late received the response").contains("LEASE_GRANTED");
+    assertThat(invariant.violation())
+        .contains("late received the response")
+        .contains("LEASE_GRANTED");
   }
 
   @Test
@@ -81,21 +86,27 @@ final class AcknowledgedIsInHistoryTest {
   void acknowledgedSwitchoverMissingFromTheHistoryIsAViolation() {
     invariant.onResponse(request("late", SWITCHOVER), begun(4, 4));
 
-    assertThat(invariant.violation()).contains("late received the response").contains("LEASE_REVOKED");
+    assertThat(invariant.violation())
+        .contains("late received the response")
+        .contains("LEASE_REVOKED");
   }
 
   @Test
   void acknowledgedDeletionMissingFromTheHistoryIsAViolation() {
     invariant.onResponse(request("late", DELETE), done(6));
 
-    assertThat(invariant.violation()).contains("late received the response").contains("MEMBER_GONE");
+    assertThat(invariant.violation())
+        .contains("late received the response")
+        .contains("MEMBER_GONE");
   }
 
   @Test
   void responseWithTheRevisionOfAnotherCommandIsAViolation() {
     invariant.onResponse(request("two", UPDATE), stored(4, 3));
 
-    assertThat(invariant.violation()).contains("two received the response").contains("LEASE_REVOKED");
+    assertThat(invariant.violation())
+        .contains("two received the response")
+        .contains("LEASE_REVOKED");
   }
 
   @Test
@@ -112,7 +123,8 @@ final class AcknowledgedIsInHistoryTest {
 
     invariant.onResponse(sent, stored(3, 3));
 
-    assertThat(invariant.violation()).contains("it had already seen revision 5 when it sent the request");
+    assertThat(invariant.violation())
+        .contains("it had already seen revision 5 when it sent the request");
   }
 
   @Test

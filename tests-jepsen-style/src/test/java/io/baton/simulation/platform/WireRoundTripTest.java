@@ -35,7 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Verifies that messages survive encoding and decoding field by field, including fields that no simulation run uses.
+ * Verifies that messages survive encoding and decoding field by field, including fields that no
+ * simulation run uses.
  */
 final class WireRoundTripTest {
   private static final PeerList PEERS = new PeerList(6, List.of(new Peer("m2", "i2", "d2", "h:2")));
@@ -72,7 +73,8 @@ final class WireRoundTripTest {
   @Test
   void openRequestSurvivesTheRoundTrip() {
     byte[] sent =
-        WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
+        WireRoundTrip.encodeFromAgent(
+            FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
 
     assertThat(WireRoundTrip.decodeOpen(sent)).isEqualTo(new OpenRequest("a", 2, 3, "c"));
   }
@@ -156,7 +158,8 @@ final class WireRoundTripTest {
   }
 
   private static void assertRoundTrip(OutboundMessage sent, FromAgent received) {
-    assertThat(WireRoundTrip.decodeFromAgent(WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, sent)))
+    assertThat(
+            WireRoundTrip.decodeFromAgent(WireRoundTrip.encodeFromAgent(FeatureLevel.LATEST, sent)))
         .isEqualTo(received);
   }
 
@@ -272,13 +275,11 @@ final class WireRoundTripTest {
   void leaderHintSurvivesTheRoundTripInEveryForm() {
     LeaderHint hint = new LeaderHint(5, "n2", "n2:7000");
 
-    assertThat(WireRoundTrip.decodeHint(wire.encodeHint(hint)).address())
-        .isEqualTo("n2:7000");
+    assertThat(WireRoundTrip.decodeHint(wire.encodeHint(hint)).address()).isEqualTo("n2:7000");
     assertThat(
             WireRoundTrip.decodeToAgent(
                 wire.encodeToAgent(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
-        .isEqualTo(
-            new InboundMessage.Leader(WireRoundTrip.decodeHint(wire.encodeHint(hint))));
+        .isEqualTo(new InboundMessage.Leader(WireRoundTrip.decodeHint(wire.encodeHint(hint))));
     assertThat(end(new RequestFailure.NotLeader(hint)))
         .isInstanceOfSatisfying(
             StreamCloseReason.NotLeader.class,

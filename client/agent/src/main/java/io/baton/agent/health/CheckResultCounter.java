@@ -1,7 +1,8 @@
 package io.baton.agent.health;
 
 /**
- * Counts the consecutive results of one health check, and changes its verdict when they reach the check's rise or fall threshold. Has no side effects. Not thread-safe.
+ * Counts the consecutive results of one health check, and changes its verdict when they reach the
+ * check's rise or fall threshold. Has no side effects. Not thread-safe.
  */
 public final class CheckResultCounter {
   private final String name;
@@ -12,6 +13,7 @@ public final class CheckResultCounter {
 
   /**
    * Creates a counter whose verdict is {@link Verdict.State#UNKNOWN}.
+   *
    * @param name the check's name, used in the verdict's reason
    * @param settings the check's thresholds
    */
@@ -21,9 +23,7 @@ public final class CheckResultCounter {
     this.verdict = new Verdict(Verdict.State.UNKNOWN, "check " + name + " has not passed yet");
   }
 
-  /**
-   * Records a successful run.
-   */
+  /** Records a successful run. */
   public void succeeded() {
     failed = 0;
     succeeded = Math.min(succeeded + 1, settings.rise());
@@ -33,7 +33,9 @@ public final class CheckResultCounter {
   }
 
   /**
-   * Records a failed run. The verdict keeps the reason of the run that made it unhealthy, because that reason is sent to the cluster, which does not need an update for every run.
+   * Records a failed run. The verdict keeps the reason of the run that made it unhealthy, because
+   * that reason is sent to the cluster, which does not need an update for every run.
+   *
    * @param reason a human-readable reason for the failure
    */
   public void failed(String reason) {
@@ -44,9 +46,7 @@ public final class CheckResultCounter {
     }
   }
 
-  /**
-   * Returns the current verdict.
-   */
+  /** Returns the current verdict. */
   public Verdict verdict() {
     return verdict;
   }

@@ -20,7 +20,9 @@ import java.util.List;
  * builder.check("database", Checks.tcp("localhost", 5432));
  * }</pre>
  *
- * <p>Each check stops when it is interrupted, except during an uninterruptible system call: the DNS lookup in {@link #tcp}, or access to an unresponsive file system, such as a lost NFS mount, in {@link #diskSpace}.
+ * <p>Each check stops when it is interrupted, except during an uninterruptible system call: the DNS
+ * lookup in {@link #tcp}, or access to an unresponsive file system, such as a lost NFS mount, in
+ * {@link #diskSpace}.
  */
 public final class Checks {
   private static final int FIRST_REDIRECT_STATUS = 300;
@@ -29,7 +31,9 @@ public final class Checks {
   private Checks() {}
 
   /**
-   * Returns a check that passes if a GET request returns a status from 200 to 299. Redirects are not followed. The request uses HTTP/1.1, because some servers reject clients that offer HTTP/2.
+   * Returns a check that passes if a GET request returns a status from 200 to 299. Redirects are
+   * not followed. The request uses HTTP/1.1, because some servers reject clients that offer HTTP/2.
+   *
    * @param uri the HTTP or HTTPS address to request
    */
   public static Check http(URI uri) {
@@ -42,16 +46,12 @@ public final class Checks {
     };
   }
 
-  /**
-   * Holds the HTTP client, which is created lazily because it starts threads.
-   */
+  /** Holds the HTTP client, which is created lazily because it starts threads. */
   private static final class Http {
     static final HttpClient CLIENT = HttpClient.newHttpClient();
   }
 
-  /**
-   * Returns a check that passes if a TCP connection to the host and port can be opened.
-   */
+  /** Returns a check that passes if a TCP connection to the host and port can be opened. */
   public static Check tcp(String host, int port) {
     return () -> {
       try (SocketChannel channel = SocketChannel.open()) {
@@ -66,6 +66,7 @@ public final class Checks {
 
   /**
    * Returns a check that passes if a file system has enough free space.
+   *
    * @param path any path on the file system
    * @param bytes the number of bytes that must be available to this process
    */
@@ -73,13 +74,16 @@ public final class Checks {
     return () -> {
       long usableBytes = Files.getFileStore(path).getUsableSpace();
       if (usableBytes < bytes) {
-        throw new IOException(path + " has " + usableBytes + " bytes left; " + bytes + " are needed");
+        throw new IOException(
+            path + " has " + usableBytes + " bytes left; " + bytes + " are needed");
       }
     };
   }
 
   /**
-   * Returns a check that runs a command, and passes if it exits with code 0. Otherwise the command's last line of output is the reason for the failure.
+   * Returns a check that runs a command, and passes if it exits with code 0. Otherwise the
+   * command's last line of output is the reason for the failure.
+   *
    * @param commandAndArguments the program and its arguments, which no shell interprets
    */
   public static Check command(String... commandAndArguments) {
@@ -87,7 +91,9 @@ public final class Checks {
   }
 
   /**
-   * Returns a check that passes if a server reports SERVING through the gRPC health checking protocol. The check connects without TLS and without a proxy.
+   * Returns a check that passes if a server reports SERVING through the gRPC health checking
+   * protocol. The check connects without TLS and without a proxy.
+   *
    * @param address the server's {@code host:port}
    * @param service the name of the service to check, or an empty string for the whole server
    */

@@ -33,7 +33,11 @@ final class CommandCheck implements Check {
       } while (!exited);
       if (process.exitValue() != 0) {
         throw new IOException(
-            command.get(0) + " exited with code " + process.exitValue() + ": " + lastLine(outputTail));
+            command.get(0)
+                + " exited with code "
+                + process.exitValue()
+                + ": "
+                + lastLine(outputTail));
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -42,7 +46,8 @@ final class CommandCheck implements Check {
   }
 
   /**
-   * Reads the available output without blocking, because a descendant may keep the pipe open forever.
+   * Reads the available output without blocking, because a descendant may keep the pipe open
+   * forever.
    */
   private static byte[] readAvailable(InputStream output) throws IOException {
     return output.readNBytes(output.available());

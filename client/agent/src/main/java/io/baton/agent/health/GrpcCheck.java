@@ -15,13 +15,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check that uses the gRPC health checking protocol. It reuses one connection across runs, which closes when it has been idle for a while. Thread-safe.
+ * A check that uses the gRPC health checking protocol. It reuses one connection across runs, which
+ * closes when it has been idle for a while. Thread-safe.
  */
 final class GrpcCheck implements Check {
   private static final int IDLE_SECONDS = 30;
 
   /**
-   * Shuts down the channels of garbage-collected checks, because a {@link Check} has no close method.
+   * Shuts down the channels of garbage-collected checks, because a {@link Check} has no close
+   * method.
    */
   private static final Cleaner CLEANER = Cleaner.create();
 
@@ -31,6 +33,7 @@ final class GrpcCheck implements Check {
 
   /**
    * A channel that stays open across runs.
+   *
    * @param cleanable shuts the channel down
    */
   private record Connection(ManagedChannel channel, Cleaner.Cleanable cleanable) {}
@@ -79,7 +82,8 @@ final class GrpcCheck implements Check {
   }
 
   /**
-   * Returns the target with an explicit scheme, because a host name such as "unix" would otherwise be taken for one. The brackets of an IPv6 address are escaped.
+   * Returns the target with an explicit scheme, because a host name such as "unix" would otherwise
+   * be taken for one. The brackets of an IPv6 address are escaped.
    */
   private String target() throws IOException {
     try {

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A check that fails if a loop has stopped sending heartbeats. A loop that hangs in a responsive process is as harmful as a crash. Thread-safe.
+ * A check that fails if a loop has stopped sending heartbeats. A loop that hangs in a responsive
+ * process is as harmful as a crash. Thread-safe.
  */
 public final class Movement implements Check {
   private final Duration maxAge;
@@ -13,6 +14,7 @@ public final class Movement implements Check {
 
   /**
    * Creates the check, and counts its creation as the first heartbeat.
+   *
    * @param maxAge the longest allowed time between two heartbeats
    * @param nanos a monotonic clock, in nanoseconds
    */
@@ -22,9 +24,7 @@ public final class Movement implements Check {
     this.lastHeartbeatNanos = nanos.getAsLong();
   }
 
-  /**
-   * Records a heartbeat of the loop.
-   */
+  /** Records a heartbeat of the loop. */
   public void moved() {
     lastHeartbeatNanos = nanos.getAsLong();
   }

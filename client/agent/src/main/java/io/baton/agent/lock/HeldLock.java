@@ -3,26 +3,30 @@ package io.baton.agent.lock;
 import java.time.Duration;
 
 /**
- * One grant of a distributed lock. Close it to release the lock. It is thread-safe, and any thread may release it. <p>Like a {@link io.baton.agent.Lease}, the lock is valid for as long as the coordinators confirm its agent's membership, and every check compares the deadline with the clock. No check can account for time that passes between the check and the action, as in a long GC pause. A resource that must be safe against that too has to compare the {@link #epoch}.
+ * One grant of a distributed lock. Close it to release the lock. It is thread-safe, and any thread
+ * may release it.
+ *
+ * <p>Like a {@link io.baton.agent.Lease}, the lock is valid for as long as the coordinators confirm
+ * its agent's membership, and every check compares the deadline with the clock. No check can
+ * account for time that passes between the check and the action, as in a long GC pause. A resource
+ * that must be safe against that too has to compare the {@link #epoch}.
  */
 public interface HeldLock extends AutoCloseable {
-  /**
-   * Returns the lock's name.
-   */
+  /** Returns the lock's name. */
   String name();
 
   /**
-   * Returns the fencing token, which is greater than that of every earlier grant of this lock. It is not comparable with the epoch of a lease.
+   * Returns the fencing token, which is greater than that of every earlier grant of this lock. It
+   * is not comparable with the epoch of a lease.
    */
   long epoch();
 
-  /**
-   * Returns whether the lock is currently valid.
-   */
+  /** Returns whether the lock is currently valid. */
   boolean isHeld();
 
   /**
    * Verifies that the lock is currently valid.
+   *
    * @throws LockLostException if the lock is not valid
    */
   default void assertHeld() {
@@ -32,16 +36,26 @@ public interface HeldLock extends AutoCloseable {
   }
 
   /**
-   * Restarts the lock's maximum and minimum hold times, counted from now. <p>This method does not block. The cluster receives the new minimum only with the release, so the original minimum applies if the holder dies.
+   * Restarts the lock's maximum and minimum hold times, counted from now.
+   *
+   * <p>This method does not block. The cluster receives the new minimum only with the release, so
+   * the original minimum applies if the holder dies.
+   *
    * @param atMost the time from now after which the lock expires
-   * @param atLeast the time from now during which no other caller gets the lock, even if it is released
+   * @param atLeast the time from now during which no other caller gets the lock, even if it is
+   *     released
    * @return true if the lock was extended, or false if it is no longer valid
    * @throws IllegalArgumentException if the times are not valid for a {@link LockRequest}
    */
   boolean extend(Duration atMost, Duration atLeast);
 
   /**
-   * Releases the lock. Call this even if the lock is no longer valid: while the agent is connected to the cluster, no other caller gets the lock until it is released or reaches its maximum hold time. <p>Waits up to five seconds for the cluster to confirm the release. After that the agent keeps trying in the background. Closing again has no effect.
+   * Releases the lock. Call this even if the lock is no longer valid: while the agent is connected
+   * to the cluster, no other caller gets the lock until it is released or reaches its maximum hold
+   * time.
+   *
+   * <p>Waits up to five seconds for the cluster to confirm the release. After that the agent keeps
+   * trying in the background. Closing again has no effect.
    */
   @Override
   void close();

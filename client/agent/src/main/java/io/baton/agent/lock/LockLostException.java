@@ -1,11 +1,10 @@
 package io.baton.agent.lock;
 
-/**
- * Thrown if a lock is no longer valid. Another caller may hold it by now.
- */
+/** Thrown if a lock is no longer valid. Another caller may hold it by now. */
 public final class LockLostException extends IllegalStateException {
   /**
    * Creates the exception.
+   *
    * @param name the lock's name
    * @param epoch the epoch of the grant that was lost
    */

@@ -11,21 +11,22 @@ import java.time.temporal.ChronoUnit;
  * }</pre>
  *
  * @param name the lock's name: 1 to 255 characters without control characters; case-sensitive
- * @param permits how many callers may hold the lock at once. If the holders differ, the smallest number applies
- * @param atMost the maximum hold time. The lock expires this long after it was granted, even if it was not released
- * @param atLeast the minimum hold time. No other caller gets the lock until this long after it was granted, even if it was released. That can take up to a minute longer if the holder dies or coordinators restart
- * @param patience the {@linkplain #waitTimeout() wait timeout}: how long to wait in the queue if the lock is taken, or zero not to wait
+ * @param permits how many callers may hold the lock at once. If the holders differ, the smallest
+ *     number applies
+ * @param atMost the maximum hold time. The lock expires this long after it was granted, even if it
+ *     was not released
+ * @param atLeast the minimum hold time. No other caller gets the lock until this long after it was
+ *     granted, even if it was released. That can take up to a minute longer if the holder dies or
+ *     coordinators restart
+ * @param patience the {@linkplain #waitTimeout() wait timeout}: how long to wait in the queue if
+ *     the lock is taken, or zero not to wait
  */
 public record LockRequest(
     String name, int permits, Duration atMost, Duration atLeast, Duration patience) {
-  /**
-   * An unlimited duration, for {@code atMost} and the wait timeout.
-   */
+  /** An unlimited duration, for {@code atMost} and the wait timeout. */
   public static final Duration FOR_EVER = ChronoUnit.FOREVER.getDuration();
 
-  /**
-   * The number of permits of a read lock, which any number of readers can share.
-   */
+  /** The number of permits of a read lock, which any number of readers can share. */
   public static final int SHARED = Integer.MAX_VALUE;
 
   private static final int MAX_NAME_CHARS = 255;
@@ -33,7 +34,10 @@ public record LockRequest(
 
   /**
    * Validates the request.
-   * @throws IllegalArgumentException if the name is invalid, {@code permits} is less than 1, a duration is negative, or {@code atLeast} exceeds {@code atMost} or a year. The message names the invalid component
+   *
+   * @throws IllegalArgumentException if the name is invalid, {@code permits} is less than 1, a
+   *     duration is negative, or {@code atLeast} exceeds {@code atMost} or a year. The message
+   *     names the invalid component
    */
   public LockRequest {
     require(
@@ -45,7 +49,9 @@ public record LockRequest(
   }
 
   /**
-   * Returns a request for an exclusive lock that is held until it is released. The request does not wait if the lock is taken.
+   * Returns a request for an exclusive lock that is held until it is released. The request does not
+   * wait if the lock is taken.
+   *
    * @param name the lock's name
    * @throws IllegalArgumentException if the name is invalid
    */
@@ -55,6 +61,7 @@ public record LockRequest(
 
   /**
    * Returns a copy with the given number of permits, which makes the lock a semaphore.
+   *
    * @param count how many callers may hold the lock at once; at least 1
    */
   public LockRequest permits(int count) {
@@ -63,6 +70,7 @@ public record LockRequest(
 
   /**
    * Returns a copy with the given hold times.
+   *
    * @param maxHoldTime the {@linkplain #atMost() maximum hold time}
    * @param minHoldTime the {@linkplain #atLeast() minimum hold time}
    */
@@ -72,6 +80,7 @@ public record LockRequest(
 
   /**
    * Returns a copy with the given wait timeout.
+   *
    * @param timeout how long to wait if the lock is taken, or {@link #FOR_EVER}
    */
   public LockRequest waitTimeout(Duration timeout) {
@@ -102,7 +111,8 @@ public record LockRequest(
   }
 
   /**
-   * Rejects control characters, and unpaired surrogates, which would reach the coordinators as question marks.
+   * Rejects control characters, and unpaired surrogates, which would reach the coordinators as
+   * question marks.
    */
   private static boolean isText(String name) {
     return name.codePoints()

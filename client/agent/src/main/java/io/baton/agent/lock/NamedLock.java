@@ -3,7 +3,8 @@ package io.baton.agent.lock;
 import java.util.concurrent.locks.Lock;
 
 /**
- * A reentrant distributed lock that is owned by a thread. It is fair, and does not support conditions. Thread-safe.
+ * A reentrant distributed lock that is owned by a thread. It is fair, and does not support
+ * conditions. Thread-safe.
  *
  * <pre>{@code
  * NamedLock lock = agent.locks().lock("exports");
@@ -15,11 +16,16 @@ import java.util.concurrent.locks.Lock;
  * }
  * }</pre>
  *
- * <p>Unlike an in-process lock, it can be lost while it is held. Use {@link #held} to check. The final {@code unlock} of a lost lock throws {@link LockLostException}. If no coordinator is reachable, {@code lock} keeps waiting, and {@code tryLock} throws {@link LocksUnavailableException}.
+ * <p>Unlike an in-process lock, it can be lost while it is held. Use {@link #held} to check. The
+ * final {@code unlock} of a lost lock throws {@link LockLostException}. If no coordinator is
+ * reachable, {@code lock} keeps waiting, and {@code tryLock} throws {@link
+ * LocksUnavailableException}.
  */
 public interface NamedLock extends Lock {
   /**
-   * Returns the grant under which the current thread holds the lock. The grant has the lock's epoch and validity.
+   * Returns the grant under which the current thread holds the lock. The grant has the lock's epoch
+   * and validity.
+   *
    * @throws IllegalMonitorStateException if the current thread has not acquired the lock
    */
   HeldLock held();

@@ -5,7 +5,8 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * The threads, connections and clock that several agents and watches in one process can share. Thread-safe.
+ * The threads, connections and clock that several agents and watches in one process can share.
+ * Thread-safe.
  *
  * <pre>{@code
  * try (AgentRuntime runtime = new AgentRuntime()) {
@@ -15,25 +16,27 @@ import java.util.function.LongSupplier;
  * } // also closes the agent
  * }</pre>
  *
- * <p>A runtime has a watchdog, two network threads, two I/O threads and two spare threads. Threads for callbacks and for blocking operations, such as DNS lookups and disk writes, start on demand and stop when they are idle.
+ * <p>A runtime has a watchdog, two network threads, two I/O threads and two spare threads. Threads
+ * for callbacks and for blocking operations, such as DNS lookups and disk writes, start on demand
+ * and stop when they are idle.
  *
- * <p>By default, connections use the credentials in the directory that is named by the system property {@code baton.credentials}, or otherwise by the environment variable {@code BATON_CREDENTIALS}. If neither is set, they use plaintext.
+ * <p>By default, connections use the credentials in the directory that is named by the system
+ * property {@code baton.credentials}, or otherwise by the environment variable {@code
+ * BATON_CREDENTIALS}. If neither is set, they use plaintext.
  */
 public final class AgentRuntime extends SharedRuntime {
-  /**
-   * The default number of callbacks that may run at the same time.
-   */
+  /** The default number of callbacks that may run at the same time. */
   public static final int DEFAULT_CALLBACK_THREADS = 32;
 
-  /**
-   * Creates a runtime with {@link #DEFAULT_CALLBACK_THREADS} callback threads at most.
-   */
+  /** Creates a runtime with {@link #DEFAULT_CALLBACK_THREADS} callback threads at most. */
   public AgentRuntime() {
     this(DEFAULT_CALLBACK_THREADS);
   }
 
   /**
-   * Creates a runtime with a limit on its callback threads. Further callbacks wait, and the wait counts towards their deadlines.
+   * Creates a runtime with a limit on its callback threads. Further callbacks wait, and the wait
+   * counts towards their deadlines.
+   *
    * @param callbackThreads the maximum number of callback threads. One per group is always enough
    */
   public AgentRuntime(int callbackThreads) {
@@ -41,9 +44,12 @@ public final class AgentRuntime extends SharedRuntime {
   }
 
   /**
-   * Creates a runtime that uses the credentials in the given directory. They are reloaded when they change.
+   * Creates a runtime that uses the credentials in the given directory. They are reloaded when they
+   * change.
+   *
    * @param callbackThreads the maximum number of callback threads
-   * @param credentials a directory with {@code ca.crt}, and either {@code tls.crt} and {@code tls.key}, or {@code token}
+   * @param credentials a directory with {@code ca.crt}, and either {@code tls.crt} and {@code
+   *     tls.key}, or {@code token}
    * @throws IllegalArgumentException if the credentials cannot be used. The message names the file
    */
   public AgentRuntime(int callbackThreads, Path credentials) {
@@ -55,7 +61,10 @@ public final class AgentRuntime extends SharedRuntime {
   }
 
   /**
-   * Creates a runtime for tests, whose agents use the given clock and connect in plaintext. {@code baton-testkit} uses such runtimes. Baton's guarantees do not hold if the clock runs slower than the coordinators' clocks.
+   * Creates a runtime for tests, whose agents use the given clock and connect in plaintext. {@code
+   * baton-testkit} uses such runtimes. Baton's guarantees do not hold if the clock runs slower than
+   * the coordinators' clocks.
+   *
    * @param nanos a clock in nanoseconds, which must never be negative or go backwards
    */
   public static AgentRuntime forTests(LongSupplier nanos) {
@@ -63,7 +72,12 @@ public final class AgentRuntime extends SharedRuntime {
   }
 
   /**
-   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then stops the threads and closes the connections. If a callback is still running, they stay until it returns, because they guard its lease. <p>This method does not wait for an agent on which {@link io.baton.agent.Agent#closeAsync} was called. The threads then stop when that agent has closed.
+   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then
+   * stops the threads and closes the connections. If a callback is still running, they stay until
+   * it returns, because they guard its lease.
+   *
+   * <p>This method does not wait for an agent on which {@link io.baton.agent.Agent#closeAsync} was
+   * called. The threads then stop when that agent has closed.
    */
   @Override
   public void close() {

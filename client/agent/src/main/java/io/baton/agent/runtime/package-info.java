@@ -1,6 +1,4 @@
-/**
- * The threads and connections that the agents of one process can share.
- */
+/** The threads and connections that the agents of one process can share. */
 @NullMarked
 package io.baton.agent.runtime;
 

@@ -1,12 +1,17 @@
 package io.baton.agent.watch;
 
 /**
- * Receives a snapshot of a watched group, initially and after every change. Register a listener with {@link GroupWatchBuilder#listener(GroupListener)}.
+ * Receives a snapshot of a watched group, initially and after every change. Register a listener
+ * with {@link GroupWatchBuilder#listener(GroupListener)}.
  */
 @FunctionalInterface
 public interface GroupListener {
   /**
-   * Called with the group's current state. <p>Calls are made in revision order, one at a time, and may block. Snapshots that are superseded in the meantime are skipped, but the latest snapshot is always delivered.
+   * Called with the group's current state.
+   *
+   * <p>Calls are made in revision order, one at a time, and may block. Snapshots that are
+   * superseded in the meantime are skipped, but the latest snapshot is always delivered.
+   *
    * @param snapshot the group's state
    */
   void changed(GroupSnapshot snapshot);

@@ -5,6 +5,7 @@ import java.util.Map;
 
 /**
  * A member that is present in a group, whether it is active or passive. Immutable.
+ *
  * @param id the member's id
  * @param address the address that the member advertises; may be empty
  * @param metadata the metadata that the member advertises

@@ -9,13 +9,18 @@ import java.util.TreeMap;
 
 /**
  * The state of a group at one revision. Immutable.
+ *
  * @param group the group's name
  * @param revision the revision of this state, or 0 if no update has been received yet
  * @param exists whether the group existed at that revision
  * @param slots the group's number of slots, or 0 if it has one per member or the number is unknown
- * @param actives the active members by slot, without those that have been told to stop. A member may be passive by the time that a request reaches it, so the receiver must verify that it owns the slot
+ * @param actives the active members by slot, without those that have been told to stop. A member
+ *     may be passive by the time that a request reaches it, so the receiver must verify that it
+ *     owns the slot
  * @param members all members that are present, by id
- * @param releasing the holders that are finishing their work for a planned handover, by slot. They are not among {@code actives}: send them nothing new, but leave their connections open. They return to {@code actives} if the handover is aborted
+ * @param releasing the holders that are finishing their work for a planned handover, by slot. They
+ *     are not among {@code actives}: send them nothing new, but leave their connections open. They
+ *     return to {@code actives} if the handover is aborted
  */
 public record GroupSnapshot(
     String group,
@@ -31,9 +36,7 @@ public record GroupSnapshot(
     releasing = Collections.unmodifiableSortedMap(new TreeMap<>(releasing));
   }
 
-  /**
-   * Creates a snapshot in which no lease is being released.
-   */
+  /** Creates a snapshot in which no lease is being released. */
   public GroupSnapshot(
       String group,
       long revision,
@@ -45,14 +48,17 @@ public record GroupSnapshot(
   }
 
   /**
-   * Returns the placeholder for a group about which no update has been received yet. Its revision is 0.
+   * Returns the placeholder for a group about which no update has been received yet. Its revision
+   * is 0.
    */
   public static GroupSnapshot unknown(String group) {
     return new GroupSnapshot(group, 0, false, 0, new TreeMap<>(), new TreeMap<>());
   }
 
   /**
-   * Returns the member that serves a slot, which is its active member once {@code onActive} has returned.
+   * Returns the member that serves a slot, which is its active member once {@code onActive} has
+   * returned.
+   *
    * @param slot the slot, counted from 0
    * @return the owner, or empty if no member serves the slot
    */
@@ -61,9 +67,12 @@ public record GroupSnapshot(
   }
 
   /**
-   * Returns the member that serves {@linkplain Slots#of the key's slot}, as {@code Agent.ownerOf} does.
+   * Returns the member that serves {@linkplain Slots#of the key's slot}, as {@code Agent.ownerOf}
+   * does.
+   *
    * @param key the key to route
-   * @return the owner, or empty if no member serves the slot. Always empty in an all-active group, in which every member serves every key
+   * @return the owner, or empty if no member serves the slot. Always empty in an all-active group,
+   *     in which every member serves every key
    */
   public Optional<ActiveMember> ownerOf(String key) {
     return slots == 0 ? Optional.empty() : ownerOf(Slots.of(key, slots));

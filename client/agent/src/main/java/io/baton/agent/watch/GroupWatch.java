@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Maintains a view of a group for a process that is not one of its members, such as a router, a sidecar or a client.
+ * Maintains a view of a group for a process that is not one of its members, such as a router, a
+ * sidecar or a client.
  *
  * <pre>{@code
  * try (GroupWatch orders =
@@ -15,57 +16,57 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>The watch streams updates from any coordinator. It switches to another one if that coordinator stops responding, lags behind, or loses the cluster's leader. The view never goes back to an older revision. While no coordinator is reachable, the watch keeps its last snapshot, and {@link #isConnected} returns false.
+ * <p>The watch streams updates from any coordinator. It switches to another one if that coordinator
+ * stops responding, lags behind, or loses the cluster's leader. The view never goes back to an
+ * older revision. While no coordinator is reachable, the watch keeps its last snapshot, and {@link
+ * #isConnected} returns false.
  *
  * <p>All methods are thread-safe, and only {@link #await} blocks.
  */
 public interface GroupWatch extends AutoCloseable {
-  /**
-   * Returns a builder for a new watch.
-   */
+  /** Returns a builder for a new watch. */
   static GroupWatchBuilder builder() {
     return new GroupWatchBuilder();
   }
 
-  /**
-   * Returns the latest snapshot, or {@link GroupSnapshot#unknown} before the first update.
-   */
+  /** Returns the latest snapshot, or {@link GroupSnapshot#unknown} before the first update. */
   GroupSnapshot latest();
 
   /**
    * Blocks until the first snapshot has arrived.
+   *
    * @param timeout the maximum time to wait
-   * @return the latest snapshot, or empty if the timeout expired or the watch was closed before the first one arrived
+   * @return the latest snapshot, or empty if the timeout expired or the watch was closed before the
+   *     first one arrived
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException;
 
-  /**
-   * Calls {@link GroupSnapshot#ownerOf(int)} on the latest snapshot.
-   */
+  /** Calls {@link GroupSnapshot#ownerOf(int)} on the latest snapshot. */
   default Optional<ActiveMember> ownerOf(int slot) {
     return latest().ownerOf(slot);
   }
 
-  /**
-   * Calls {@link GroupSnapshot#ownerOf(String)} on the latest snapshot.
-   */
+  /** Calls {@link GroupSnapshot#ownerOf(String)} on the latest snapshot. */
   default Optional<ActiveMember> ownerOf(String key) {
     return latest().ownerOf(key);
   }
 
   /**
-   * Returns whether a coordinator has confirmed the latest snapshot within the last 3 s. That coordinator must have a leader, and must not be behind any revision seen before.
+   * Returns whether a coordinator has confirmed the latest snapshot within the last 3 s. That
+   * coordinator must have a leader, and must not be behind any revision seen before.
    */
   boolean isConnected();
 
   /**
-   * Returns a human-readable description of why the watch is not connected, or reports that the group does not exist. Returns empty if no problem is known.
+   * Returns a human-readable description of why the watch is not connected, or reports that the
+   * group does not exist. Returns empty if no problem is known.
    */
   Optional<String> problem();
 
   /**
-   * Closes the watch. A listener call that is in progress finishes, but no further one starts. Closing again has no effect.
+   * Closes the watch. A listener call that is in progress finishes, but no further one starts.
+   * Closing again has no effect.
    */
   @Override
   void close();

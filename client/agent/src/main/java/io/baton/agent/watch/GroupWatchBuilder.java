@@ -8,9 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Configures and opens a {@link GroupWatch}. Not thread-safe.
- */
+/** Configures and opens a {@link GroupWatch}. Not thread-safe. */
 public final class GroupWatchBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private String group = "";
@@ -20,32 +18,32 @@ public final class GroupWatchBuilder {
   GroupWatchBuilder() {}
 
   /**
-   * Adds API addresses of coordinators. Required. List all coordinators, because the watch fails over only to these addresses.
-   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
+   * Adds API addresses of coordinators. Required. List all coordinators, because the watch fails
+   * over only to these addresses.
+   *
+   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may
+   *     hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
    */
   public GroupWatchBuilder endpoints(String... addresses) {
     Collections.addAll(endpoints, addresses);
     return this;
   }
 
-  /**
-   * Sets the group to watch. Required. The group does not have to exist yet.
-   */
+  /** Sets the group to watch. Required. The group does not have to exist yet. */
   public GroupWatchBuilder group(String name) {
     group = name;
     return this;
   }
 
-  /**
-   * Sets the listener that is notified of each change. By default there is none.
-   */
+  /** Sets the listener that is notified of each change. By default there is none. */
   public GroupWatchBuilder listener(GroupListener groupListener) {
     listener = groupListener;
     return this;
   }
 
   /**
-   * Sets a runtime whose threads and connections the watch shares. The caller is responsible for closing it. By default the watch has its own runtime.
+   * Sets a runtime whose threads and connections the watch shares. The caller is responsible for
+   * closing it. By default the watch has its own runtime.
    */
   public GroupWatchBuilder runtime(AgentRuntime sharedRuntime) {
     runtime = sharedRuntime;
@@ -54,8 +52,10 @@ public final class GroupWatchBuilder {
 
   /**
    * Opens the watch, which connects in the background.
+   *
    * @return the watch, which the caller must close
-   * @throws IllegalArgumentException if a setting is missing or invalid. The message names the setting
+   * @throws IllegalArgumentException if a setting is missing or invalid. The message names the
+   *     setting
    */
   public GroupWatch open() {
     return RunningGroupWatch.open(new WatchSettings(endpoints, group, listener, runtime));

@@ -25,9 +25,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/**
- * Reads the CLI's own certificates, and the certificates that coordinators present.
- */
+/** Reads the CLI's own certificates, and the certificates that coordinators present. */
 public final class CertificateReader {
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
@@ -35,7 +33,8 @@ public final class CertificateReader {
   private CertificateReader() {}
 
   /**
-   * Returns the certificate chain of the credentials and its CA, or an empty list if the credentials do not use TLS.
+   * Returns the certificate chain of the credentials and its CA, or an empty list if the
+   * credentials do not use TLS.
    */
   public static List<CertificateFacts> of(Credentials credentials) {
     return credentials.isSecure()
@@ -48,7 +47,8 @@ public final class CertificateReader {
   }
 
   /**
-   * Returns the chain and one CA: the CA that issued the chain, or else the CA that expires last. The other CAs are ignored, because the old CA may expire without harm during a CA rotation.
+   * Returns the chain and one CA: the CA that issued the chain, or else the CA that expires last.
+   * The other CAs are ignored, because the old CA may expire without harm during a CA rotation.
    */
   private static List<CertificateFacts> of(
       List<X509Certificate> chain, List<X509Certificate> authorities) {
@@ -109,9 +109,11 @@ public final class CertificateReader {
   }
 
   /**
-   * Returns the certificate that a port presents in a TLS handshake. The handshake is then aborted, so nothing is sent to an untrusted server. Blocks for at most twice the timeout.
+   * Returns the certificate that a port presents in a TLS handshake. The handshake is then aborted,
+   * so nothing is sent to an untrusted server. Blocks for at most twice the timeout.
    */
-  static Optional<ContactResult.PresentedCertificate> presentedAt(Endpoint endpoint, Keys keys, Duration timeout) {
+  static Optional<ContactResult.PresentedCertificate> presentedAt(
+      Endpoint endpoint, Keys keys, Duration timeout) {
     RecordingTrustManager recorder = new RecordingTrustManager(keys.trust());
     try (Socket plain = PortProbe.connect(endpoint, timeout)) {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -129,9 +131,7 @@ public final class CertificateReader {
     }
   }
 
-  /**
-   * A trust manager that records the server's certificate and then rejects it.
-   */
+  /** A trust manager that records the server's certificate and then rejects it. */
   private static final class RecordingTrustManager implements X509TrustManager {
     private final X509TrustManager trust;
     Optional<ContactResult.PresentedCertificate> presented = Optional.empty();

@@ -31,7 +31,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Collects the facts for {@code baton doctor}, without evaluating them. It queries the configured endpoints, then the other coordinators that the endpoints report, then the leader. The requests of each step run in parallel, so unresponsive coordinators cost one timeout per step. Not thread-safe.
+ * Collects the facts for {@code baton doctor}, without evaluating them. It queries the configured
+ * endpoints, then the other coordinators that the endpoints report, then the leader. The requests
+ * of each step run in parallel, so unresponsive coordinators cost one timeout per step. Not
+ * thread-safe.
  */
 public final class FactCollector implements AutoCloseable {
   /**
@@ -54,9 +57,7 @@ public final class FactCollector implements AutoCloseable {
 
   private record Leader(Endpoint endpoint, GetStatusResponse status) {}
 
-  /**
-   * Creates a collector without opening a connection. The timeout applies to each call.
-   */
+  /** Creates a collector without opening a connection. The timeout applies to each call. */
   public FactCollector(Credentials credentials, Duration timeout) {
     this.channels = new ChannelPool(credentials);
     this.endpointClient = new SingleEndpointClient(channels, credentials, timeout);
@@ -65,10 +66,13 @@ public final class FactCollector implements AutoCloseable {
 
   /**
    * Collects the facts. Blocks for about two seconds if the cluster is healthy.
-   * @param statusCompleter adds the groups and members that did not fit into the leader's first status response
+   *
+   * @param statusCompleter adds the groups and members that did not fit into the leader's first
+   *     status response
    */
   public ClusterFacts facts(
-      ClientFacts client, BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> statusCompleter) {
+      ClientFacts client,
+      BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> statusCompleter) {
     ClusterRoster first = ClusterRoster.of(contacts(List.of(), client.endpoints()));
     ClusterRoster asked = contactRemaining(first);
     Optional<Leader> leader = leader(asked);
@@ -77,7 +81,9 @@ public final class FactCollector implements AutoCloseable {
     ClusterRoster roster =
         leader
             .map(found -> statusCompleter.apply(found.endpoint(), found.status()))
-            .map(status -> contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
+            .map(
+                status ->
+                    contactRemaining(new ClusterRoster(asked.contacts(), Optional.of(status))))
             .orElse(asked);
     return new ClusterFacts(Instant.now(), client, roster, examineAll(roster), roundMicros);
   }
@@ -108,7 +114,9 @@ public final class FactCollector implements AutoCloseable {
     Deadline deadline = Deadline.in(timeout.compareTo(ELECTION_WAIT) < 0 ? timeout : ELECTION_WAIT);
     while (true) {
       Optional<Leader> leader =
-          inParallel(candidates, each -> endpointClient.leaderStatus(each).map(status -> new Leader(each, status)))
+          inParallel(
+                  candidates,
+                  each -> endpointClient.leaderStatus(each).map(status -> new Leader(each, status)))
               .stream()
               .flatMap(Optional::stream)
               .findFirst();
@@ -124,13 +132,15 @@ public final class FactCollector implements AutoCloseable {
   }
 
   /**
-   * Examines each coordinator once, at any of its addresses. Coordinators that are still starting are included, because they can report what they are waiting for.
+   * Examines each coordinator once, at any of its addresses. Coordinators that are still starting
+   * are included, because they can report what they are waiting for.
    */
   private List<CoordinatorFacts> examineAll(ClusterRoster roster) {
     List<ContactResult> contacts =
         Stream.concat(
                 serving(roster),
-                roster.contacts().stream().filter(each -> each.failedWith(ContactFailure.Kind.STARTING)))
+                roster.contacts().stream()
+                    .filter(each -> each.failedWith(ContactFailure.Kind.STARTING)))
             .toList();
     Map<String, CoordinatorFacts> byId = new TreeMap<>();
     inParallel(

@@ -9,15 +9,11 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 
-/**
- * Opens plain TCP connections to check whether a port is reachable.
- */
+/** Opens plain TCP connections to check whether a port is reachable. */
 final class PortProbe {
   private PortProbe() {}
 
-  /**
-   * Connects to the endpoint. The timeout applies to the connection attempt and to each read.
-   */
+  /** Connects to the endpoint. The timeout applies to the connection attempt and to each read. */
   static Socket connect(Endpoint endpoint, Duration timeout) throws IOException {
     int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis()));
     Socket socket = new Socket(Proxy.NO_PROXY);

@@ -35,28 +35,33 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Queries one address directly, without following leader redirects and without retries. Failures are returned as results. Each call blocks for at most the timeout. Thread-safe.
+ * Queries one address directly, without following leader redirects and without retries. Failures
+ * are returned as results. Each call blocks for at most the timeout. Thread-safe.
  */
 final class SingleEndpointClient {
   private static final int LATENCY_SAMPLES = 5;
 
   /**
-   * The number of clock samples. Only the fastest is used, and the first few are slow in a JVM that has just started.
+   * The number of clock samples. Only the fastest is used, and the first few are slow in a JVM that
+   * has just started.
    */
   private static final int CLOCK_READINGS = 20;
 
   /**
-   * The minimum time between two clock readings. Over this time, round trips of 1 ms measure a clock's rate to about 0.1%.
+   * The minimum time between two clock readings. Over this time, round trips of 1 ms measure a
+   * clock's rate to about 0.1%.
    */
   private static final Duration CLOCK_WINDOW = Duration.ofMillis(1_500);
 
   /**
-   * The maximum time between two clock readings. Slow round trips need a longer window, but a user is waiting for the result.
+   * The maximum time between two clock readings. Slow round trips need a longer window, but a user
+   * is waiting for the result.
    */
   private static final Duration LONGEST_CLOCK_WINDOW = Duration.ofSeconds(5);
 
   /**
-   * Limits the time spent on a series of samples. It is long enough to show that a coordinator is slow.
+   * Limits the time spent on a series of samples. It is long enough to show that a coordinator is
+   * slow.
    */
   private static final Duration SAMPLING_TIME_LIMIT = Duration.ofSeconds(2);
 
@@ -94,7 +99,8 @@ final class SingleEndpointClient {
   }
 
   /**
-   * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a follower.
+   * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a
+   * follower.
    */
   Optional<GetStatusResponse> leaderStatus(Endpoint endpoint) {
     try {
@@ -104,9 +110,7 @@ final class SingleEndpointClient {
     }
   }
 
-  /**
-   * Returns the latencies of a few linearizable reads. Stops at the first read that fails.
-   */
+  /** Returns the latencies of a few linearizable reads. Stops at the first read that fails. */
   List<Long> roundMicros(Endpoint leader) {
     List<Long> micros = new ArrayList<>();
     Deadline deadline = Deadline.in(SAMPLING_TIME_LIMIT);
@@ -124,7 +128,9 @@ final class SingleEndpointClient {
 
   /**
    * Runs a coordinator's self-examination, and reads its clocks before and after.
-   * @param httpAddress the coordinator's HTTP address, or an empty string if it has none or it is unknown
+   *
+   * @param httpAddress the coordinator's HTTP address, or an empty string if it has none or it is
+   *     unknown
    */
   CoordinatorFacts examine(ContactResult contact, String httpAddress) {
     Endpoint endpoint = Endpoint.parse(contact.address());
@@ -147,7 +153,8 @@ final class SingleEndpointClient {
     }
     return new CoordinatorFacts(
         response.map(ExamineResponse::getCoordinatorId).orElse(contact.id()),
-        response.map(ExamineResponse::getVersion)
+        response
+            .map(ExamineResponse::getVersion)
             .or(() -> contact.hello().map(HelloResponse::getVersion))
             .orElse(""),
         response,
@@ -158,7 +165,8 @@ final class SingleEndpointClient {
   }
 
   /**
-   * Returns a window that is long enough for two such round trips to add an error of only 0.5% to the measured rate, within the minimum and the maximum window.
+   * Returns a window that is long enough for two such round trips to add an error of only 0.5% to
+   * the measured rate, within the minimum and the maximum window.
    */
   private static Duration clockWindow(ClockReading first) {
     long nanos = Math.max(CLOCK_WINDOW.toNanos(), 400 * first.roundTripNanos());
@@ -188,9 +196,7 @@ final class SingleEndpointClient {
         OptionalLong.of(remote.getMonotonicNanos()));
   }
 
-  /**
-   * Reads the wall clock from the status response, which contains it in every version.
-   */
+  /** Reads the wall clock from the status response, which contains it in every version. */
   private Optional<ClockReading> readingByStatus(Endpoint endpoint) {
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
@@ -208,16 +214,19 @@ final class SingleEndpointClient {
   }
 
   private AdminServiceGrpc.AdminServiceBlockingStub admin(Endpoint endpoint) {
-    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint)).withDeadlineAfter(timeout);
+    return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+        .withDeadlineAfter(timeout);
   }
 
   private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(Endpoint endpoint) {
-    return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint)).withDeadlineAfter(timeout);
+    return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
+        .withDeadlineAfter(timeout);
   }
 
   private static ContactFailure contactFailure(Endpoint endpoint, StatusRuntimeException failure) {
     CallFailure call = CallFailure.of(endpoint, failure, true);
-    ContactFailure.Kind kind = call.isFromCoordinator() ? kindOfRejection(call) : kindOfTransportError(failure);
+    ContactFailure.Kind kind =
+        call.isFromCoordinator() ? kindOfRejection(call) : kindOfTransportError(failure);
     return new ContactFailure(
         kind,
         switch (kind) {

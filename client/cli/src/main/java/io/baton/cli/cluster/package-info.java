@@ -1,6 +1,4 @@
-/**
- * Probes each coordinator and its ports for {@code baton doctor}.
- */
+/** Probes each coordinator and its ports for {@code baton doctor}. */
 @NullMarked
 package io.baton.cli.cluster;
 

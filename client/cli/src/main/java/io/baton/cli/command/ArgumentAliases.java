@@ -10,17 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Handles common mistakes on the command line: subcommand names from other tools, alternative spellings of help and version, and typographic dashes.
+ * Handles common mistakes on the command line: subcommand names from other tools, alternative
+ * spellings of help and version, and typographic dashes.
  */
 public final class ArgumentAliases {
-  /**
-   * Matches an option whose two hyphens a word processor has replaced with a dash.
-   */
+  /** Matches an option whose two hyphens a word processor has replaced with a dash. */
   private static final Pattern DASHED = Pattern.compile("[\u2013\u2014]-?([a-z][a-z-]*)(=.*)?");
 
-  /**
-   * Maps subcommand names from other tools to their Baton equivalents.
-   */
+  /** Maps subcommand names from other tools to their Baton equivalents. */
   private static final Map<String, String> EQUIVALENTS =
       Map.ofEntries(
           Map.entry("auth", "access"),
@@ -55,7 +52,8 @@ public final class ArgumentAliases {
   private ArgumentAliases() {}
 
   /**
-   * Rewrites {@code help} as {@code --help}, and {@code --version} and its short forms as {@code version}.
+   * Rewrites {@code help} as {@code --help}, and {@code --version} and its short forms as {@code
+   * version}.
    */
   public static String[] translate(String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
@@ -71,7 +69,8 @@ public final class ArgumentAliases {
   }
 
   /**
-   * Returns a hint such as {@code " (did you mean 'status'?)"}, or an empty string if no subcommand is similar.
+   * Returns a hint such as {@code " (did you mean 'status'?)"}, or an empty string if no subcommand
+   * is similar.
    */
   static String suggestion(String word, Collection<String> subcommands) {
     return Optional.ofNullable(EQUIVALENTS.get(word))
@@ -90,7 +89,10 @@ public final class ArgumentAliases {
           i > 0 && arguments[i - 1].startsWith("-") && !arguments[i - 1].contains("=");
       if (dashed.matches() && !isValue) {
         return Optional.of(
-            "'" + arguments[i] + "' starts with a dash instead of two hyphens; use --" + dashed.group(1));
+            "'"
+                + arguments[i]
+                + "' starts with a dash instead of two hyphens; use --"
+                + dashed.group(1));
       }
     }
     return Optional.empty();

@@ -78,14 +78,14 @@ import picocli.CommandLine.ScopeType;
     commandListHeading = "%nSubcommands:%n",
     footer = {
       "",
-      "Exit codes: 0 success, 1 failure, 2 usage error, 3 no coordinator reachable, 4 no leader or quorum, 5 precondition failed, 6 not found, 7 timed out waiting, 8 permission denied, 130/143 interrupted. status --check and doctor also use 10 WARNING and 11 DOWN.",
+      "Exit codes: 0 success, 1 failure, 2 usage error, 3 no coordinator reachable, 4 no leader or"
+          + " quorum, 5 precondition failed, 6 not found, 7 timed out waiting, 8 permission denied,"
+          + " 130/143 interrupted. status --check and doctor also use 10 WARNING and 11 DOWN.",
       "Set $BATON_CREDENTIALS to the directory that contains your certificate or token.",
       "All times are UTC. Run \"baton SUBCOMMAND --help\" for details."
     })
 public final class BatonCommand implements Runnable {
-  /**
-   * The subcommands, in the order in which the help lists them.
-   */
+  /** The subcommands, in the order in which the help lists them. */
   private static final List<String> SUBCOMMANDS =
       List.of(
           "status",
@@ -122,9 +122,7 @@ public final class BatonCommand implements Runnable {
           "server",
           "version");
 
-  /**
-   * The maximum width of help text. Longer lines are hard to read.
-   */
+  /** The maximum width of help text. Longer lines are hard to read. */
   private static final int MAX_HELP_WIDTH = 100;
 
   private static final int MIN_HELP_WIDTH = 80;
@@ -136,7 +134,8 @@ public final class BatonCommand implements Runnable {
       paramLabel = "HOST:PORT,...",
       scope = ScopeType.INHERIT,
       description =
-          "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS or 127.0.0.1:7000.")
+          "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS or"
+              + " 127.0.0.1:7000.")
   String endpoints = "";
 
   @Option(
@@ -144,7 +143,8 @@ public final class BatonCommand implements Runnable {
       paramLabel = "FORMAT",
       scope = ScopeType.INHERIT,
       description =
-          "Output format: table (fits the terminal), wide (all columns), json=v2, yaml, or json (the format of the first release). Default: table.")
+          "Output format: table (fits the terminal), wide (all columns), json=v2, yaml, or json"
+              + " (the format of the first release). Default: table.")
   OutputFormat output = OutputFormat.table;
 
   @Option(
@@ -152,7 +152,8 @@ public final class BatonCommand implements Runnable {
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
       description =
-          "Request timeout, such as 500ms or 1m. Subcommands that wait longer state their own default at the end of their help. Default: 5s.")
+          "Request timeout, such as 500ms or 1m. Subcommands that wait longer state their own"
+              + " default at the end of their help. Default: 5s.")
   Duration timeout = Duration.ZERO;
 
   @Option(
@@ -167,7 +168,9 @@ public final class BatonCommand implements Runnable {
   private BatonCommand() {}
 
   /**
-   * Builds the picocli command line. Only the subcommands that appear in the arguments are registered, because building all of them takes longer than running one. All are registered if the arguments name none, or request help.
+   * Builds the picocli command line. Only the subcommands that appear in the arguments are
+   * registered, because building all of them takes longer than running one. All are registered if
+   * the arguments name none, or request help.
    */
   public static CommandLine commandLine(ProcessStreams streams, String... arguments) {
     BatonCommand root = new BatonCommand();
@@ -321,9 +324,7 @@ public final class BatonCommand implements Runnable {
                     "'" + text + "' is not a valid cause; use one of " + EnumNames.causes()));
   }
 
-  /**
-   * Returns the error message for an unknown subcommand, with a suggestion if there is one.
-   */
+  /** Returns the error message for an unknown subcommand, with a suggestion if there is one. */
   public static String unknownSubcommandMessage(String word) {
     return "unknown subcommand '" + word + "'" + ArgumentAliases.suggestion(word, SUBCOMMANDS);
   }

@@ -136,7 +136,8 @@ public final class CliContext {
   /**
    * Prints a list response. The formats {@code json=v2} and {@code yaml} contain only the items.
    */
-  public void print(Message response, List<? extends Message> items, Function<Display, String> text) {
+  public void print(
+      Message response, List<? extends Message> items, Function<Display, String> text) {
     print(response, () -> PlainJson.of(items), text);
   }
 

@@ -13,9 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The base class of subcommands that connect to the cluster.
- */
+/** The base class of subcommands that connect to the cluster. */
 public abstract class ClusterSubcommand implements Callable<Integer> {
   private static final Pattern NO_GROUP = Pattern.compile("there is no group ([^ ;]+)");
 
@@ -38,7 +36,8 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
   }
 
   /**
-   * Adds a suggestion to the failure if it names an unknown group and a group with a similar name exists.
+   * Adds a suggestion to the failure if it names an unknown group and a group with a similar name
+   * exists.
    */
   private static CommandFailure withSuggestion(CommandFailure failure, ClusterClient cluster) {
     Matcher unknown = NO_GROUP.matcher(failure.lines().get(0));
@@ -60,9 +59,7 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns this subcommand's request timeout, or null to use the global timeout.
-   */
+  /** Returns this subcommand's request timeout, or null to use the global timeout. */
   public @Nullable Duration requestTimeout() {
     return null;
   }

@@ -4,9 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * The main loop of subcommands that run until the process is terminated.
- */
+/** The main loop of subcommands that run until the process is terminated. */
 public final class LongRunningCommand {
   private static final long POLL_MILLIS = 500;
 

@@ -5,7 +5,8 @@ import io.baton.operator.internal.CommandFailure;
 import picocli.CommandLine.Command;
 
 /**
- * A placeholder that makes {@code server} appear in the help. The launcher script starts the server with a different main class.
+ * A placeholder that makes {@code server} appear in the help. The launcher script starts the server
+ * with a different main class.
  */
 @Command(
     name = "server",
@@ -14,6 +15,7 @@ final class ServerCommand implements Runnable {
   @Override
   public void run() {
     throw new CommandFailure(
-        ExitCode.USAGE, "the server must be started with the launcher script: bin/baton server --config FILE");
+        ExitCode.USAGE,
+        "the server must be started with the launcher script: bin/baton server --config FILE");
   }
 }

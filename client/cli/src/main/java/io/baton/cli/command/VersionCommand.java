@@ -6,9 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.Command;
 
-/**
- * Implements {@code baton version}.
- */
+/** Implements {@code baton version}. */
 @Command(name = "version", description = "Print the CLI version.")
 public final class VersionCommand implements Runnable {
   private final CliContext context;
@@ -20,7 +18,8 @@ public final class VersionCommand implements Runnable {
   @Override
   public void run() {
     String version = version();
-    context.print(context.isMachineReadable() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
+    context.print(
+        context.isMachineReadable() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
   }
 
   public static String version() {

@@ -10,13 +10,12 @@ import java.util.function.Function;
 
 /**
  * The result of all doctor checks.
+ *
  * @param cluster the cluster's name, or an empty string if no coordinator reported it
  * @param code the exit code, with the same meaning as for {@code status --check}
  */
 public record Assessment(String cluster, Instant at, List<CheckReport> subjects, ExitCode code) {
-  /**
-   * The checks in report order. Checks whose problems would prevent other checks come first.
-   */
+  /** The checks in report order. Checks whose problems would prevent other checks come first. */
   private static final List<Function<ClusterFacts, CheckReport>> CHECKS =
       List.of(
           EndpointCheck::of,
@@ -35,16 +34,16 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
     subjects = List.copyOf(subjects);
   }
 
-  /**
-   * Runs every check on the facts.
-   */
+  /** Runs every check on the facts. */
   public static Assessment of(ClusterFacts facts) {
     List<CheckReport> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
     return new Assessment(
         facts.roster().status().map(GetStatusResponse::getClusterName).orElse(""),
         facts.now(),
         subjects,
-        facts.confirmedStatus().isPresent() ? exitCodeBySeverity(subjects) : exitCodeWithoutLeader(facts.roster()));
+        facts.confirmedStatus().isPresent()
+            ? exitCodeBySeverity(subjects)
+            : exitCodeWithoutLeader(facts.roster()));
   }
 
   private static ExitCode exitCodeBySeverity(List<CheckReport> subjects) {
@@ -69,14 +68,13 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
     }
     return contacts.stream()
             .anyMatch(
-                contact -> contact.hello().isPresent() || contact.failedWith(ContactFailure.Kind.STARTING))
+                contact ->
+                    contact.hello().isPresent() || contact.failedWith(ContactFailure.Kind.STARTING))
         ? ExitCode.NO_LEADER
         : ExitCode.UNREACHABLE;
   }
 
-  /**
-   * Returns the overall health, or {@code UNKNOWN} if the cluster could not be queried.
-   */
+  /** Returns the overall health, or {@code UNKNOWN} if the cluster could not be queried. */
   public HealthStatus health() {
     return switch (code) {
       case OK -> HealthStatus.OK;

@@ -7,14 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Formats an assessment as text: the measurements, followed by the findings with the most severe first.
+ * Formats an assessment as text: the measurements, followed by the findings with the most severe
+ * first.
  */
 public final class AssessmentText {
   private AssessmentText() {}
 
-  /**
-   * Returns the report. Its first line is a summary.
-   */
+  /** Returns the report. Its first line is a summary. */
   public static String render(Assessment assessment, Display display) {
     List<Finding> findings =
         assessment.subjects().stream()

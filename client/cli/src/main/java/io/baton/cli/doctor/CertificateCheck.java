@@ -14,14 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/**
- * Checks the validity periods of the certificates of the CLI, the coordinators and their CAs.
- */
+/** Checks the validity periods of the certificates of the CLI, the coordinators and their CAs. */
 final class CertificateCheck {
   private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
   /**
-   * Expiry is reported only in the last quarter of a certificate's lifetime. Short-lived certificates are renewed automatically, usually when a third of their lifetime remains.
+   * Expiry is reported only in the last quarter of a certificate's lifetime. Short-lived
+   * certificates are renewed automatically, usually when a third of their lifetime remains.
    */
   private static final int LIFETIME_DIVISOR = 4;
 
@@ -30,13 +29,15 @@ final class CertificateCheck {
   static CheckReport of(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = holders(facts);
     List<Finding> findings = new ArrayList<>();
-    holders.forEach((each, users) -> checkValidity(each, users, facts.now()).ifPresent(findings::add));
+    holders.forEach(
+        (each, users) -> checkValidity(each, users, facts.now()).ifPresent(findings::add));
     String measured =
         holders.keySet().stream()
             .min(Comparator.comparing(CertificateFacts::until))
             .map(
                 first ->
-                    "%d checked; %s expires first, at %s".formatted(holders.size(), first.name(), toSeconds(first.until())))
+                    "%d checked; %s expires first, at %s"
+                        .formatted(holders.size(), first.name(), toSeconds(first.until())))
             .orElse("");
     return new CheckReport("certificates", measured, findings);
   }
@@ -68,7 +69,11 @@ final class CertificateCheck {
       CertificateFacts certificate, Set<String> holders, Instant now) {
     String name = certificate.name();
     String subject =
-        "the %s %s, used by %s,".formatted(certificate.authority() ? "CA certificate" : "certificate", name, String.join(", ", holders));
+        "the %s %s, used by %s,"
+            .formatted(
+                certificate.authority() ? "CA certificate" : "certificate",
+                name,
+                String.join(", ", holders));
     Duration remaining = Duration.between(now, certificate.until());
     if (now.isBefore(certificate.from())) {
       return Optional.of(
@@ -93,7 +98,11 @@ final class CertificateCheck {
           Finding.warning(
               "certificate-ending",
               name,
-              "%s expires in %s, at %s".formatted(subject, TimeFormats.span(remaining.toMillis()), toSeconds(certificate.until())),
+              "%s expires in %s, at %s"
+                  .formatted(
+                      subject,
+                      TimeFormats.span(remaining.toMillis()),
+                      toSeconds(certificate.until())),
               renewalAdvice(certificate)));
     }
     return Optional.empty();
@@ -101,8 +110,11 @@ final class CertificateCheck {
 
   private static String renewalAdvice(CertificateFacts certificate) {
     return certificate.authority()
-        ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all certificates from it"
-        : "baton certs issue " + certificate.name() + ", then copy the new files over the old ones; no restart is needed";
+        ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all"
+              + " certificates from it"
+        : "baton certs issue "
+            + certificate.name()
+            + ", then copy the new files over the old ones; no restart is needed";
   }
 
   private static Instant toSeconds(Instant moment) {

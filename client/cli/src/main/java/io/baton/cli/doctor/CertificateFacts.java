@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The fields of a certificate that the doctor checks.
+ *
  * @param name the identity that the certificate authenticates
  * @param issuer the issuer's distinguished name
  * @param hosts the host names and IP addresses for which the certificate is valid

@@ -5,6 +5,7 @@ import java.util.List;
 
 /**
  * The result of one doctor check.
+ *
  * @param measured a summary of the measurements, or an empty string if nothing could be measured
  */
 public record CheckReport(String name, String measured, List<Finding> findings) {
@@ -13,7 +14,8 @@ public record CheckReport(String name, String measured, List<Finding> findings) 
   }
 
   /**
-   * Returns the highest severity of the findings. Without findings, returns {@code OK}, or {@code SKIPPED} if nothing was measured.
+   * Returns the highest severity of the findings. Without findings, returns {@code OK}, or {@code
+   * SKIPPED} if nothing was measured.
    */
   public String result() {
     return findings.stream()

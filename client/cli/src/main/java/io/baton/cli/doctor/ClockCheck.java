@@ -13,22 +13,23 @@ import java.util.function.ToLongFunction;
 
 /**
  * Checks that the wall clocks agree, and that the monotonic clocks run at the same rate.
- * <p>A reading is only as precise as its round trip, so each measurement is a range. A finding is reported only if it holds for the whole range, so a slow network causes no false findings.
+ *
+ * <p>A reading is only as precise as its round trip, so each measurement is a range. A finding is
+ * reported only if it holds for the whole range, so a slow network causes no false findings.
  */
 final class ClockCheck {
   private static final String THIS_MACHINE = "this machine";
   private static final double MAX_OFFSET_MILLIS = 1_000;
 
   /**
-   * Half of the drift that leases tolerate between two machines, because one clock may be fast and another slow.
+   * Half of the drift that leases tolerate between two machines, because one clock may be fast and
+   * another slow.
    */
   private static final double MAX_RATE_PERCENT = 0.5;
 
   private ClockCheck() {}
 
-  /**
-   * An interval that contains the true value.
-   */
+  /** An interval that contains the true value. */
   private record Range(double low, double high) {
     double middle() {
       return (low + high) / 2;
@@ -43,7 +44,8 @@ final class ClockCheck {
     Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
     Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
     List<Finding> rateFindings = findOutliers(rates, MAX_RATE_PERCENT, ClockCheck::rateFinding);
-    List<Finding> findings = new ArrayList<>(findOutliers(offsets, MAX_OFFSET_MILLIS, ClockCheck::offsetFinding));
+    List<Finding> findings =
+        new ArrayList<>(findOutliers(offsets, MAX_OFFSET_MILLIS, ClockCheck::offsetFinding));
     findings.addAll(rateFindings);
     String measured =
         offsets.size() < 2
@@ -54,15 +56,14 @@ final class ClockCheck {
     if (rates.size() > 1) {
       measured +=
           rateFindings.isEmpty() && spread(rates) > 2 * MAX_RATE_PERCENT
-              ? "; rates not checked, because slow responses leave an uncertainty of %s".formatted(percent(spread(rates)))
+              ? "; rates not checked, because slow responses leave an uncertainty of %s"
+                  .formatted(percent(spread(rates)))
               : ", rates within " + percent(spread(rates));
     }
     return new CheckReport("clocks", measured, findings);
   }
 
-  /**
-   * Returns each clock's range relative to this machine, which is the first entry.
-   */
+  /** Returns each clock's range relative to this machine, which is the first entry. */
   private static Map<String, Range> ranges(
       ClusterFacts facts, Function<List<ClockReading>, Optional<Range>> range) {
     Map<String, Range> ranges = new LinkedHashMap<>(Map.of(THIS_MACHINE, new Range(0, 0)));
@@ -93,7 +94,8 @@ final class ClockCheck {
     long remoteNanos = last.monotonicNanos().getAsLong() - first.monotonicNanos().getAsLong();
     long longest = last.receivedNanos() - first.sentNanos();
     long shortest = last.sentNanos() - first.receivedNanos();
-    return Optional.of(new Range(100.0 * remoteNanos / longest - 100, 100.0 * remoteNanos / shortest - 100));
+    return Optional.of(
+        new Range(100.0 * remoteNanos / longest - 100, 100.0 * remoteNanos / shortest - 100));
   }
 
   private interface FindingFactory {
@@ -101,9 +103,11 @@ final class ClockCheck {
   }
 
   /**
-   * Returns a finding for each clock that deviates from the reference clock. The reference is the clock that agrees with the most others, or the first such clock in a tie.
+   * Returns a finding for each clock that deviates from the reference clock. The reference is the
+   * clock that agrees with the most others, or the first such clock in a tie.
    */
-  private static List<Finding> findOutliers(Map<String, Range> ranges, double tolerance, FindingFactory factory) {
+  private static List<Finding> findOutliers(
+      Map<String, Range> ranges, double tolerance, FindingFactory factory) {
     ToLongFunction<Range> agreeing =
         one -> ranges.values().stream().filter(other -> one.isWithin(tolerance, other)).count();
     // A wide range agrees with every clock, so as the reference it would hide outliers.
@@ -139,15 +143,24 @@ final class ClockCheck {
                 TimeFormats.span(Math.round(Math.abs(aheadMillis))),
                 aheadMillis > 0 ? "ahead of" : "behind",
                 reference),
-        "run NTP on " + machine + "; certificates and history timestamps depend on the wall clock, but leases do not");
+        "run NTP on "
+            + machine
+            + "; certificates and history timestamps depend on the wall clock, but leases do not");
   }
 
   private static Finding rateFinding(String machine, double fasterPercent, String reference) {
     return Finding.warning(
         "clock-rate",
         machine,
-        "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once".formatted(machine, percent(Math.abs(fasterPercent)), fasterPercent > 0 ? "faster" : "slower", reference),
-        "limit the slew rate of the time service on " + machine + " (chrony: maxslewrate 1000), and check its clock source");
+        "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once"
+            .formatted(
+                machine,
+                percent(Math.abs(fasterPercent)),
+                fasterPercent > 0 ? "faster" : "slower",
+                reference),
+        "limit the slew rate of the time service on "
+            + machine
+            + " (chrony: maxslewrate 1000), and check its clock source");
   }
 
   private static String percent(double percent) {

@@ -9,8 +9,10 @@ import java.util.Optional;
 
 /**
  * All the facts that the doctor collected.
+ *
  * @param now the current time on this machine's wall clock
- * @param roundMicros the latencies of a few linearizable reads, which take the same path as a renewal; empty if no leader responded
+ * @param roundMicros the latencies of a few linearizable reads, which take the same path as a
+ *     renewal; empty if no leader responded
  */
 public record ClusterFacts(
     Instant now,
@@ -25,27 +27,26 @@ public record ClusterFacts(
     roundMicros = List.copyOf(roundMicros);
   }
 
-  /**
-   * Returns the status if it came from a leader that a majority confirmed.
-   */
+  /** Returns the status if it came from a leader that a majority confirmed. */
   Optional<GetStatusResponse> confirmedStatus() {
     return roster.status().filter(status -> !roundMicros.isEmpty());
   }
 
-  /**
-   * Returns the results of the coordinators' self-examinations.
-   */
+  /** Returns the results of the coordinators' self-examinations. */
   List<ExamineResponse> examineResponses() {
     return examinations.stream().flatMap(each -> each.examineResponse().stream()).toList();
   }
 
   /**
-   * Returns whether this CLI, the leader or another coordinator saw any sign that the coordinator is running.
+   * Returns whether this CLI, the leader or another coordinator saw any sign that the coordinator
+   * is running.
    */
   boolean isRunning(Coordinator coordinator) {
     Optional<ContactResult> apiContact = roster.contact(coordinator.getApiAddress());
     return roster.isResponding(coordinator.getId())
-        || apiContact.filter(contact -> !contact.isAbsent() && contact.hello().isEmpty()).isPresent()
+        || apiContact
+            .filter(contact -> !contact.isAbsent() && contact.hello().isEmpty())
+            .isPresent()
         || hasLeaderContact(coordinator)
         || (apiContact.filter(ContactResult::isAbsent).isPresent() && isReachedByPeer(coordinator));
   }

@@ -11,8 +11,11 @@ import java.util.TreeMap;
 
 /**
  * The addresses that were contacted, and the cluster's membership.
- * @param contacts the results for the configured endpoints, followed by the other addresses that the cluster reported
- * @param status the leader's status, or else the newest status of any coordinator; empty if none returned a status
+ *
+ * @param contacts the results for the configured endpoints, followed by the other addresses that
+ *     the cluster reported
+ * @param status the leader's status, or else the newest status of any coordinator; empty if none
+ *     returned a status
  */
 public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResponse> status) {
   public ClusterRoster {
@@ -20,7 +23,8 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   }
 
   /**
-   * Creates the roster of the cluster that most contacts belong to, or of the first such cluster in a tie.
+   * Creates the roster of the cluster that most contacts belong to, or of the first such cluster in
+   * a tie.
    */
   public static ClusterRoster of(List<ContactResult> contacts) {
     List<GetStatusResponse> statuses =
@@ -41,48 +45,39 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
                     .thenComparingLong(GetStatusResponse::getTerm)));
   }
 
-  /**
-   * Returns the cluster's coordinators, or an empty list if there is no status.
-   */
+  /** Returns the cluster's coordinators, or an empty list if there is no status. */
   public List<Coordinator> coordinators() {
     return status.map(GetStatusResponse::getCoordinatorsList).orElse(List.of());
   }
 
-  /**
-   * Returns one contact for each coordinator of the cluster that responded.
-   */
+  /** Returns one contact for each coordinator of the cluster that responded. */
   public List<ContactResult> responding() {
     Map<String, ContactResult> byId = new TreeMap<>();
     contacts.stream().filter(this::isInCluster).forEach(each -> byId.putIfAbsent(each.id(), each));
     return List.copyOf(byId.values());
   }
 
-  /**
-   * Returns the cluster's coordinator with the given id.
-   */
+  /** Returns the cluster's coordinator with the given id. */
   public Optional<Coordinator> coordinator(String id) {
     return coordinators().stream().filter(each -> each.getId().equals(id)).findFirst();
   }
 
   /**
-   * Returns whether a coordinator of this cluster responded. Without a status, any coordinator qualifies.
+   * Returns whether a coordinator of this cluster responded. Without a status, any coordinator
+   * qualifies.
    */
   boolean isInCluster(ContactResult contact) {
     return contact.hello().isPresent()
         && (status.isEmpty() || (!isForeign(contact) && coordinator(contact.id()).isPresent()));
   }
 
-  /**
-   * Returns whether a coordinator of another cluster responded.
-   */
+  /** Returns whether a coordinator of another cluster responded. */
   boolean isForeign(ContactResult contact) {
     return !contact.clusterId().isEmpty()
         && status.filter(ours -> !ours.getClusterId().equals(contact.clusterId())).isPresent();
   }
 
-  /**
-   * Returns the coordinator that advertises the given API address.
-   */
+  /** Returns the coordinator that advertises the given API address. */
   Optional<Coordinator> advertiser(String address) {
     return coordinators().stream().filter(each -> each.getApiAddress().equals(address)).findFirst();
   }
@@ -96,7 +91,8 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   }
 
   /**
-   * Returns a label such as "n1 at 10.0.0.1:7000", or only the address if no coordinator advertises it.
+   * Returns a label such as "n1 at 10.0.0.1:7000", or only the address if no coordinator advertises
+   * it.
    */
   String describe(ContactResult contact) {
     return advertiser(contact.address()).map(each -> each.getId() + " at ").orElse("")

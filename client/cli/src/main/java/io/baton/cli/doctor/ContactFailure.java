@@ -2,58 +2,41 @@ package io.baton.cli.doctor;
 
 /**
  * The reason why a call to a coordinator failed.
+ *
  * @param text the error message from the operating system or the coordinator
  */
 public record ContactFailure(Kind kind, String text) {
-  /**
-   * The stage at which the call failed.
-   */
+  /** The stage at which the call failed. */
   public enum Kind {
-    /**
-     * The host name does not resolve.
-     */
+    /** The host name does not resolve. */
     UNKNOWN_HOST,
-    /**
-     * The connection was refused or closed.
-     */
+    /** The connection was refused or closed. */
     CLOSED,
-    /**
-     * The call timed out.
-     */
+    /** The call timed out. */
     SILENT,
     /**
-     * The server does not implement the call. It is an older coordinator, or not a coordinator's API port.
+     * The server does not implement the call. It is an older coordinator, or not a coordinator's
+     * API port.
      */
     UNKNOWN_CALL,
-    /**
-     * The CLI uses TLS, but the port does not.
-     */
+    /** The CLI uses TLS, but the port does not. */
     PLAINTEXT,
-    /**
-     * The CLI rejected the server's certificate.
-     */
+    /** The CLI rejected the server's certificate. */
     DISTRUSTED,
     /**
-     * Authentication failed: the CLI's certificate or token is missing, or the coordinator rejected it.
+     * Authentication failed: the CLI's certificate or token is missing, or the coordinator rejected
+     * it.
      */
     UNPROVEN,
-    /**
-     * Authorization failed: the caller's role does not permit the call.
-     */
+    /** Authorization failed: the caller's role does not permit the call. */
     DENIED,
-    /**
-     * The coordinator is not serving requests yet.
-     */
+    /** The coordinator is not serving requests yet. */
     STARTING,
-    /**
-     * The coordinator is overloaded, or has too many connections from this machine.
-     */
+    /** The coordinator is overloaded, or has too many connections from this machine. */
     BUSY
   }
 
-  /**
-   * Returns whether the failure gives no sign of a coordinator at the address.
-   */
+  /** Returns whether the failure gives no sign of a coordinator at the address. */
   boolean isAbsence() {
     return switch (kind) {
       case UNKNOWN_HOST, CLOSED, SILENT, UNKNOWN_CALL -> true;

@@ -28,7 +28,8 @@ final class CredentialCheck {
             .add(contact);
       }
     }
-    refusals.forEach((failure, contacts) -> findings.add(rejectionFinding(facts, failure, contacts)));
+    refusals.forEach(
+        (failure, contacts) -> findings.add(rejectionFinding(facts, failure, contacts)));
     long accepted = roster.contacts().stream().filter(each -> each.status().isPresent()).count();
     String measured =
         facts.client().certificates().isEmpty()
@@ -38,19 +39,22 @@ final class CredentialCheck {
   }
 
   static boolean isRefusal(ContactResult contact) {
-    return contact.failedWith(ContactFailure.Kind.UNPROVEN) || contact.failedWith(ContactFailure.Kind.DENIED);
+    return contact.failedWith(ContactFailure.Kind.UNPROVEN)
+        || contact.failedWith(ContactFailure.Kind.DENIED);
   }
 
   private static Finding rejectionFinding(
       ClusterFacts facts, ContactFailure failure, List<ContactResult> contacts) {
-    String target = contacts.stream().map(facts.roster()::describe).collect(Collectors.joining(", "));
+    String target =
+        contacts.stream().map(facts.roster()::describe).collect(Collectors.joining(", "));
     String about = contacts.size() == 1 ? facts.roster().subjectOf(contacts.get(0)) : "";
     if (failure.kind() == ContactFailure.Kind.PLAINTEXT) {
       return Finding.warning(
           "tls-missing",
           about,
           "this CLI uses TLS, but got a plaintext response from " + target,
-          "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset BATON_CREDENTIALS");
+          "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset"
+              + " BATON_CREDENTIALS");
     }
     String text = "this CLI was rejected by " + target + ": " + failure.text();
     if (failure.kind() == ContactFailure.Kind.DENIED) {
@@ -61,11 +65,13 @@ final class CredentialCheck {
         "credentials-refused",
         about,
         text,
-        "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the cluster's CA (baton certs issue NAME)");
+        "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the"
+            + " cluster's CA (baton certs issue NAME)");
   }
 
   /**
-   * Explains why the CLI rejected a server certificate. Returns empty if the certificate is expired or not yet valid, which {@link CertificateCheck} reports.
+   * Explains why the CLI rejected a server certificate. Returns empty if the certificate is expired
+   * or not yet valid, which {@link CertificateCheck} reports.
    */
   private static Optional<Finding> certificateFinding(ClusterFacts facts, ContactResult contact) {
     String target = facts.roster().describe(contact);
@@ -87,8 +93,10 @@ final class CredentialCheck {
           Finding.warning(
               "certificate-untrusted",
               about,
-              "%s presents a certificate from %s, a CA that this CLI does not trust".formatted(target, certificate.issuer()),
-              "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the coordinator's certificate from the cluster's CA"));
+              "%s presents a certificate from %s, a CA that this CLI does not trust"
+                  .formatted(target, certificate.issuer()),
+              "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the"
+                  + " coordinator's certificate from the cluster's CA"));
     }
     String host = contact.address().replaceAll("^\\[|]?:[0-9]+$", "");
     Set<String> hosts = new LinkedHashSet<>(certificate.hosts());
@@ -97,7 +105,14 @@ final class CredentialCheck {
         Finding.warning(
             "certificate-host",
             about,
-            "%s presents a certificate for %s, not for %s".formatted(target, certificate.hosts().isEmpty() ? "no host" : String.join(", ", certificate.hosts()), host),
-            "connect to a host that the certificate lists, or run: baton certs issue %s --host %s".formatted(certificate.name(), String.join(",", hosts))));
+            "%s presents a certificate for %s, not for %s"
+                .formatted(
+                    target,
+                    certificate.hosts().isEmpty()
+                        ? "no host"
+                        : String.join(", ", certificate.hosts()),
+                    host),
+            "connect to a host that the certificate lists, or run: baton certs issue %s --host %s"
+                .formatted(certificate.name(), String.join(",", hosts))));
   }
 }

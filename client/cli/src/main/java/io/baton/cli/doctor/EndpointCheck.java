@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Checks that the CLI's configured endpoints match the cluster's current coordinators.
- */
+/** Checks that the CLI's configured endpoints match the cluster's current coordinators. */
 final class EndpointCheck {
   private EndpointCheck() {}
 
@@ -30,7 +28,8 @@ final class EndpointCheck {
               "nobody-answers",
               "",
               "no coordinator responds at " + String.join(", ", facts.client().endpoints()),
-              "start a coordinator (baton server), or specify other endpoints with -e or BATON_ENDPOINTS"));
+              "start a coordinator (baton server), or specify other endpoints with -e or"
+                  + " BATON_ENDPOINTS"));
     }
     long inCluster = given.stream().filter(roster::isInCluster).count();
     return new CheckReport(
@@ -57,7 +56,8 @@ final class EndpointCheck {
           Finding.warning(
               "endpoint-stale",
               address,
-              "%s is not the address of any coordinator, and none responds there (%s)".formatted(address, contact.errorText()),
+              "%s is not the address of any coordinator, and none responds there (%s)"
+                  .formatted(address, contact.errorText()),
               endpointsAdvice(roster)));
     }
     if (contact.hello().isPresent() && !roster.isInCluster(contact)) {
@@ -65,7 +65,8 @@ final class EndpointCheck {
           Finding.warning(
               "endpoint-stale",
               address,
-              "%s responds at %s, but is not in the cluster: it was removed, or never added".formatted(contact.id(), address),
+              "%s responds at %s, but is not in the cluster: it was removed, or never added"
+                  .formatted(contact.id(), address),
               endpointsAdvice(roster)));
     }
     return Optional.empty();
@@ -83,7 +84,10 @@ final class EndpointCheck {
             Finding.note(
                 "endpoint-missing",
                 "",
-                "BATON_ENDPOINTS does not include " + String.join(", ", missing) + ": a client that starts while the listed coordinators are down cannot find the cluster",
+                "BATON_ENDPOINTS does not include "
+                    + String.join(", ", missing)
+                    + ": a client that starts while the listed coordinators are down cannot find"
+                    + " the cluster",
                 endpointsAdvice(roster)));
   }
 
@@ -95,6 +99,8 @@ final class EndpointCheck {
   private static String endpointsAdvice(ClusterRoster roster) {
     return roster.coordinators().stream()
         .map(Coordinator::getApiAddress)
-        .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " on this machine and for the services"));
+        .collect(
+            Collectors.joining(
+                ",", "set BATON_ENDPOINTS=", " on this machine and for the services"));
   }
 }

@@ -1,28 +1,23 @@
 package io.baton.cli.doctor;
 
 /**
- * A problem or a note that a doctor check reports. Ids and severities are part of the CLI's stable interface.
+ * A problem or a note that a doctor check reports. Ids and severities are part of the CLI's stable
+ * interface.
+ *
  * @param id the machine-readable identifier of this kind of finding
- * @param about the coordinator id, address or name that the finding concerns, or an empty string for the whole cluster
+ * @param about the coordinator id, address or name that the finding concerns, or an empty string
+ *     for the whole cluster
  * @param text a description of what was observed
  * @param advice the suggested fix
  */
 public record Finding(String id, Severity severity, String about, String text, String advice) {
-  /**
-   * The severities, in ascending order.
-   */
+  /** The severities, in ascending order. */
   public enum Severity {
-    /**
-     * The condition may be intentional. It does not affect the exit code.
-     */
+    /** The condition may be intentional. It does not affect the exit code. */
     NOTE,
-    /**
-     * The condition needs attention.
-     */
+    /** The condition needs attention. */
     WARNING,
-    /**
-     * The cluster cannot make decisions, or a group has no active member.
-     */
+    /** The cluster cannot make decisions, or a group has no active member. */
     DOWN
   }
 

@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Checks that the ports of running coordinators are reachable from this machine and from the other coordinators. A coordinator that is down is reported once by {@link QuorumCheck}, rather than here for each port.
+ * Checks that the ports of running coordinators are reachable from this machine and from the other
+ * coordinators. A coordinator that is down is reported once by {@link QuorumCheck}, rather than
+ * here for each port.
  */
 final class PortCheck {
   private final ClusterFacts facts;
@@ -40,7 +42,11 @@ final class PortCheck {
             .filter(link -> link.getApiFailure().isEmpty() && link.getRaftFailure().isEmpty())
             .count();
     long reachable = roster.contacts().stream().filter(contact -> !contact.isAbsent()).count();
-    return "%d of %d API addresses reachable from here".formatted(reachable, roster.contacts().size()) + (links.isEmpty() ? "" : ", %d of %d links between coordinators".formatted(open, links.size()));
+    return "%d of %d API addresses reachable from here"
+            .formatted(reachable, roster.contacts().size())
+        + (links.isEmpty()
+            ? ""
+            : ", %d of %d links between coordinators".formatted(open, links.size()));
   }
 
   private void checkApiPort(ContactResult contact) {
@@ -50,7 +56,11 @@ final class PortCheck {
           Finding.warning(
               "api-unreachable",
               roster.subjectOf(contact),
-              "%s is unreachable from this machine (%s)%s".formatted(roster.describe(contact), contact.errorText(), owner.isPresent() ? ", although it is running" : ""),
+              "%s is unreachable from this machine (%s)%s"
+                  .formatted(
+                      roster.describe(contact),
+                      contact.errorText(),
+                      owner.isPresent() ? ", although it is running" : ""),
               advice(contact)));
     } else if (owner.isPresent()
         && contact.hello().isPresent()
@@ -59,8 +69,14 @@ final class PortCheck {
           Finding.warning(
               "address-taken",
               owner.get().getId(),
-              "%s is the address of %s, but the response came from %s%s".formatted(contact.address(), owner.get().getId(), contact.id(), roster.isForeign(contact) ? " of another cluster" : ""),
-              "check where the host name or forwarded port points; each coordinator needs its own address"));
+              "%s is the address of %s, but the response came from %s%s"
+                  .formatted(
+                      contact.address(),
+                      owner.get().getId(),
+                      contact.id(),
+                      roster.isForeign(contact) ? " of another cluster" : ""),
+              "check where the host name or forwarded port points; each coordinator needs its own"
+                  + " address"));
     }
   }
 
@@ -73,17 +89,17 @@ final class PortCheck {
     }
     return contact.failedWith(ContactFailure.Kind.SILENT)
         ? "open the port in the firewall, and check that the process is not stalled"
-        : "check that the coordinator is running and listens on this address (api.bind), and open the port in the firewall";
+        : "check that the coordinator is running and listens on this address (api.bind), and open"
+              + " the port in the firewall";
   }
 
-  /**
-   * Returns the links between coordinators, keyed by target id and then by source id.
-   */
+  /** Returns the links between coordinators, keyed by target id and then by source id. */
   private Map<String, Map<String, WayExamination>> linksByTarget() {
     Map<String, Map<String, WayExamination>> links = new TreeMap<>();
     for (ExamineResponse from : facts.examineResponses()) {
       for (WayExamination link : from.getWaysList()) {
-        links.computeIfAbsent(link.getCoordinatorId(), any -> new TreeMap<>())
+        links
+            .computeIfAbsent(link.getCoordinatorId(), any -> new TreeMap<>())
             .put(from.getCoordinatorId(), link);
       }
     }
@@ -102,7 +118,9 @@ final class PortCheck {
                     "peer-unreachable",
                     to,
                     text,
-                    "check that it is running, open the port to the other coordinators, and with TLS use the same CA for all; snapshots and new coordinators need this port"))
+                    "check that it is running, open the port to the other coordinators, and with"
+                        + " TLS use the same CA for all; snapshots and new coordinators need this"
+                        + " port"))
         .ifPresent(findings::add);
     // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target
@@ -116,7 +134,9 @@ final class PortCheck {
                       "raft-unreachable",
                       to,
                       text,
-                      "open the port to the other coordinators, and check that " + to + " listens on it (raft.bind)"))
+                      "open the port to the other coordinators, and check that "
+                          + to
+                          + " listens on it (raft.bind)"))
           .ifPresent(findings::add);
     }
   }
@@ -137,7 +157,8 @@ final class PortCheck {
     return failed.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the %s port of %s is unreachable from other coordinators: %s".formatted(port, to, MeasurementFormat.byValue(failed)));
+            "the %s port of %s is unreachable from other coordinators: %s"
+                .formatted(port, to, MeasurementFormat.byValue(failed)));
   }
 
   private void checkHttpPort(CoordinatorFacts examination) {
@@ -147,7 +168,11 @@ final class PortCheck {
           Finding.note(
               "http-unreachable",
               id,
-              "the HTTP port of %s, %s, is unreachable from this machine (%s)".formatted(id, roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""), examination.httpFailure()),
+              "the HTTP port of %s, %s, is unreachable from this machine (%s)"
+                  .formatted(
+                      id,
+                      roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""),
+                      examination.httpFailure()),
               "open the port if probes or users need it from this machine"));
     }
   }

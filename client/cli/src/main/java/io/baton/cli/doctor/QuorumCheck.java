@@ -6,12 +6,11 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Checks that enough coordinators are running, and that they follow one leader.
- */
+/** Checks that enough coordinators are running, and that they follow one leader. */
 final class QuorumCheck {
   /**
-   * The replication lag that causes a warning. It corresponds to a few seconds of a busy cluster's log.
+   * The replication lag that causes a warning. It corresponds to a few seconds of a busy cluster's
+   * log.
    */
   private static final long MAX_LAG_ENTRIES = 5_000;
 
@@ -38,7 +37,14 @@ final class QuorumCheck {
   private String measured() {
     return voters.isEmpty()
         ? ""
-        : "%d of %d running, %s".formatted(running, voters.size(), facts.confirmedStatus().map(status -> "leader " + status.getLeaderId()).orElse("no leader responds"));
+        : "%d of %d running, %s"
+            .formatted(
+                running,
+                voters.size(),
+                facts
+                    .confirmedStatus()
+                    .map(status -> "leader " + status.getLeaderId())
+                    .orElse("no leader responds"));
   }
 
   private int majority() {
@@ -57,14 +63,18 @@ final class QuorumCheck {
           Finding.down(
               "no-quorum",
               "",
-              "%d of %d coordinators are running, but %d are needed to make decisions and renew leases".formatted(running, voters.size(), majority()),
-              "restart the other coordinators; if their disks are permanently lost: baton recover --help"));
+              "%d of %d coordinators are running, but %d are needed to make decisions and renew leases"
+                  .formatted(running, voters.size(), majority()),
+              "restart the other coordinators; if their disks are permanently lost: baton recover"
+                  + " --help"));
     } else if (!leaderId.isEmpty() && !roster.isResponding(leaderId)) {
       findings.add(
           Finding.down(
               "leader-unreachable",
               leaderId,
-              leaderId + " is the leader, but is unreachable from this machine: no changes can be made from here",
+              leaderId
+                  + " is the leader, but is unreachable from this machine: no changes can be made"
+                  + " from here",
               "fix the other findings about " + leaderId));
     } else {
       findings.add(
@@ -72,7 +82,8 @@ final class QuorumCheck {
               "no-leader",
               "",
               "coordinators respond, but no leader has a majority",
-              "fix any findings about ports, certificates and disks; otherwise check the coordinators' logs"));
+              "fix any findings about ports, certificates and disks; otherwise check the"
+                  + " coordinators' logs"));
     }
   }
 
@@ -85,7 +96,8 @@ final class QuorumCheck {
               roster.status().isEmpty() ? Finding.Severity.DOWN : Finding.Severity.WARNING,
               roster.subjectOf(contact),
               roster.describe(contact) + " is starting, and is not serving requests yet",
-              "if this persists, its log shows what it is waiting for: bootstrapping needs all coordinators, and joining later needs baton coordinator add"));
+              "if this persists, its log shows what it is waiting for: bootstrapping needs all"
+                  + " coordinators, and joining later needs baton coordinator add"));
     } else if (contact.failedWith(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()
             && contact.error().filter(ContactFailure::isAbsence).isPresent())) {
@@ -109,14 +121,18 @@ final class QuorumCheck {
           Finding.warning(
               "coordinator-unheard",
               id,
-              "%s is running, but the leader has had no contact with it for %s".formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
-              "check that its Raft port %s is reachable, and check its log".formatted(coordinator.getRaftAddress())));
+              "%s is running, but the leader has had no contact with it for %s"
+                  .formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
+              "check that its Raft port %s is reachable, and check its log"
+                  .formatted(coordinator.getRaftAddress())));
     } else if (!coordinator.getVoter()) {
       findings.add(
           Finding.warning(
               "coordinator-without-vote",
               id,
-              id + " is not a voter: it is being added or removed, or that operation was interrupted",
+              id
+                  + " is not a voter: it is being added or removed, or that operation was"
+                  + " interrupted",
               "repeat baton coordinator add, or baton coordinator remove " + id));
     } else if (lagEntries(coordinator) > MAX_LAG_ENTRIES) {
       findings.add(
@@ -124,7 +140,8 @@ final class QuorumCheck {
               "coordinator-behind",
               id,
               id + " is " + lagEntries(coordinator) + " log entries behind the leader",
-              "do not stop another coordinator until it has caught up; if it does not catch up, check its disk and log"));
+              "do not stop another coordinator until it has caught up; if it does not catch up,"
+                  + " check its disk and log"));
     }
   }
 
@@ -139,12 +156,21 @@ final class QuorumCheck {
         facts
             .roster()
             .contact(coordinator.getApiAddress())
-            .map(contact -> contact.hello().isPresent() ? "a different coordinator does" : contact.errorText())
+            .map(
+                contact ->
+                    contact.hello().isPresent()
+                        ? "a different coordinator does"
+                        : contact.errorText())
             .orElse("not contacted");
     return Finding.warning(
         "coordinator-down",
         id,
-        "%s does not respond at %s (%s), and no other coordinator has contact with it%s".formatted(id, coordinator.getApiAddress(), reason, running == majority() ? "; one more failure would lose the quorum" : ""),
+        "%s does not respond at %s (%s), and no other coordinator has contact with it%s"
+            .formatted(
+                id,
+                coordinator.getApiAddress(),
+                reason,
+                running == majority() ? "; one more failure would lose the quorum" : ""),
         "restart it; if its disk is lost: baton coordinator replace " + id + " NEW");
   }
 
@@ -154,8 +180,13 @@ final class QuorumCheck {
           Finding.warning(
               "even-number",
               "",
-              "there are %d voters, which tolerate the loss of %s, the same as %d voters".formatted(voters.size(), voters.size() == 2 ? "none" : voters.size() - majority(), voters.size() - 1),
-              "add a coordinator (baton coordinator add)" + (voters.size() == 2 ? "" : ", or remove one (baton coordinator remove)")));
+              "there are %d voters, which tolerate the loss of %s, the same as %d voters"
+                  .formatted(
+                      voters.size(),
+                      voters.size() == 2 ? "none" : voters.size() - majority(),
+                      voters.size() - 1),
+              "add a coordinator (baton coordinator add)"
+                  + (voters.size() == 2 ? "" : ", or remove one (baton coordinator remove)")));
     }
   }
 }

@@ -9,14 +9,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Summarizes the health of the groups. {@code baton status} has the details.
- */
+/** Summarizes the health of the groups. {@code baton status} has the details. */
 final class ServiceCheck {
   private ServiceCheck() {}
 
   static CheckReport of(ClusterFacts facts) {
-    return facts.confirmedStatus().map(ServiceCheck::of).orElse(new CheckReport("groups", "", List.of()));
+    return facts
+        .confirmedStatus()
+        .map(ServiceCheck::of)
+        .orElse(new CheckReport("groups", "", List.of()));
   }
 
   private static CheckReport of(GetStatusResponse status) {
@@ -24,7 +25,9 @@ final class ServiceCheck {
     for (Group group : status.getGroupsList()) {
       // Spec warnings were shown when the spec was applied, and TimingCheck checks the TTLs.
       Group withoutWarnings = group.toBuilder().clearWarnings().build();
-      groups.computeIfAbsent(HealthStatus.of(status, withoutWarnings), any -> new ArrayList<>()).add(withoutWarnings);
+      groups
+          .computeIfAbsent(HealthStatus.of(status, withoutWarnings), any -> new ArrayList<>())
+          .add(withoutWarnings);
     }
     List<Finding> findings = new ArrayList<>();
     List<Group> down = groups.getOrDefault(HealthStatus.DOWN, List.of());
@@ -40,13 +43,18 @@ final class ServiceCheck {
           Finding.warning(
               "old-copy",
               "",
-              "the coordinators' data was rolled back to an older copy, so no leases are granted in " + MeasurementFormat.count(status.getGroupsOfOldCopy(), "group"),
+              "the coordinators' data was rolled back to an older copy, so no leases are granted in"
+                  + " "
+                  + MeasurementFormat.count(status.getGroupsOfOldCopy(), "group"),
               "baton recover --help"));
     }
     if (status.hasPaused()) {
       findings.add(
           Finding.warning(
-              "paused", "", "the cluster is paused: automatic failover is off", "baton resume --cluster"));
+              "paused",
+              "",
+              "the cluster is paused: automatic failover is off",
+              "baton resume --cluster"));
     }
     for (String host : status.getDrainedHostsList()) {
       findings.add(
@@ -58,7 +66,10 @@ final class ServiceCheck {
     }
     return new CheckReport(
         "groups",
-        MeasurementFormat.count(status.getGroupsCount(), "group") + ", " + down.size() + " with no active member",
+        MeasurementFormat.count(status.getGroupsCount(), "group")
+            + ", "
+            + down.size()
+            + " with no active member",
         findings);
   }
 

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Checks that the coordinators agree on the settings that must match, and that they require authentication.
+ * Checks that the coordinators agree on the settings that must match, and that they require
+ * authentication.
  */
 final class SettingCheck {
   private SettingCheck() {}
@@ -17,14 +18,16 @@ final class SettingCheck {
   static CheckReport of(ClusterFacts facts) {
     SortedMap<String, String> elections = settingById(facts, SettingCheck::elections);
     SortedMap<String, String> modes =
-        settingById(facts, response -> response.getTlsMode().isEmpty() ? "none" : response.getTlsMode());
+        settingById(
+            facts, response -> response.getTlsMode().isEmpty() ? "none" : response.getTlsMode());
     List<Finding> findings = new ArrayList<>();
     if (MeasurementFormat.hasDifferentValues(elections)) {
       findings.add(
           Finding.warning(
               "settings-differ",
               "timing.election-timeout",
-              "timing.election-timeout differs between coordinators, and so does the safe TTL: " + MeasurementFormat.byValue(elections),
+              "timing.election-timeout differs between coordinators, and so does the safe TTL: "
+                  + MeasurementFormat.byValue(elections),
               "set the same value on all coordinators, and restart them one at a time"));
     }
     if (MeasurementFormat.hasDifferentValues(modes)) {
@@ -32,8 +35,11 @@ final class SettingCheck {
           Finding.warning(
               "settings-differ",
               "tls.mode",
-              "tls.mode differs between coordinators, and the weakest mode determines the cluster's security: " + MeasurementFormat.byValue(modes),
-              "move all coordinators to the same mode, and finally to require, restarting one at a time"));
+              "tls.mode differs between coordinators, and the weakest mode determines the cluster's"
+                  + " security: "
+                  + MeasurementFormat.byValue(modes),
+              "move all coordinators to the same mode, and finally to require, restarting one at a"
+                  + " time"));
     }
     List<String> exposed =
         facts.examineResponses().stream()
@@ -45,8 +51,11 @@ final class SettingCheck {
           Finding.note(
               "insecure",
               "",
-              "anyone who can reach the ports of " + String.join(", ", exposed) + " controls the cluster",
-              "issue certificates for the coordinators (baton certs --help), and set tls.mode to require"));
+              "anyone who can reach the ports of "
+                  + String.join(", ", exposed)
+                  + " controls the cluster",
+              "issue certificates for the coordinators (baton certs --help), and set tls.mode to"
+                  + " require"));
     }
     String measured =
         "election timeout "
@@ -65,7 +74,9 @@ final class SettingCheck {
   private static SortedMap<String, String> settingById(
       ClusterFacts facts, Function<ExamineResponse, String> setting) {
     SortedMap<String, String> values = new TreeMap<>();
-    facts.examineResponses().forEach(response -> values.put(response.getCoordinatorId(), setting.apply(response)));
+    facts
+        .examineResponses()
+        .forEach(response -> values.put(response.getCoordinatorId(), setting.apply(response)));
     return values;
   }
 }

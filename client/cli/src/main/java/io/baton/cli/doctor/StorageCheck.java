@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks the fsync latency and the free space of the coordinators' disks.
- */
+/** Checks the fsync latency and the free space of the coordinators' disks. */
 final class StorageCheck {
   /**
-   * The fsync latency that causes a warning, since every renewal waits for an fsync. A spinning disk takes about a third of this.
+   * The fsync latency that causes a warning, since every renewal waits for an fsync. A spinning
+   * disk takes about a third of this.
    */
   private static final long SLOW_MICROS = 50_000;
 
   private static final String SLOW_DISK_ADVICE =
-      "put its data directory on a dedicated local SSD; every renewal and command waits for the disks of a majority";
+      "put its data directory on a dedicated local SSD; every renewal and command waits for the"
+          + " disks of a majority";
 
   private StorageCheck() {}
 
@@ -42,7 +42,8 @@ final class StorageCheck {
       facts
           .confirmedStatus()
           .filter(GetStatusResponse::getReadOnly)
-          .ifPresent(status -> findings.add(diskFullFinding(status.getLeaderId(), "too little space")));
+          .ifPresent(
+              status -> findings.add(diskFullFinding(status.getLeaderId(), "too little space")));
     }
     return new CheckReport("disks", String.join("; ", measured), findings);
   }
@@ -58,19 +59,29 @@ final class StorageCheck {
               "disk-failing",
               id,
               id + " could not write a file in its data directory: " + disk.getFailure(),
-              "check the kernel log on that machine; if the disk is faulty: baton coordinator replace " + id + " NEW"));
+              "check the kernel log on that machine; if the disk is faulty: baton coordinator"
+                  + " replace "
+                  + id
+                  + " NEW"));
     }
     if (disk.getFsyncMicrosCount() == 0) {
       return Optional.of(
           Finding.warning(
-              "disk-stalled", id, "an fsync on " + id + " did not complete within 3 s", SLOW_DISK_ADVICE));
+              "disk-stalled",
+              id,
+              "an fsync on " + id + " did not complete within 3 s",
+              SLOW_DISK_ADVICE));
     }
     return medianFsyncMicros(disk) > SLOW_MICROS
         ? Optional.of(
             Finding.warning(
                 "disk-slow",
                 id,
-                "an fsync on %s takes %s; it should take well under %s".formatted(id, MeasurementFormat.micros(medianFsyncMicros(disk)), MeasurementFormat.micros(SLOW_MICROS)),
+                "an fsync on %s takes %s; it should take well under %s"
+                    .formatted(
+                        id,
+                        MeasurementFormat.micros(medianFsyncMicros(disk)),
+                        MeasurementFormat.micros(SLOW_MICROS)),
                 SLOW_DISK_ADVICE))
         : Optional.empty();
   }
@@ -87,7 +98,8 @@ final class StorageCheck {
             : Finding.warning(
                 "disk-low",
                 id,
-                "%s has %s free; below %s it rejects changes".formatted(id, free, MeasurementFormat.bytes(watermark)),
+                "%s has %s free; below %s it rejects changes"
+                    .formatted(id, free, MeasurementFormat.bytes(watermark)),
                 freeSpaceAdvice(id)));
   }
 
@@ -95,7 +107,8 @@ final class StorageCheck {
     return Finding.warning(
         "disk-full",
         id,
-        "%s has %s free, below advanced.disk-watermark: it rejects changes while it is the leader, and exits below advanced.disk-floor".formatted(id, free),
+        "%s has %s free, below advanced.disk-watermark: it rejects changes while it is the leader, and exits below advanced.disk-floor"
+            .formatted(id, free),
         freeSpaceAdvice(id));
   }
 

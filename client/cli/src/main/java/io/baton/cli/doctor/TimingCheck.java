@@ -12,12 +12,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/**
- * Checks that TTLs and election timeouts are long enough for the measured round trips.
- */
+/** Checks that TTLs and election timeouts are long enough for the measured round trips. */
 final class TimingCheck {
   /**
-   * The number of round trips that a lease must outlast: a lost renewal, a reconnect, and the next renewal.
+   * The number of round trips that a lease must outlast: a lost renewal, a reconnect, and the next
+   * renewal.
    */
   private static final int RENEWALS = 3;
 
@@ -62,7 +61,8 @@ final class TimingCheck {
   }
 
   /**
-   * Returns the highest safe TTL of all coordinators, because the next leader may have a longer election timeout than the current one.
+   * Returns the highest safe TTL of all coordinators, because the next leader may have a longer
+   * election timeout than the current one.
    */
   private static long safeTtlMillis(ClusterFacts facts, GetStatusResponse leaderStatus) {
     return facts.roster().responding().stream()
@@ -80,7 +80,8 @@ final class TimingCheck {
                 Finding.warning(
                     "ttl-unsafe",
                     first.getName(),
-                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails".formatted(describe(below), TimeFormats.setting(safeMillis)),
+                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails"
+                        .formatted(describe(below), TimeFormats.setting(safeMillis)),
                     setTtlAdvice(below, safeMillis)));
   }
 
@@ -93,21 +94,27 @@ final class TimingCheck {
       return Optional.empty();
     }
     Group first = tight.get(0);
-    String latencyAdvice = "reduce the latency of the network to the leader, and of the coordinators' disks";
+    String latencyAdvice =
+        "reduce the latency of the network to the leader, and of the coordinators' disks";
     OptionalLong sufficientTtl =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
-            .filter(ttl -> tight.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
+            .filter(
+                ttl -> tight.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
         Finding.warning(
             "ttl-tight",
             first.getName(),
-            "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay".formatted(MeasurementFormat.micros(renewalMicros), describe(tight), RENEWALS),
-            sufficientTtl.isPresent() ? setTtlAdvice(tight, sufficientTtl.getAsLong()) + "; or " + latencyAdvice : latencyAdvice));
+            "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
+                .formatted(MeasurementFormat.micros(renewalMicros), describe(tight), RENEWALS),
+            sufficientTtl.isPresent()
+                ? setTtlAdvice(tight, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
+                : latencyAdvice));
   }
 
   /**
-   * Returns the time from when a renewal is due until the agent gives up the lease: the TTL minus the drift bound, the safety margin and the keepalive interval.
+   * Returns the time from when a renewal is due until the agent gives up the lease: the TTL minus
+   * the drift bound, the safety margin and the keepalive interval.
    */
   private static long renewalWindowMillis(Group group, long ttlMillis) {
     long configured = group.getSpec().getKeepaliveMillis();
@@ -150,14 +157,21 @@ final class TimingCheck {
   }
 
   /**
-   * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum election timeout.
+   * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum
+   * election timeout.
    */
   private static Finding slowLinkFinding(RoundTrip trip) {
     long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
     return Finding.warning(
         "election-tight",
         "",
-        "a round trip from %s to %s takes %s, over half of the minimum election timeout (%s): this causes unnecessary elections".formatted(trip.from(), trip.to(), MeasurementFormat.micros(trip.micros()), TimeFormats.setting(trip.electionMinMillis())),
-        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together".formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
+        "a round trip from %s to %s takes %s, over half of the minimum election timeout (%s): this causes unnecessary elections"
+            .formatted(
+                trip.from(),
+                trip.to(),
+                MeasurementFormat.micros(trip.micros()),
+                TimeFormats.setting(trip.electionMinMillis())),
+        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together"
+            .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
   }
 }

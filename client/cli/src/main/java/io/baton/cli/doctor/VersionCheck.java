@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Checks for an unfinished upgrade, and reports coordinators that could not be examined.
- */
+/** Checks for an unfinished upgrade, and reports coordinators that could not be examined. */
 final class VersionCheck {
   private VersionCheck() {}
 
@@ -33,10 +31,14 @@ final class VersionCheck {
           Finding.note(
               "command-version",
               "",
-              "the CLI version is %s, and the coordinator version is %s".formatted(cliVersion, versions.get(versions.firstKey())),
+              "the CLI version is %s, and the coordinator version is %s"
+                  .formatted(cliVersion, versions.get(versions.firstKey())),
               "the versions are compatible; upgrade the older side to use the newer features"));
     }
-    facts.confirmedStatus().flatMap(status -> level(facts.roster(), status)).ifPresent(findings::add);
+    facts
+        .confirmedStatus()
+        .flatMap(status -> level(facts.roster(), status))
+        .ifPresent(findings::add);
     facts.examinations().forEach(each -> checkExamined(each).ifPresent(findings::add));
     String level =
         facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
@@ -46,9 +48,7 @@ final class VersionCheck {
         findings);
   }
 
-  /**
-   * Returns the feature level. The first release reports no level, and supports level 1.
-   */
+  /** Returns the feature level. The first release reports no level, and supports level 1. */
   private static int levelOf(GetStatusResponse status) {
     return Math.max(1, status.getFeatureLevel());
   }
@@ -70,7 +70,8 @@ final class VersionCheck {
                 Finding.note(
                     "level-raisable",
                     "",
-                    "the cluster is at feature level %d, and all coordinators support level %d".formatted(levelOf(status), possible),
+                    "the cluster is at feature level %d, and all coordinators support level %d"
+                        .formatted(levelOf(status), possible),
                     "once you no longer need to roll back: baton cluster raise-level"));
   }
 
@@ -83,7 +84,10 @@ final class VersionCheck {
             failure ->
                 failure.kind() == ContactFailure.Kind.UNKNOWN_CALL
                     ? Finding.note(
-                        "too-old", id, id + " is too old to be examined" + consequence, "upgrade " + id)
+                        "too-old",
+                        id,
+                        id + " is too old to be examined" + consequence,
+                        "upgrade " + id)
                     : Finding.warning(
                         "not-examined",
                         id,

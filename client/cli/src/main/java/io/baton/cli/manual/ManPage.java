@@ -11,12 +11,11 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Renders one subcommand's help as a man page in roff. Does no I/O.
- */
+/** Renders one subcommand's help as a man page in roff. Does no I/O. */
 final class ManPage {
   /**
-   * A help width at which picocli does not wrap lines, because man wraps them to the reader's terminal.
+   * A help width at which picocli does not wrap lines, because man wraps them to the reader's
+   * terminal.
    */
   private static final int UNWRAPPED_WIDTH = 10_000;
 
@@ -32,16 +31,12 @@ final class ManPage {
     lines.add(escape(name(command) + " - " + summary(command)));
   }
 
-  /**
-   * Returns the page's name, such as {@code baton-group-create}.
-   */
+  /** Returns the page's name, such as {@code baton-group-create}. */
   static String name(CommandSpec command) {
     return command.qualifiedName("-");
   }
 
-  /**
-   * Renders the page of a subcommand that picocli parses.
-   */
+  /** Renders the page of a subcommand that picocli parses. */
   static String of(CommandSpec command, String version, LocalDate date) {
     ManPage page = new ManPage(command, version, date);
     page.paragraphs("SYNOPSIS", page.synopsis());
@@ -53,9 +48,7 @@ final class ManPage {
     return page.finish();
   }
 
-  /**
-   * Renders the page of a subcommand that has its own help text, which is included verbatim.
-   */
+  /** Renders the page of a subcommand that has its own help text, which is included verbatim. */
   static String of(CommandSpec command, String help, String version, LocalDate date) {
     ManPage page = new ManPage(command, version, date);
     page.lines.addAll(List.of(".SH DESCRIPTION", ".nf"));
@@ -132,7 +125,8 @@ final class ManPage {
   }
 
   /**
-   * Converts picocli help strings, which are format strings, into non-empty lines. {@code %n} ends a line.
+   * Converts picocli help strings, which are format strings, into non-empty lines. {@code %n} ends
+   * a line.
    */
   private static List<String> texts(String... formats) {
     return String.join("\n", formats)
@@ -144,9 +138,7 @@ final class ManPage {
         .toList();
   }
 
-  /**
-   * Escapes text so that roff renders it literally, and commands can be copied from the page.
-   */
+  /** Escapes text so that roff renders it literally, and commands can be copied from the page. */
   private static String escape(String text) {
     StringBuilder roff = new StringBuilder(text.startsWith(".") ? "\\&" : "");
     text.codePoints()

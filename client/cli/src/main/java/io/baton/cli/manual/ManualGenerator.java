@@ -19,19 +19,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Generates a man page for each subcommand and the completion script for bash and zsh, in the layout of a {@code share} directory.
+ * Generates a man page for each subcommand and the completion script for bash and zsh, in the
+ * layout of a {@code share} directory.
  */
 public final class ManualGenerator {
-  /**
-   * Matches a line of the server's help that describes a flag.
-   */
+  /** Matches a line of the server's help that describes a flag. */
   private static final Pattern FLAG =
       Pattern.compile("^ +(--[a-z][a-z.-]*)(?: ([A-Z:]+))? ", Pattern.MULTILINE);
 
   private ManualGenerator() {}
 
   /**
-   * Writes the files. The arguments are the output directory, the version, the release date, and the output of {@code baton server --help}. That output is needed because the server does not use picocli.
+   * Writes the files. The arguments are the output directory, the version, the release date, and
+   * the output of {@code baton server --help}. That output is needed because the server does not
+   * use picocli.
    */
   public static void main(String[] arguments) throws IOException {
     Map<String, String> files = files(arguments[1], LocalDate.parse(arguments[2]), arguments[3]);
@@ -42,9 +43,7 @@ public final class ManualGenerator {
     }
   }
 
-  /**
-   * Returns the content of each file, keyed by its relative path.
-   */
+  /** Returns the content of each file, keyed by its relative path. */
   static Map<String, String> files(String version, LocalDate date, String serverHelp) {
     CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
     CommandSpec server = requireNonNull(command.getSubcommands().get("server")).getCommandSpec();
@@ -69,7 +68,8 @@ public final class ManualGenerator {
   }
 
   /**
-   * Replaces the inherited global options, which the server does not accept, with the flags from the server's help.
+   * Replaces the inherited global options, which the server does not accept, with the flags from
+   * the server's help.
    */
   private static void replaceOptions(CommandSpec server, String help) {
     List.copyOf(server.options()).forEach(server::remove);

@@ -1,6 +1,4 @@
-/**
- * Generates man pages and shell completion from the CLI's help during a release.
- */
+/** Generates man pages and shell completion from the CLI's help during a release. */
 @NullMarked
 package io.baton.cli.manual;
 

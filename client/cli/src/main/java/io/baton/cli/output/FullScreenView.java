@@ -4,12 +4,12 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Redraws text in place on the terminal's alternate screen. Closing the view restores the normal screen and the cursor. Thread-safe, because both the subcommand's thread and a shutdown hook use it.
+ * Redraws text in place on the terminal's alternate screen. Closing the view restores the normal
+ * screen and the cursor. Thread-safe, because both the subcommand's thread and a shutdown hook use
+ * it.
  */
 public final class FullScreenView implements AutoCloseable {
-  /**
-   * Switches to the alternate screen, hides the cursor, and turns off line wrapping.
-   */
+  /** Switches to the alternate screen, hides the cursor, and turns off line wrapping. */
   static final String OPEN = "\u001b[?1049h\u001b[?25l\u001b[?7l";
 
   static final String CLOSE = "\u001b[?7h\u001b[?25h\u001b[?1049l";
@@ -26,9 +26,7 @@ public final class FullScreenView implements AutoCloseable {
     out.flush();
   }
 
-  /**
-   * Draws as many lines of the text as fit into the given number of rows.
-   */
+  /** Draws as many lines of the text as fit into the given number of rows. */
   public synchronized void draw(String text, int rows) {
     if (closed) {
       return;
@@ -50,9 +48,7 @@ public final class FullScreenView implements AutoCloseable {
     out.flush();
   }
 
-  /**
-   * Restores the normal screen. Later calls to {@link #draw} have no effect.
-   */
+  /** Restores the normal screen. Later calls to {@link #draw} have no effect. */
   @Override
   public synchronized void close() {
     if (!closed) {

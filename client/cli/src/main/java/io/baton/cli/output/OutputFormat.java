@@ -4,25 +4,15 @@ import io.baton.files.Spelling;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The values of {@code --output}. The constants are lower case because users type them.
- */
+/** The values of {@code --output}. The constants are lower case because users type them. */
 public enum OutputFormat {
-  /**
-   * Human-readable text that fits the terminal.
-   */
+  /** Human-readable text that fits the terminal. */
   table("table"),
-  /**
-   * Human-readable text with all columns, regardless of the line length.
-   */
+  /** Human-readable text with all columns, regardless of the line length. */
   wide("wide"),
-  /**
-   * The proto3 JSON mapping of the coordinator's response, as the first release printed it.
-   */
+  /** The proto3 JSON mapping of the coordinator's response, as the first release printed it. */
   json("json"),
-  /**
-   * JSON with plain numbers and unprefixed enum values. A list is printed as one array.
-   */
+  /** JSON with plain numbers and unprefixed enum values. A list is printed as one array. */
   json2("json=v2"),
   /**
    * The data of {@code json=v2} as YAML. Groups are printed as group files for {@code baton apply}.
@@ -49,12 +39,15 @@ public enum OutputFormat {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "'" + text + "' is not a valid format" + Spelling.suggestion(text, optionValues()) + "; use one of " + String.join(", ", optionValues())));
+                    "'"
+                        + text
+                        + "' is not a valid format"
+                        + Spelling.suggestion(text, optionValues())
+                        + "; use one of "
+                        + String.join(", ", optionValues())));
   }
 
-  /**
-   * Returns the name that is used on the command line.
-   */
+  /** Returns the name that is used on the command line. */
   @Override
   public String toString() {
     return optionValue;

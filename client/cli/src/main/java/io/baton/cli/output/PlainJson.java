@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Converts API messages to script-friendly JSON for {@code -o json=v2}. Numbers are JSON numbers, enum values have no type prefix, and an unspecified enum value is null.
+ * Converts API messages to script-friendly JSON for {@code -o json=v2}. Numbers are JSON numbers,
+ * enum values have no type prefix, and an unspecified enum value is null.
  */
 public final class PlainJson {
   /**
-   * Numbers of this magnitude or more are printed as strings, because many JSON parsers would round them.
+   * Numbers of this magnitude or more are printed as strings, because many JSON parsers would round
+   * them.
    */
   private static final long EXACT_NUMBER_LIMIT = 1L << 53;
 
@@ -35,9 +37,7 @@ public final class PlainJson {
     return PRETTY.toJson(json);
   }
 
-  /**
-   * Formats the JSON on one line, for streaming output.
-   */
+  /** Formats the JSON on one line, for streaming output. */
   public static String line(JsonElement json) {
     return LINE.toJson(json);
   }
@@ -48,9 +48,7 @@ public final class PlainJson {
     return array;
   }
 
-  /**
-   * Converts a message. Fields that track presence are omitted if they are not set.
-   */
+  /** Converts a message. Fields that track presence are omitted if they are not set. */
   public static JsonObject of(Message message) {
     JsonObject json = new JsonObject();
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
@@ -97,7 +95,8 @@ public final class PlainJson {
   }
 
   /**
-   * Returns an enum value's name without the type prefix. For example, {@code CAUSE_DRAINED} becomes {@code DRAINED}.
+   * Returns an enum value's name without the type prefix. For example, {@code CAUSE_DRAINED}
+   * becomes {@code DRAINED}.
    */
   private static String enumName(EnumValueDescriptor value) {
     String type = value.getType().getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_");

@@ -8,9 +8,7 @@ import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 
-/**
- * Formats the output of {@link PlainJson} as YAML.
- */
+/** Formats the output of {@link PlainJson} as YAML. */
 public final class PlainYaml {
   private static final int WIDTH = 1_000;
   private static final Gson GSON =
@@ -18,9 +16,7 @@ public final class PlainYaml {
 
   private PlainYaml() {}
 
-  /**
-   * Returns the YAML text without a trailing line break.
-   */
+  /** Returns the YAML text without a trailing line break. */
   public static String of(JsonElement json) {
     DumpSettings settings =
         DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).setWidth(WIDTH).build();

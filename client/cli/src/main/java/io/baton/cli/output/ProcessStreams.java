@@ -12,6 +12,7 @@ import java.util.Map;
 
 /**
  * The standard streams, environment and terminal of the CLI process.
+ *
  * @param out the stream for results
  * @param err the stream for errors, notices and prompts
  * @param in the stream for answers to prompts, and for piped files
@@ -27,9 +28,7 @@ public record ProcessStreams(
     Map<String, String> environment,
     Terminal terminal) {
 
-  /**
-   * Creates streams that are not attached to a terminal.
-   */
+  /** Creates streams that are not attached to a terminal. */
   public ProcessStreams(
       PrintStream out,
       PrintStream err,
@@ -40,7 +39,8 @@ public record ProcessStreams(
   }
 
   /**
-   * Returns the streams of this process. The launcher script selects the {@code java.base} console, so {@code System.console()} is null without a terminal in every Java version.
+   * Returns the streams of this process. The launcher script selects the {@code java.base} console,
+   * so {@code System.console()} is null without a terminal in every Java version.
    */
   @SuppressWarnings("SystemConsoleNull")
   public static ProcessStreams ofThisProcess() {
@@ -58,7 +58,8 @@ public record ProcessStreams(
   }
 
   /**
-   * Returns the display for standard output. On a terminal it has the terminal's width. Otherwise the width is unlimited by default, because a program may parse the output.
+   * Returns the display for standard output. On a terminal it has the terminal's width. Otherwise
+   * the width is unlimited by default, because a program may parse the output.
    */
   public Display display() {
     if (!terminal.stdoutIsTerminal()) {
@@ -70,24 +71,18 @@ public record ProcessStreams(
     return new Display(columns(true), coloured);
   }
 
-  /**
-   * Returns the maximum line length, or 0 if there is no limit.
-   */
+  /** Returns the maximum line length, or 0 if there is no limit. */
   private int columns(boolean isTerminal) {
     return Terminal.columns(environment)
         .orElseGet(() -> isTerminal ? terminal.size().get().columns() : 0);
   }
 
-  /**
-   * Prints an error or a notice to standard error, prefixed with {@code baton:}.
-   */
+  /** Prints an error or a notice to standard error, prefixed with {@code baton:}. */
   public void printDiagnostic(String line) {
     err.println(WrappedText.fit("baton: " + line, columns(terminal.stderrIsTerminal())));
   }
 
-  /**
-   * Prompts with a yes/no question, blocks until the user answers, and returns true for yes.
-   */
+  /** Prompts with a yes/no question, blocks until the user answers, and returns true for yes. */
   public boolean confirm(String question) {
     err.print(question + " [y/N] ");
     err.flush();
@@ -102,17 +97,13 @@ public record ProcessStreams(
     }
   }
 
-  /**
-   * Returns the actor name that is recorded in the history: {@code user@host}.
-   */
+  /** Returns the actor name that is recorded in the history: {@code user@host}. */
   public String user() {
     String user = environment.getOrDefault("USER", System.getProperty("user.name", "unknown"));
     return user + "@" + host();
   }
 
-  /**
-   * Returns the host name without a DNS lookup, which could take seconds.
-   */
+  /** Returns the host name without a DNS lookup, which could take seconds. */
   public String host() {
     String variable = environment.get("HOSTNAME");
     if (variable != null && !variable.isEmpty()) {

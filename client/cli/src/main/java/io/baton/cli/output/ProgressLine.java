@@ -4,11 +4,13 @@ import java.io.PrintStream;
 import java.util.Locale;
 
 /**
- * Shows the progress of a long operation on one line of the terminal. Prints nothing if standard error is not a terminal.
+ * Shows the progress of a long operation on one line of the terminal. Prints nothing if standard
+ * error is not a terminal.
  */
 public final class ProgressLine implements AutoCloseable {
   /**
-   * No progress is shown for up to this many items, because they finish before the line can be read.
+   * No progress is shown for up to this many items, because they finish before the line can be
+   * read.
    */
   private static final int MAX_SILENT_COUNT = 500;
 
@@ -23,6 +25,7 @@ public final class ProgressLine implements AutoCloseable {
 
   /**
    * Creates a progress line for {@code count} items.
+   *
    * @param label the label after the counts, such as "groups stored"
    */
   public ProgressLine(ProcessStreams streams, String label, int count) {

@@ -6,7 +6,8 @@ import com.google.protobuf.util.JsonFormat;
 import java.io.UncheckedIOException;
 
 /**
- * Formats API messages with the proto3 JSON mapping, in which 64-bit numbers are strings. Fields with default values are included, so that scripts can rely on their presence.
+ * Formats API messages with the proto3 JSON mapping, in which 64-bit numbers are strings. Fields
+ * with default values are included, so that scripts can rely on their presence.
  */
 public final class ProtoJson {
   private static final JsonFormat.Printer PRETTY =

@@ -16,51 +16,47 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the terminal, if any, of standard output and standard error.
+ *
  * @param stdoutIsTerminal whether standard output is a terminal, on which lines can be redrawn
  * @param stderrIsTerminal whether standard error is a terminal
  * @param charset the terminal's character encoding
  * @param size supplies the current size, which changes when the window is resized
  */
-public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Charset charset, Supplier<Size> size) {
-  /**
-   * A terminal's size in characters.
-   */
+public record Terminal(
+    boolean stdoutIsTerminal, boolean stderrIsTerminal, Charset charset, Supplier<Size> size) {
+  /** A terminal's size in characters. */
   public record Size(int rows, int columns) {
-    /**
-     * The default if there is no terminal or its size is unknown.
-     */
+    /** The default if there is no terminal or its size is unknown. */
     public static final Size DEFAULT = new Size(24, 80);
   }
 
   private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,4}) ([1-9][0-9]{0,4})");
 
   /**
-   * Creates a terminal for which standard output and standard error are either both terminals or both not.
+   * Creates a terminal for which standard output and standard error are either both terminals or
+   * both not.
    */
   public Terminal(boolean stdoutIsTerminal, Charset charset, Supplier<Size> size) {
     this(stdoutIsTerminal, stdoutIsTerminal, charset, size);
   }
 
-  /**
-   * Describes output to a file or a pipe.
-   */
+  /** Describes output to a file or a pipe. */
   public static final Terminal NONE =
       new Terminal(false, StandardCharsets.US_ASCII, () -> Size.DEFAULT);
 
-  /**
-   * Returns the terminal of this process.
-   */
-  static Terminal ofThisProcess(boolean stdoutIsTerminal, boolean stderrIsTerminal, Map<String, String> environment) {
+  /** Returns the terminal of this process. */
+  static Terminal ofThisProcess(
+      boolean stdoutIsTerminal, boolean stderrIsTerminal, Map<String, String> environment) {
     return new Terminal(
         stdoutIsTerminal,
         stderrIsTerminal,
         stdoutCharset(),
-        stdoutIsTerminal || stderrIsTerminal ? new CachedSize(() -> querySize(environment), System::nanoTime) : NONE.size());
+        stdoutIsTerminal || stderrIsTerminal
+            ? new CachedSize(() -> querySize(environment), System::nanoTime)
+            : NONE.size());
   }
 
-  /**
-   * Caches the size for one second, because each query starts a process. Not thread-safe.
-   */
+  /** Caches the size for one second, because each query starts a process. Not thread-safe. */
   static final class CachedSize implements Supplier<Size> {
     private final Supplier<Size> source;
     private final LongSupplier nanos;
@@ -86,7 +82,8 @@ public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Chars
   }
 
   /**
-   * Returns the encoding of standard output. Java 17 has no {@code stdout.encoding} property, so the fallback is the locale's encoding, which terminals follow.
+   * Returns the encoding of standard output. Java 17 has no {@code stdout.encoding} property, so
+   * the fallback is the locale's encoding, which terminals follow.
    */
   private static Charset stdoutCharset() {
     String name = System.getProperty("stdout.encoding", System.getProperty("native.encoding", ""));
@@ -97,9 +94,7 @@ public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Chars
     }
   }
 
-  /**
-   * Returns whether the terminal's encoding can represent the text.
-   */
+  /** Returns whether the terminal's encoding can represent the text. */
   public boolean canDisplay(String text) {
     return charset.canEncode() && charset.newEncoder().canEncode(text);
   }
@@ -125,9 +120,7 @@ public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Chars
     return new Size(rows.orElse(reported.rows()), columns.orElse(reported.columns()));
   }
 
-  /**
-   * Parses the output of {@code stty size}: the rows and the columns.
-   */
+  /** Parses the output of {@code stty size}: the rows and the columns. */
   static Optional<Size> parse(String text) {
     Matcher size = SIZE.matcher(text.strip());
     return size.matches()
@@ -136,7 +129,8 @@ public record Terminal(boolean stdoutIsTerminal, boolean stderrIsTerminal, Chars
   }
 
   /**
-   * Runs {@code stty size}, because Java has no API for the terminal's size. Returns an empty string if the command is unavailable.
+   * Runs {@code stty size}, because Java has no API for the terminal's size. Returns an empty
+   * string if the command is unavailable.
    */
   private static String stty() {
     try {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 /**
  * A scalar key of a health check in a group file.
+ *
  * @param name the key's name in the file
  * @param field the field name that the cluster uses in a rejection
  * @param kind the kind of check that the key applies to, or an empty string for all kinds
@@ -17,7 +18,8 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   private static final String MIN_FREE = "min-free";
 
   /**
-   * All scalar keys, in the order in which they are written. {@code command} is a list, so it is not included.
+   * All scalar keys, in the order in which they are written. {@code command} is a list, so it is
+   * not included.
    */
   static final List<CheckKey> ALL =
       List.of(
@@ -38,7 +40,8 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   }
 
   /**
-   * Converts a field path such as {@code checks.web.interval_millis} to its name in a group file. Returns an unknown path unchanged.
+   * Converts a field path such as {@code checks.web.interval_millis} to its name in a group file.
+   * Returns an unknown path unchanged.
    */
   static String nameOf(String path) {
     String field = path.substring(path.lastIndexOf('.') + 1);
@@ -49,9 +52,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
         .orElse(path);
   }
 
-  /**
-   * Returns the names of all keys that a check may have.
-   */
+  /** Returns the names of all keys that a check may have. */
   static Set<String> names() {
     Set<String> names = new LinkedHashSet<>(CheckReader.KINDS);
     ALL.forEach(key -> names.add(key.name()));
@@ -59,7 +60,8 @@ record CheckKey(String name, String field, String kind, WireField wire) {
   }
 
   /**
-   * Formats a check as a YAML flow mapping, such as {@code {http: "http://127.0.0.1:8080/health", interval: 2s, ...}}.
+   * Formats a check as a YAML flow mapping, such as {@code {http: "http://127.0.0.1:8080/health",
+   * interval: 2s, ...}}.
    */
   static String write(Check check) {
     String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);

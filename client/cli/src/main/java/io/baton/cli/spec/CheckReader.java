@@ -9,17 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the {@code checks} section of a group file, which maps names to health checks.
- */
+/** Reads the {@code checks} section of a group file, which maps names to health checks. */
 final class CheckReader {
   static final String CHECKS = "checks";
   static final String FIELD = SpecKey.SPEC + CHECKS;
   static final String COMMAND = "command";
 
-  /**
-   * The keys that determine a check's kind. A check has exactly one of them.
-   */
+  /** The keys that determine a check's kind. A check has exactly one of them. */
   static final List<String> KINDS = List.of("http", "tcp", "grpc", "disk", COMMAND);
 
   private final FieldReader reader;
@@ -28,9 +24,7 @@ final class CheckReader {
     this.reader = reader;
   }
 
-  /**
-   * Returns the checks, or empty if the file has no {@code checks} key.
-   */
+  /** Returns the checks, or empty if the file has no {@code checks} key. */
   Optional<CheckList> read(YamlFile.@Nullable Entry entry) {
     if (entry == null) {
       return Optional.empty();
@@ -53,7 +47,10 @@ final class CheckReader {
     if (kinds.size() != 1) {
       reader.addError(
           entry.keyOrigin(),
-          checkPath + ": needs exactly one of " + String.join(", ", KINDS) + (kinds.isEmpty() ? "" : ", but has " + String.join(" and ", kinds)));
+          checkPath
+              + ": needs exactly one of "
+              + String.join(", ", KINDS)
+              + (kinds.isEmpty() ? "" : ", but has " + String.join(" and ", kinds)));
       return Optional.empty();
     }
     String kind = kinds.get(0);

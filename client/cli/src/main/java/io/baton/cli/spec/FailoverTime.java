@@ -8,18 +8,19 @@ import io.baton.proto.v1.Mode;
 import java.util.List;
 
 /**
- * Formats the worst-case time that a group has no active member after that member crashes: the formula, filled in with the values of the group's spec. Round trips are counted as zero, as within one machine or data center.
- * <p>The formula follows from three protocol rules. Leases age by a clock that stops while the leader cannot commit (protocol rule 6), expiry is a replicated command (protocol rule 7), and a new leader gives sessions time to reconnect (protocol rule 9).
+ * Formats the worst-case time that a group has no active member after that member crashes: the
+ * formula, filled in with the values of the group's spec. Round trips are counted as zero, as
+ * within one machine or data center.
+ *
+ * <p>The formula follows from three protocol rules. Leases age by a clock that stops while the
+ * leader cannot commit (protocol rule 6), expiry is a replicated command (protocol rule 7), and a
+ * new leader gives sessions time to reconnect (protocol rule 9).
  */
 public final class FailoverTime {
-  /**
-   * The leader's allowance for the drift between two clocks.
-   */
+  /** The leader's allowance for the drift between two clocks. */
   private static final int DRIFT_PERMILLE = 10;
 
-  /**
-   * The lease clock's tick. Deadlines are checked once per tick.
-   */
+  /** The lease clock's tick. Deadlines are checked once per tick. */
   private static final long TICK_MILLIS = 100;
 
   /**
@@ -27,22 +28,22 @@ public final class FailoverTime {
    */
   private static final long ELECTION_MILLIS = 3 * 600;
 
-  /**
-   * The duration of a peer's promise: two seconds, plus the drift of a slow clock.
-   */
+  /** The duration of a peer's promise: two seconds, plus the drift of a slow clock. */
   private static final long PROMISE_MILLIS = 2_020;
 
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long RECONNECT_MILLIS = 500;
 
   private static final String ASSUMPTIONS =
-      "  assumptions (your cluster may differ): drift of " + DRIFT_PERMILLE / 10 + "%, election in " + TimeFormats.setting(ELECTION_MILLIS) + " (three timeouts of 600ms)";
+      "  assumptions (your cluster may differ): drift of "
+          + DRIFT_PERMILLE / 10
+          + "%, election in "
+          + TimeFormats.setting(ELECTION_MILLIS)
+          + " (three timeouts of 600ms)";
 
   private FailoverTime() {}
 
-  /**
-   * Returns the calculation as lines of text.
-   */
+  /** Returns the calculation as lines of text. */
   public static List<String> lines(GroupSpec spec) {
     if (spec.getMode() == Mode.MODE_ALL_ACTIVE) {
       return allActiveLines(spec);
@@ -57,32 +58,60 @@ public final class FailoverTime {
     long granted = ttl + drift + TICK_MILLIS + delay;
     long promise = promise(spec);
     long active = granted + promise + spec.getPromoteMillis();
-    long withLeaderFailure = Math.max(granted, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
+    long withLeaderFailure =
+        Math.max(granted, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS + delay);
     return List.of(
         "worst-case failover if the active member crashes:",
-        "  new lease granted: ttl + drift + tick + lock-delay = " + sum(ttl, drift, TICK_MILLIS, delay) + " = " + TimeFormats.setting(granted),
-        "  new member active: granted" + (promise == 0 ? "" : " + peer promise") + " + promote-deadline = " + (promise == 0 ? sum(granted, spec.getPromoteMillis()) : sum(granted, promise, spec.getPromoteMillis())) + " = " + TimeFormats.setting(active),
-        "  granted if the coordinator leader also fails: max(granted, election + grace + tick + lock-delay) = max(" + TimeFormats.setting(granted) + ", " + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS, delay) + ") = " + TimeFormats.setting(withLeaderFailure),
+        "  new lease granted: ttl + drift + tick + lock-delay = "
+            + sum(ttl, drift, TICK_MILLIS, delay)
+            + " = "
+            + TimeFormats.setting(granted),
+        "  new member active: granted"
+            + (promise == 0 ? "" : " + peer promise")
+            + " + promote-deadline = "
+            + (promise == 0
+                ? sum(granted, spec.getPromoteMillis())
+                : sum(granted, promise, spec.getPromoteMillis()))
+            + " = "
+            + TimeFormats.setting(active),
+        "  granted if the coordinator leader also fails: max(granted, election + grace + tick +"
+            + " lock-delay) = max("
+            + TimeFormats.setting(granted)
+            + ", "
+            + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS, delay)
+            + ") = "
+            + TimeFormats.setting(withLeaderFailure),
         ASSUMPTIONS);
   }
 
   /**
-   * Returns the calculation for an all-active group. A slot of such a group disappears with its lease, so neither a policy nor an operator moves it to another member.
+   * Returns the calculation for an all-active group. A slot of such a group disappears with its
+   * lease, so neither a policy nor an operator moves it to another member.
    */
   private static List<String> allActiveLines(GroupSpec spec) {
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
     long ended = ttl + drift + TICK_MILLIS;
-    long withLeaderFailure = Math.max(ended, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS);
+    long withLeaderFailure =
+        Math.max(ended, ELECTION_MILLIS + reconnectGraceMillis(spec) + TICK_MILLIS);
     return List.of(
         "no failover: every healthy member is active, and a crashed member is not replaced",
-        "  lease expiry: ttl + drift + tick = " + sum(ttl, drift, TICK_MILLIS) + " = " + TimeFormats.setting(ended),
-        "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max(" + TimeFormats.setting(ended) + ", " + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS) + ") = " + TimeFormats.setting(withLeaderFailure),
+        "  lease expiry: ttl + drift + tick = "
+            + sum(ttl, drift, TICK_MILLIS)
+            + " = "
+            + TimeFormats.setting(ended),
+        "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max("
+            + TimeFormats.setting(ended)
+            + ", "
+            + sum(ELECTION_MILLIS, reconnectGraceMillis(spec), TICK_MILLIS)
+            + ") = "
+            + TimeFormats.setting(withLeaderFailure),
         ASSUMPTIONS);
   }
 
   /**
-   * Returns the extra delay with hold-if-peers-agree, in which the successor may have promised the previous active member to wait.
+   * Returns the extra delay with hold-if-peers-agree, in which the successor may have promised the
+   * previous active member to wait.
    */
   private static long promise(GroupSpec spec) {
     return spec.getFailover().getOnCoordinatorLoss()
@@ -91,9 +120,7 @@ public final class FailoverTime {
         : 0;
   }
 
-  /**
-   * Returns the time that a new leader gives sessions to reconnect (protocol rule 9).
-   */
+  /** Returns the time that a new leader gives sessions to reconnect (protocol rule 9). */
   private static long reconnectGraceMillis(GroupSpec spec) {
     long keepalive =
         spec.getKeepaliveMillis() == 0

@@ -8,7 +8,9 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Reads the values of a YAML document into protobuf messages, and records the position of each value. The cluster rejects a field by its protobuf name, and the position lets the error point to the line in the file.
+ * Reads the values of a YAML document into protobuf messages, and records the position of each
+ * value. The cluster rejects a field by its protobuf name, and the position lets the error point to
+ * the line in the file.
  */
 final class FieldReader {
   private final YamlFile yaml;
@@ -28,9 +30,7 @@ final class FieldReader {
     errors.add(origin, message);
   }
 
-  /**
-   * Records the position of a field's value in the file.
-   */
+  /** Records the position of a field's value in the file. */
   void recordOrigin(String field, Node node) {
     origins.put(field, yaml.at(node));
   }
@@ -41,6 +41,7 @@ final class FieldReader {
 
   /**
    * Sets a field to the entry's value. An empty or invalid value leaves the field unset.
+   *
    * @param key the name used in error messages
    * @param field the name that the cluster uses for the field
    */

@@ -9,8 +9,10 @@ import java.util.regex.Pattern;
 
 /**
  * One group as defined in a file. Fields that the file omits are not set.
+ *
  * @param origin the position at which the document starts, such as {@code groups.yaml:3:1}
- * @param origins the position of each value, keyed by protobuf field path, such as {@code spec.ttl_millis}
+ * @param origins the position of each value, keyed by protobuf field path, such as {@code
+ *     spec.ttl_millis}
  */
 public record GroupFile(String name, GroupSpec spec, String origin, Map<String, String> origins) {
   private static final String RANGE = "[0-9]+ is not .*[0-9]";
@@ -20,15 +22,14 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
     origins = Map.copyOf(origins);
   }
 
-  /**
-   * Returns the position of a field's value, or of the document if the file omits the field.
-   */
+  /** Returns the position of a field's value, or of the document if the file omits the field. */
   String originOf(String field) {
     return origins.getOrDefault(field, origin);
   }
 
   /**
-   * Formats a rejection from the cluster, prefixed with the position and the key of the rejected value.
+   * Formats a rejection from the cluster, prefixed with the position and the key of the rejected
+   * value.
    */
   public String formatRejection(ErrorDetail rejection) {
     String key = SpecKey.nameOf(rejection.getField());
@@ -42,7 +43,8 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
   }
 
   /**
-   * Rewrites the milliseconds in a message such as {@code 500 is not between 1000 and 60000} as durations with units, as users write them.
+   * Rewrites the milliseconds in a message such as {@code 500 is not between 1000 and 60000} as
+   * durations with units, as users write them.
    */
   private static String inUnits(String message) {
     return NUMBER

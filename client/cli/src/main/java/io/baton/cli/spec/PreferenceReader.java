@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the placement preferences of a group file: {@code zones}, {@code max-lag} and {@code members}.
+ * Reads the placement preferences of a group file: {@code zones}, {@code max-lag} and {@code
+ * members}.
  */
 final class PreferenceReader {
   static final String ZONES = "zones";
@@ -20,14 +21,10 @@ final class PreferenceReader {
   static final String WEIGHT = "weight";
   static final List<String> KEYS = List.of(ZONES, MAX_LAG, MEMBERS);
 
-  /**
-   * The keys of one entry under {@link #MEMBERS}.
-   */
+  /** The keys of one entry under {@link #MEMBERS}. */
   static final List<String> MEMBER_KEYS = List.of(PRIORITY, WEIGHT);
 
-  /**
-   * The value of {@link #MAX_LAG} that allows any lag.
-   */
+  /** The value of {@link #MAX_LAG} that allows any lag. */
   static final String ANY = "any";
 
   static final String FIELD = SpecKey.SPEC + "preference.";
@@ -41,9 +38,7 @@ final class PreferenceReader {
     this.reader = reader;
   }
 
-  /**
-   * Returns the preferences, or empty if the file has none of their keys.
-   */
+  /** Returns the preferences, or empty if the file has none of their keys. */
   Optional<Preference> read(Map<String, YamlFile.Entry> entries) {
     if (KEYS.stream().noneMatch(entries::containsKey)) {
       return Optional.empty();

@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the difference between two group specs, including default values.
- */
+/** Computes the difference between two group specs, including default values. */
 public final class SpecDiff {
   private SpecDiff() {}
 
   /**
-   * Returns lines such as {@code -ttl: 5s} and {@code +ttl: 3s} in file order, or an empty list if the specs are equal.
+   * Returns lines such as {@code -ttl: 5s} and {@code +ttl: 3s} in file order, or an empty list if
+   * the specs are equal.
    */
   public static List<String> between(String name, GroupSpec from, GroupSpec to) {
     List<String> before = SpecText.lines(name, from);
@@ -35,9 +34,7 @@ public final class SpecDiff {
     return changes;
   }
 
-  /**
-   * Returns the diff for a new group, which lists the settings that its file specifies.
-   */
+  /** Returns the diff for a new group, which lists the settings that its file specifies. */
   public static List<String> ofNew(String name, GroupSpec spec) {
     GroupSpec emptySpec = GroupSpec.newBuilder().setMode(spec.getMode()).build();
     List<String> lines = new ArrayList<>(SpecText.lines(name, spec));

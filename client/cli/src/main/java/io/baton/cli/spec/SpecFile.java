@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/**
- * Parses a group file. Each YAML document is one group or a list of groups.
- */
+/** Parses a group file. Each YAML document is one group or a list of groups. */
 public final class SpecFile {
   private SpecFile() {}
 
   /**
    * Parses all groups, or reports every error in the file.
+   *
    * @param name the file name to use in error messages
    * @param environment the variables for {@code ${VAR}} and {@code ${VAR:-default}}
-   * @throws InvalidSettingsException if the file is invalid; it has one line per error, with the file, line, column, key and allowed values
+   * @throws InvalidSettingsException if the file is invalid; it has one line per error, with the
+   *     file, line, column, key and allowed values
    */
   public static List<GroupFile> read(String name, String text, Map<String, String> environment)
       throws InvalidSettingsException {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * A scalar key of a group file.
+ *
  * @param name the key's name in the file
  * @param field the protobuf path of the spec field, such as {@code failover.kind}
  * @param modes the group modes to which the key applies
@@ -18,14 +19,10 @@ import java.util.stream.Stream;
 record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
   static final String SPEC = "spec.";
 
-  /**
-   * The modes that require the number of slots to be specified.
-   */
+  /** The modes that require the number of slots to be specified. */
   static final Set<Mode> WITH_SLOTS = Set.of(Mode.MODE_N_ACTIVE, Mode.MODE_SHARDED);
 
-  /**
-   * The keys whose name or position cannot be derived from the protobuf definition.
-   */
+  /** The keys whose name or position cannot be derived from the protobuf definition. */
   private static final List<SpecKey> EXPLICIT_KEYS =
       List.of(
           key("mode", "mode"),
@@ -47,7 +44,8 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
           key("max-moves", "max_moves", Set.of(Mode.MODE_SHARDED)));
 
   /**
-   * All keys, in the order in which they are written. A new scalar field of {@code GroupSpec} becomes a key automatically.
+   * All keys, in the order in which they are written. A new scalar field of {@code GroupSpec}
+   * becomes a key automatically.
    */
   static final List<SpecKey> ALL =
       Stream.concat(
@@ -72,7 +70,8 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
   }
 
   /**
-   * Returns the key that sets the given request field, or an empty string if the field is not part of a spec.
+   * Returns the key that sets the given request field, or an empty string if the field is not part
+   * of a spec.
    */
   static String nameOf(String field) {
     if (field.equals(SpecReader.NAME_FIELD)) {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Reads one group from a YAML document. Reports values that cannot be parsed and keys that do not apply. The cluster validates the ranges of values.
+ * Reads one group from a YAML document. Reports values that cannot be parsed and keys that do not
+ * apply. The cluster validates the ranges of values.
  */
 final class SpecReader {
   static final String NAME = "group";
@@ -29,7 +30,8 @@ final class SpecReader {
   }
 
   /**
-   * Returns the group, or empty if its name cannot be read. Errors are added to the error list in either case.
+   * Returns the group, or empty if its name cannot be read. Errors are added to the error list in
+   * either case.
    */
   Optional<GroupFile> read() {
     if (!YamlFile.isMapping(root)) {
@@ -47,7 +49,8 @@ final class SpecReader {
     new PreferenceReader(reader).read(entries).ifPresent(spec::setPreference);
     new CheckReader(reader).read(entries.get(CheckReader.CHECKS)).ifPresent(spec::setChecks);
     validateKeysForMode(entries);
-    return name.map(groupName -> new GroupFile(groupName, spec.build(), origin(), reader.origins()));
+    return name.map(
+        groupName -> new GroupFile(groupName, spec.build(), origin(), reader.origins()));
   }
 
   private String origin() {
@@ -84,7 +87,11 @@ final class SpecReader {
       if (entry != null && !key.modes().contains(mode)) {
         reader.addError(
             entry.keyOrigin(),
-            key.name() + ": does not apply to mode " + modeName(mode) + ", only to " + modesOf(key));
+            key.name()
+                + ": does not apply to mode "
+                + modeName(mode)
+                + ", only to "
+                + modesOf(key));
       }
     }
     YamlFile.Entry modeEntry = entries.get("mode");

@@ -10,20 +10,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Formats a stored group as a group file that recreates it. Every key that applies to the group's mode is written explicitly.
+ * Formats a stored group as a group file that recreates it. Every key that applies to the group's
+ * mode is written explicitly.
  */
 public final class SpecText {
   private SpecText() {}
 
-  /**
-   * Returns the YAML text, with a trailing line break.
-   */
+  /** Returns the YAML text, with a trailing line break. */
   public static String of(String name, GroupSpec spec) {
     return String.join("\n", lines(name, spec)) + "\n";
   }
 
   /**
-   * Returns the lines of the file. Each line contains its own key, so the lines can be diffed individually.
+   * Returns the lines of the file. Each line contains its own key, so the lines can be diffed
+   * individually.
    */
   static List<String> lines(String name, GroupSpec spec) {
     List<String> lines = new ArrayList<>();
@@ -65,7 +65,8 @@ public final class SpecText {
   }
 
   /**
-   * Quotes a string if necessary, in the JSON style that YAML also accepts. Text that looks like a variable reference is escaped, so that it is read back literally.
+   * Quotes a string if necessary, in the JSON style that YAML also accepts. Text that looks like a
+   * variable reference is escaped, so that it is read back literally.
    */
   static String quoted(String text) {
     if (text.matches("[a-z][a-z0-9._-]*") && !text.equals("null")) {

@@ -16,7 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts a scalar protobuf field to and from its text in a group file. The field's name determines the unit: {@code ttl_millis} is a duration, and {@code min_free_bytes} is a size. The cluster validates the range of the value.
+ * Converts a scalar protobuf field to and from its text in a group file. The field's name
+ * determines the unit: {@code ttl_millis} is a duration, and {@code min_free_bytes} is a size. The
+ * cluster validates the range of the value.
  */
 final class WireField {
   private static final String MILLIS = "_millis";
@@ -27,12 +29,11 @@ final class WireField {
 
   private WireField(List<FieldDescriptor> path) {
     this.path = List.copyOf(path);
-    this.enumValues = last().getJavaType() == JavaType.ENUM ? enumValues(last().getEnumType()) : Map.of();
+    this.enumValues =
+        last().getJavaType() == JavaType.ENUM ? enumValues(last().getEnumType()) : Map.of();
   }
 
-  /**
-   * Looks up a field by name. A name with dots refers to a nested field.
-   */
+  /** Looks up a field by name. A name with dots refers to a nested field. */
   static WireField of(Descriptor message, String name) {
     List<FieldDescriptor> path = new ArrayList<>();
     Descriptor parent = message;
@@ -45,7 +46,8 @@ final class WireField {
   }
 
   /**
-   * Maps the names in a file to enum values, for example {@code host} to {@code SPREAD_HOST}. The first entry is also the name for an unset value.
+   * Maps the names in a file to enum values, for example {@code host} to {@code SPREAD_HOST}. The
+   * first entry is also the name for an unset value.
    */
   private static Map<String, EnumValueDescriptor> enumValues(EnumDescriptor type) {
     String prefix = type.getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_") + "_";
@@ -63,9 +65,7 @@ final class WireField {
     return path.get(path.size() - 1);
   }
 
-  /**
-   * Returns the key that is derived from the field's name, such as {@code return-grace}.
-   */
+  /** Returns the key that is derived from the field's name, such as {@code return-grace}. */
   String key() {
     return last().getName().replace(MILLIS, "").replace('_', '-');
   }
@@ -73,7 +73,8 @@ final class WireField {
   // ------------------------------------------------------------------ reading
 
   /**
-   * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is invalid.
+   * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is
+   * invalid.
    */
   void read(Message.Builder message, String text) {
     Message.Builder parent = message;
@@ -101,7 +102,8 @@ final class WireField {
   }
 
   /**
-   * Validates a number. Rejects 0 for an unsigned field without presence, because the cluster would treat it as not set.
+   * Validates a number. Rejects 0 for an unsigned field without presence, because the cluster would
+   * treat it as not set.
    */
   private long number(String text, long number, long max) {
     boolean signed = last().getType() == FieldDescriptor.Type.SINT32;
@@ -120,7 +122,8 @@ final class WireField {
   // ------------------------------------------------------------------ writing
 
   /**
-   * Returns the value as it is written in a file, or an empty string if the field tracks presence and is not set.
+   * Returns the value as it is written in a file, or an empty string if the field tracks presence
+   * and is not set.
    */
   String write(MessageOrBuilder message) {
     MessageOrBuilder parent = message;

@@ -4,9 +4,7 @@ import io.baton.proto.v1.Account;
 import io.baton.proto.v1.GetAccessResponse;
 import java.util.Locale;
 
-/**
- * Formats the accounts of a cluster.
- */
+/** Formats the accounts of a cluster. */
 public final class AccessText {
   private AccessText() {}
 

@@ -13,12 +13,11 @@ import java.util.TreeSet;
 
 /**
  * Counts a group's slots whose holder has started, and the slots that should have a holder.
+ *
  * @param holders the ids of the holders that have started, sorted
  */
 record ActiveSummary(int held, int wanted, List<String> holders) {
-  /**
-   * The maximum number of members to list by name. For more, only their count is shown.
-   */
+  /** The maximum number of members to list by name. For more, only their count is shown. */
   static final int MAX_NAMES = 3;
 
   static ActiveSummary of(GetStatusResponse status, Group group) {
@@ -56,9 +55,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
         .getPriority();
   }
 
-  /**
-   * Returns the free slots that no rule holds back. Such a slot usually has no candidate.
-   */
+  /** Returns the free slots that no rule holds back. Such a slot usually has no candidate. */
   static SortedSet<Integer> freeSlotsNotHeldBack(Group group) {
     SortedSet<Integer> free = new TreeSet<>();
     if (group.getDeleting() || group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE) {

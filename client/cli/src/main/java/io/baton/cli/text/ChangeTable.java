@@ -6,14 +6,13 @@ import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.StopKind;
 import java.util.List;
 
-/**
- * Formats changes of the active member as a table.
- */
+/** Formats changes of the active member as a table. */
 public final class ChangeTable {
   private ChangeTable() {}
 
   /**
    * One change of the active member.
+   *
    * @param from the previous holder, or an empty string if there was none
    * @param to the new holder, or an empty string if there is none
    * @param freeMillis how long the slot was free, or a negative value if unknown
@@ -27,9 +26,7 @@ public final class ChangeTable {
       StopKind stop,
       long freeMillis) {}
 
-  /**
-   * Returns a table with one row per change, in the given order.
-   */
+  /** Returns a table with one row per change, in the given order. */
   public static String table(List<Row> rows, boolean severalSlots, Display display) {
     Table<Row> table = new Table<Row>().text("AT", r -> TimeFormats.instant(r.atMillis()));
     if (severalSlots) {

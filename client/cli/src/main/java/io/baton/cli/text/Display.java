@@ -2,18 +2,15 @@ package io.baton.cli.text;
 
 /**
  * The width and color support of the output.
+ *
  * @param columns the maximum line length, or 0 if there is no limit
  * @param coloured whether to use ANSI colors
  */
 public record Display(int columns, boolean coloured) {
-  /**
-   * The display for a file or a pipe: unlimited width and no colors.
-   */
+  /** The display for a file or a pipe: unlimited width and no colors. */
   public static final Display PLAIN = new Display(0, false);
 
-  /**
-   * Returns a copy with unlimited width.
-   */
+  /** Returns a copy with unlimited width. */
   public Display wide() {
     return new Display(0, coloured);
   }
@@ -22,9 +19,7 @@ public record Display(int columns, boolean coloured) {
     return columns > 0 && columns < width;
   }
 
-  /**
-   * Colors a state word such as {@code ACTIVE} or {@code DOWN}. Returns other text unchanged.
-   */
+  /** Colors a state word such as {@code ACTIVE} or {@code DOWN}. Returns other text unchanged. */
   public String paint(String word) {
     String colour = coloured ? colourOf(word) : "";
     return colour.isEmpty() ? word : colour + word + WrappedText.PLAIN;

@@ -10,9 +10,7 @@ public final class DrainText {
 
   private DrainText() {}
 
-  /**
-   * Returns the result of a completed drain, with one line for each forced stop.
-   */
+  /** Returns the result of a completed drain, with one line for each forced stop. */
   public static String drained(String name, List<ForcedStop> stops) {
     if (stops.isEmpty()) {
       return name + " is drained.";
@@ -32,9 +30,7 @@ public final class DrainText {
     return text.toString();
   }
 
-  /**
-   * Returns a sentence with the number of handovers that {@code --abort} aborted.
-   */
+  /** Returns a sentence with the number of handovers that {@code --abort} aborted. */
   public static String aborted(int handovers) {
     return switch (handovers) {
       case 0 -> "No handover was pending.";

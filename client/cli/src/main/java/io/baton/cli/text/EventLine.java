@@ -7,19 +7,17 @@ import io.baton.proto.v1.Event;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Formats an event as one line for {@code baton watch}.
- */
+/** Formats an event as one line for {@code baton watch}. */
 public final class EventLine {
-  /**
-   * The actor name of events that the cluster itself causes.
-   */
+  /** The actor name of events that the cluster itself causes. */
   private static final String SYSTEM_ACTOR = "system";
 
   private EventLine() {}
 
   /**
-   * Returns a line such as {@code 10391 2026-11-21T08:06:55.944Z LEASE_GRANTED scheduler/sched-b epoch 42 FREE_SLOT ...}. If the display's width is limited, the line has only the revision, the time and the event's text, which repeats the other fields.
+   * Returns a line such as {@code 10391 2026-11-21T08:06:55.944Z LEASE_GRANTED scheduler/sched-b
+   * epoch 42 FREE_SLOT ...}. If the display's width is limited, the line has only the revision, the
+   * time and the event's text, which repeats the other fields.
    */
   public static String of(Event event, Display display) {
     if (display.columns() > 0) {
@@ -48,14 +46,16 @@ public final class EventLine {
   }
 
   /**
-   * Returns the event's text, or its details if it has no text, followed by the actor and the reason.
+   * Returns the event's text, or its details if it has no text, followed by the actor and the
+   * reason.
    */
   static String sentence(Event event) {
     return withActor(event, event.getText().isEmpty() ? details(event) : event.getText());
   }
 
   /**
-   * Returns the event's text for a table row. Omits the group, and omits the actor if it is the member or the cluster and gave no reason.
+   * Returns the event's text for a table row. Omits the group, and omits the actor if it is the
+   * member or the cluster and gave no reason.
    */
   static String shortSentence(Event event) {
     String text = event.getText();
@@ -71,7 +71,8 @@ public final class EventLine {
 
   private static boolean isActorInformative(Actor actor, Event event) {
     String actorName = actor.getName();
-    return !actor.getReason().isEmpty() || !(actorName.equals(event.getMember()) || actorName.equals(SYSTEM_ACTOR));
+    return !actor.getReason().isEmpty()
+        || !(actorName.equals(event.getMember()) || actorName.equals(SYSTEM_ACTOR));
   }
 
   private static String withActor(Event event, String text) {

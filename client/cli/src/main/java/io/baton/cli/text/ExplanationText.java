@@ -8,25 +8,25 @@ import io.baton.proto.v1.ExplainResponse;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Formats the output of {@code baton explain}: the rule that selects or excludes each member.
- */
+/** Formats the output of {@code baton explain}: the rule that selects or excludes each member. */
 public final class ExplanationText {
-  /**
-   * The maximum number of members to list in a sentence.
-   */
+  /** The maximum number of members to list in a sentence. */
   private static final int MAX_NAMES = 3;
 
   private ExplanationText() {}
 
   /**
    * Returns the explanation, without a trailing line break.
+   *
    * @param requestedSlot the requested slot, which is used if the response does not name one
    */
-  public static String of(String group, int requestedSlot, ExplainResponse response, Display display) {
+  public static String of(
+      String group, int requestedSlot, ExplainResponse response, Display display) {
     int slot = response.hasSlot() ? response.getSlot() : requestedSlot;
     String decision =
-        response.hasEvent() ? pastDecision(response.getEvent()) : holder(group, slot, response) + "\n" + choice(response);
+        response.hasEvent()
+            ? pastDecision(response.getEvent())
+            : holder(group, slot, response) + "\n" + choice(response);
     return decision
         + "\n"
         + new Table<Candidate>()
@@ -39,7 +39,10 @@ public final class ExplanationText {
   }
 
   /**
-   * Returns the rules that exclude members from succeeding the holder. For one member, the result is the rule's name and its description. For all members, it is a short list such as {@code db-2 SYNCING, db-3 DRAINED}. No rule excludes a candidate that is merely reserved for another slot.
+   * Returns the rules that exclude members from succeeding the holder. For one member, the result
+   * is the rule's name and its description. For all members, it is a short list such as {@code db-2
+   * SYNCING, db-3 DRAINED}. No rule excludes a candidate that is merely reserved for another slot.
+   *
    * @param member the member to explain, or an empty string for all members
    * @return the rules, or an empty string if none is known
    */
@@ -49,7 +52,8 @@ public final class ExplanationText {
             .filter(c -> !c.getChosen() && !c.getRule().equals("NOT_FIRST"))
             .filter(c -> !c.getMember().equals(explanation.getHolder()))
             .toList();
-    return EnumNames.printable(member.isEmpty() ? rules(others) : rule(member, others, explanation));
+    return EnumNames.printable(
+        member.isEmpty() ? rules(others) : rule(member, others, explanation));
   }
 
   private static String rules(List<Candidate> others) {
@@ -58,7 +62,9 @@ public final class ExplanationText {
             .limit(MAX_NAMES)
             .map(c -> c.getMember() + " " + c.getRule())
             .collect(Collectors.joining(", "));
-    return others.size() > MAX_NAMES ? named + ", and " + (others.size() - MAX_NAMES) + " more" : named;
+    return others.size() > MAX_NAMES
+        ? named + ", and " + (others.size() - MAX_NAMES) + " more"
+        : named;
   }
 
   private static String rule(String member, List<Candidate> others, ExplainResponse explanation) {
@@ -73,7 +79,11 @@ public final class ExplanationText {
     String omitted =
         event.getCandidatesOmitted() == 0
             ? ""
-            : "\nCandidates kept in the history: " + event.getCandidatesCount() + "; omitted: " + event.getCandidatesOmitted() + ".";
+            : "\nCandidates kept in the history: "
+                + event.getCandidatesCount()
+                + "; omitted: "
+                + event.getCandidatesOmitted()
+                + ".";
     return "Revision "
         + event.getRevision()
         + ", "
@@ -98,7 +108,8 @@ public final class ExplanationText {
   }
 
   /**
-   * Describes the lease's state. Returns an empty string if the lease is active without a note, or if the coordinator's version does not report the lease.
+   * Describes the lease's state. Returns an empty string if the lease is active without a note, or
+   * if the coordinator's version does not report the lease.
    */
   private static String phase(ExplainResponse response) {
     String state = LeaseText.state(response.getLease());

@@ -4,15 +4,11 @@ import io.baton.proto.v1.KnownLevel;
 import io.baton.proto.v1.RaiseLevelResponse;
 import java.util.stream.Collectors;
 
-/**
- * Describes the cluster's feature level, and whether it can be raised.
- */
+/** Describes the cluster's feature level, and whether it can be raised. */
 public final class FeatureLevelText {
   private FeatureLevelText() {}
 
-  /**
-   * Returns the description, without a trailing line break.
-   */
+  /** Returns the description, without a trailing line break. */
   public static String text(RaiseLevelResponse levels) {
     String current = "The cluster is at feature level " + levels.getLevel() + ".";
     if (levels.getPossible() > levels.getLevel()) {
@@ -29,7 +25,9 @@ public final class FeatureLevelText {
   }
 
   static String raiseHint(int possible) {
-    return "All coordinators support level " + possible + ". Once you no longer need to roll back: baton cluster raise-level";
+    return "All coordinators support level "
+        + possible
+        + ". Once you no longer need to roll back: baton cluster raise-level";
   }
 
   private static String supportedLevel(KnownLevel coordinator) {

@@ -7,15 +7,11 @@ import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 
-/**
- * Formats the full description of one group.
- */
+/** Formats the full description of one group. */
 public final class GroupText {
   private GroupText() {}
 
-  /**
-   * Returns the description, with a trailing line break.
-   */
+  /** Returns the description, with a trailing line break. */
   public static String describe(Group group) {
     StringBuilder text = new StringBuilder();
     line(text, "Group", group.getName() + (group.getDeleting() ? "   (being deleted)" : ""));

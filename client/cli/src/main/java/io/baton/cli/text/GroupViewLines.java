@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/**
- * Formats the messages of a group watch, with one line per slot and per member.
- */
+/** Formats the messages of a group watch, with one line per slot and per member. */
 public final class GroupViewLines {
   private final String group;
   private final long revision;
@@ -25,7 +23,8 @@ public final class GroupViewLines {
   }
 
   /**
-   * Returns lines such as {@code 10391 slot 0 sched-b ACTIVE epoch 42}. A bookmark produces no lines.
+   * Returns lines such as {@code 10391 slot 0 sched-b ACTIVE epoch 42}. A bookmark produces no
+   * lines.
    */
   public static List<String> of(String group, WatchGroupResponse message) {
     GroupViewLines all = new GroupViewLines(group, message.getRevision());

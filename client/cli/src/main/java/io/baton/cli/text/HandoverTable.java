@@ -9,21 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats completed handovers as a table: the members, the cause, and the time of each phase after the cluster detected the need for the handover.
+ * Formats completed handovers as a table: the members, the cause, and the time of each phase after
+ * the cluster detected the need for the handover.
  */
 public final class HandoverTable {
   private HandoverTable() {}
 
   /**
-   * Returns a table with one row per event, in the given order. Each event must complete a handover.
+   * Returns a table with one row per event, in the given order. Each event must complete a
+   * handover.
    */
   public static String of(List<Event> events, Display display) {
-    return addHandoverColumns(detectedAtColumn().text("GROUP", Event::getGroup)).render(events, display);
+    return addHandoverColumns(detectedAtColumn().text("GROUP", Event::getGroup))
+        .render(events, display);
   }
 
-  /**
-   * Returns the table for the handovers of one group, without the group column.
-   */
+  /** Returns the table for the handovers of one group, without the group column. */
   public static String ofGroup(List<Event> events, Display display) {
     return addHandoverColumns(detectedAtColumn()).render(events, display);
   }
@@ -60,9 +61,7 @@ public final class HandoverTable {
     return handover.getSilentMillis() == 0 ? "" : TimeFormats.span(handover.getSilentMillis());
   }
 
-  /**
-   * Formats the time since detection. It is negative if a later leader's clock was behind.
-   */
+  /** Formats the time since detection. It is negative if a later leader's clock was behind. */
   private static String after(Handover handover, long atMillis) {
     long after = atMillis - handover.getDetectedAtMillis();
     return (after < 0 ? "-" : "+") + TimeFormats.span(Math.abs(after));

@@ -9,30 +9,18 @@ import java.util.Set;
  * The health of a group or of the whole cluster. The names are part of the CLI's stable interface.
  */
 public enum HealthStatus {
-  /**
-   * There are no problems.
-   */
+  /** There are no problems. */
   OK,
-  /**
-   * A member is active, but something needs attention.
-   */
+  /** A member is active, but something needs attention. */
   WARNING,
-  /**
-   * No member is active, or the cluster has no quorum.
-   */
+  /** No member is active, or the cluster has no quorum. */
   DOWN,
-  /**
-   * The group is being deleted.
-   */
+  /** The group is being deleted. */
   DELETING,
-  /**
-   * The coordinator that responded has no leader.
-   */
+  /** The coordinator that responded has no leader. */
   UNKNOWN;
 
-  /**
-   * Returns the health of one group.
-   */
+  /** Returns the health of one group. */
   public static HealthStatus of(GetStatusResponse status, Group group) {
     if (isUnknown(status)) {
       return UNKNOWN;
@@ -48,6 +36,7 @@ public enum HealthStatus {
 
   /**
    * Returns the health of the cluster, including all its groups.
+   *
    * @param responding the API addresses at which a coordinator responded to this client
    */
   public static HealthStatus of(GetStatusResponse status, Set<String> responding) {
@@ -64,14 +53,16 @@ public enum HealthStatus {
   }
 
   /**
-   * Returns whether the status is from a coordinator without a leader, which may have missed changes of the active member.
+   * Returns whether the status is from a coordinator without a leader, which may have missed
+   * changes of the active member.
    */
   static boolean isUnknown(GetStatusResponse status) {
     return status.getLocal() && status.getLeaderId().isEmpty();
   }
 
   /**
-   * Returns a suffix such as " since 2026-11-21T08:06:57.980Z" with the time at which the state was last known, or an empty string if the coordinator does not report it.
+   * Returns a suffix such as " since 2026-11-21T08:06:57.980Z" with the time at which the state was
+   * last known, or an empty string if the coordinator does not report it.
    */
   static String since(GetStatusResponse status) {
     return status.getKnownAtMillis() == 0

@@ -14,9 +14,7 @@ import java.util.Optional;
 final class LeaseText {
   private LeaseText() {}
 
-  /**
-   * Returns the state in one word, with its cause if the lease is ending.
-   */
+  /** Returns the state in one word, with its cause if the lease is ending. */
   static String state(Lease lease) {
     if (lease.getRevokedAtRevision() != 0) {
       return "REVOKED (" + EnumNames.of(lease.getRevokeCause()) + ")";
@@ -45,16 +43,12 @@ final class LeaseText {
         : "a handover was aborted at revision " + lease.getHandoverAbortedAtRevision();
   }
 
-  /**
-   * Returns the group's leases whose holders are finishing their work.
-   */
+  /** Returns the group's leases whose holders are finishing their work. */
   static List<Lease> releasing(Group group) {
     return group.getLeasesList().stream().filter(ReleaseDescriptions::isPending).toList();
   }
 
-  /**
-   * Returns the members that hold a lease of the group but have not started yet.
-   */
+  /** Returns the members that hold a lease of the group but have not started yet. */
   static List<String> starting(Group group) {
     return group.getLeasesList().stream()
         .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
@@ -64,9 +58,7 @@ final class LeaseText {
         .toList();
   }
 
-  /**
-   * Returns one line about the group's pending handovers, with the command to try.
-   */
+  /** Returns one line about the group's pending handovers, with the command to try. */
   static Optional<String> releaseProblem(Group group, long nowMillis) {
     List<Lease> leases = releasing(group);
     if (leases.isEmpty()) {

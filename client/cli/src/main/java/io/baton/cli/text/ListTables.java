@@ -13,15 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Formats the tables of the listing subcommands.
- */
+/** Formats the tables of the listing subcommands. */
 public final class ListTables {
   private ListTables() {}
 
-  /**
-   * Returns a table with one row per group.
-   */
+  /** Returns a table with one row per group. */
   public static String groups(List<Group> groups, Display display) {
     return new Table<Group>()
         .text("GROUP", Group::getName)
@@ -42,9 +38,7 @@ public final class ListTables {
     return actives(ActiveSummary.started(group));
   }
 
-  /**
-   * Returns the names of the lease holders, or their count if there are many.
-   */
+  /** Returns the names of the lease holders, or their count if there are many. */
   public static String actives(List<Lease> leases) {
     return ActiveSummary.names(leases.stream().map(Lease::getMember).distinct().toList());
   }
@@ -66,17 +60,13 @@ public final class ListTables {
         : "has warnings: baton group describe " + group.getName();
   }
 
-  /**
-   * Returns a table with one row per member.
-   */
+  /** Returns a table with one row per member. */
   public static String members(List<Member> members, Display display) {
     return addMemberColumns(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
         .render(members, display);
   }
 
-  /**
-   * Appends the member columns to a table, using the given header for the role column.
-   */
+  /** Appends the member columns to a table, using the given header for the role column. */
   static Table<Member> addMemberColumns(Table<Member> table, String role) {
     return table
         .text("MEMBER", Member::getId)
@@ -106,9 +96,7 @@ public final class ListTables {
     return member.getStarting() ? "STARTING" : EnumNames.of(member.getRole());
   }
 
-  /**
-   * Returns whether the member has left or was lost.
-   */
+  /** Returns whether the member has left or was lost. */
   public static boolean isGone(Member member) {
     return member.getPresence() == Presence.PRESENCE_GONE;
   }
@@ -126,9 +114,7 @@ public final class ListTables {
         : "";
   }
 
-  /**
-   * Returns a table with one row per lease.
-   */
+  /** Returns a table with one row per lease. */
   public static String leases(List<Lease> leases, Display display) {
     return new Table<Lease>()
         .text("GROUP", Lease::getGroup)
@@ -149,9 +135,7 @@ public final class ListTables {
         .render(leases, display);
   }
 
-  /**
-   * Returns a table with one row per lock claim.
-   */
+  /** Returns a table with one row per lock claim. */
   public static String locks(List<LockClaim> claims, Display display) {
     return new Table<LockClaim>()
         .text("GROUP", LockClaim::getGroup)
@@ -172,15 +156,14 @@ public final class ListTables {
     return claim.getPermits() == 1 ? "" : Integer.toString(claim.getPermits());
   }
 
-  /**
-   * Returns a table with one row per coordinator.
-   */
+  /** Returns a table with one row per coordinator. */
   public static String coordinators(List<Coordinator> coordinators, Display display) {
     return coordinators(coordinators, Map.of(), display);
   }
 
   /**
-   * Returns the coordinator table with the given versions, keyed by id. The version column is omitted if no version is known.
+   * Returns the coordinator table with the given versions, keyed by id. The version column is
+   * omitted if no version is known.
    */
   public static String coordinators(
       List<Coordinator> coordinators, Map<String, String> versions, Display display) {
@@ -206,16 +189,13 @@ public final class ListTables {
         : TimeFormats.span(coordinator.getLastContactMillis()) + " ago";
   }
 
-  /**
-   * Returns a table with one row per event, in the given order.
-   */
+  /** Returns a table with one row per event, in the given order. */
   public static String events(List<Event> events, Display display) {
-    return addEventDetailColumns(eventColumns().text("GROUP", Event::getGroup)).render(events, display);
+    return addEventDetailColumns(eventColumns().text("GROUP", Event::getGroup))
+        .render(events, display);
   }
 
-  /**
-   * Returns the table for the events of one group, without the group column.
-   */
+  /** Returns the table for the events of one group, without the group column. */
   public static String eventsOfGroup(List<Event> events, Display display) {
     return addEventDetailColumns(eventColumns()).render(events, display);
   }

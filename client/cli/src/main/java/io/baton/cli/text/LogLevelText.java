@@ -5,15 +5,11 @@ import io.baton.proto.v1.LogLevelsResponse;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Formats the coordinators' log levels.
- */
+/** Formats the coordinators' log levels. */
 public final class LogLevelText {
   private LogLevelText() {}
 
-  /**
-   * Returns a table with one row per coordinator.
-   */
+  /** Returns a table with one row per coordinator. */
   public static String of(List<LogLevelsResponse> coordinators, Display display) {
     return new Table<LogLevelsResponse>()
         .text("ID", LogLevelsResponse::getCoordinatorId)

@@ -12,29 +12,24 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Selects and describes the members of a group.
- */
+/** Selects and describes the members of a group. */
 final class MemberText {
   private static final int BAR_WIDTH = 10;
 
-  /**
-   * The prefix of the readiness detail with which an agent reports why a start failed.
-   */
+  /** The prefix of the readiness detail with which an agent reports why a start failed. */
   private static final String NOT_STARTED = "could not be started";
 
   private MemberText() {}
 
-  /**
-   * Returns the group's members that are not gone.
-   */
+  /** Returns the group's members that are not gone. */
   static Stream<Member> of(GetStatusResponse status, Group group) {
     return status.getMembersList().stream()
         .filter(member -> member.getGroup().equals(group.getName()) && !ListTables.isGone(member));
   }
 
   /**
-   * Returns the ids of members that are drained individually, even if they are gone, and of present members whose host is drained.
+   * Returns the ids of members that are drained individually, even if they are gone, and of present
+   * members whose host is drained.
    */
   static SortedSet<String> drained(GetStatusResponse status, Group group) {
     SortedSet<String> ids = new TreeSet<>(group.getDrainedList());
@@ -42,9 +37,7 @@ final class MemberText {
     return ids;
   }
 
-  /**
-   * Returns the text for the member's {@code NOTE} column, which may be empty.
-   */
+  /** Returns the text for the member's {@code NOTE} column, which may be empty. */
   static String note(Member member) {
     if (ListTables.isGone(member)) {
       return ListTables.goneNote(member);
@@ -77,9 +70,7 @@ final class MemberText {
     return String.join(", ", notes);
   }
 
-  /**
-   * Returns a progress bar such as {@code [#####     ] 52 %}. The bar is full only at 100%.
-   */
+  /** Returns a progress bar such as {@code [##### ] 52 %}. The bar is full only at 100%. */
   static String bar(int permille) {
     int done = Math.max(0, Math.min(1_000, permille));
     int full = done * BAR_WIDTH / 1_000;

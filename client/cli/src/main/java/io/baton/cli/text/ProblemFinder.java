@@ -17,7 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds the problems in a cluster's status that need an operator's attention, and suggests a command for each.
+ * Finds the problems in a cluster's status that need an operator's attention, and suggests a
+ * command for each.
  */
 final class ProblemFinder {
   private ProblemFinder() {}
@@ -41,7 +42,9 @@ final class ProblemFinder {
     }
     if (status.getGroupsOfOldCopy() > 0) {
       problems.add(
-          "the coordinators' data was rolled back to an older copy, so no leases are granted in " + status.getGroupsOfOldCopy() + " of the groups. Try: baton recover --help");
+          "the coordinators' data was rolled back to an older copy, so no leases are granted in "
+              + status.getGroupsOfOldCopy()
+              + " of the groups. Try: baton recover --help");
     }
     if (status.getReadOnly()) {
       problems.add("read-only: a disk is nearly full. Try: free space on the coordinators' disks");
@@ -59,13 +62,20 @@ final class ProblemFinder {
         .forEach(
             (group, leases) ->
                 problems.add(
-                    leases.get(0).getMember() + " of " + leases.get(0).getGroup() + (leases.size() == 1 ? "" : " (and " + (leases.size() - 1) + " more)") + " is waiting: its host is drained one group at a time, and " + group + " is in progress"));
+                    leases.get(0).getMember()
+                        + " of "
+                        + leases.get(0).getGroup()
+                        + (leases.size() == 1 ? "" : " (and " + (leases.size() - 1) + " more)")
+                        + " is waiting: its host is drained one group at a time, and "
+                        + group
+                        + " is in progress"));
     status.getGroupsList().forEach(group -> problems.addAll(ofGroup(status, group)));
     return problems;
   }
 
   /**
-   * Returns the leases that a host drain has yet to move, keyed by the group that they are waiting for.
+   * Returns the leases that a host drain has yet to move, keyed by the group that they are waiting
+   * for.
    */
   private static SortedMap<String, List<Lease>> leasesWaitingForDrain(GetStatusResponse status) {
     return status.getGroupsList().stream()
@@ -77,12 +87,19 @@ final class ProblemFinder {
   private static String unresponsive(Coordinator coordinator, Set<String> responding) {
     String prefix = coordinator.getId() + " does not respond at " + coordinator.getApiAddress();
     return QuorumStatus.isUp(coordinator, responding)
-        ? prefix + ", but the leader has contact with it. Try: check the network path from this machine"
-        : prefix + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton coordinator remove " + coordinator.getId();
+        ? prefix
+            + ", but the leader has contact with it. Try: check the network path from this machine"
+        : prefix
+            + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton"
+            + " coordinator remove "
+            + coordinator.getId();
   }
 
   private static String leaderless(GetStatusResponse status) {
-    return status.getAnsweredBy() + " has no leader: the active members are unknown" + HealthStatus.since(status) + ". Try: baton status, or another coordinator with -e";
+    return status.getAnsweredBy()
+        + " has no leader: the active members are unknown"
+        + HealthStatus.since(status)
+        + ". Try: baton status, or another coordinator with -e";
   }
 
   static List<String> ofGroup(GetStatusResponse status, Group group) {
@@ -98,10 +115,15 @@ final class ProblemFinder {
     List<String> starting = LeaseText.starting(group);
     if (actives.held() == 0 && !starting.isEmpty()) {
       problems.add(
-          name + " has no active member yet; starting: " + ActiveSummary.names(starting) + ". Try: baton leases " + name);
+          name
+              + " has no active member yet; starting: "
+              + ActiveSummary.names(starting)
+              + ". Try: baton leases "
+              + name);
     } else if (actives.held() == 0) {
       String hint = group.getHeldBackCount() > 0 ? "explain " : "members ";
-      problems.add(name + " has no active member: " + noActiveReason(group) + ". Try: baton " + hint + name);
+      problems.add(
+          name + " has no active member: " + noActiveReason(group) + ". Try: baton " + hint + name);
     } else if (lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
@@ -120,7 +142,10 @@ final class ProblemFinder {
           && lease.getRevokedAtRevision() == 0
           && isLate(status, group, lease)) {
         problems.add(
-            lease.getMember() + " has not finished its promotion in " + name + ". Try: check its log");
+            lease.getMember()
+                + " has not finished its promotion in "
+                + name
+                + ". Try: check its log");
       }
     }
     for (Member member : status.getMembersList()) {
@@ -138,24 +163,35 @@ final class ProblemFinder {
     return problems;
   }
 
-  /**
-   * Returns the problems that an operator caused or has to resolve.
-   */
+  /** Returns the problems that an operator caused or has to resolve. */
   private static List<String> operatorProblems(Group group) {
     List<String> problems = new ArrayList<>();
     String name = group.getName();
     if (group.hasPaused()) {
       problems.add(
-          name + " is paused" + TopText.actorSuffix(group.getPaused()) + ". Try: baton resume " + name);
+          name
+              + " is paused"
+              + TopText.actorSuffix(group.getPaused())
+              + ". Try: baton resume "
+              + name);
     }
     if (group.getFlappingSinceRevision() != 0) {
       problems.add(
-          name + " has exhausted its flap budget and is waiting for an operator. Try: baton ack " + name);
+          name
+              + " has exhausted its flap budget and is waiting for an operator. Try: baton ack "
+              + name);
     }
     if (group.getAgreement().getOpen()) {
       String holder = group.getAgreement().getHolder();
       problems.add(
-          holder + " of " + name + " may still be active by peer agreement, so only " + String.join(", ", group.getAgreement().getPeersList()) + " can take over. Try: bring it back; or, if it is dead: baton failover " + name + " --holder-is-dead");
+          holder
+              + " of "
+              + name
+              + " may still be active by peer agreement, so only "
+              + String.join(", ", group.getAgreement().getPeersList())
+              + " can take over. Try: bring it back; or, if it is dead: baton failover "
+              + name
+              + " --holder-is-dead");
     }
     if (waitsForOperator(group)) {
       problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
@@ -174,7 +210,8 @@ final class ProblemFinder {
   }
 
   /**
-   * Returns whether no member could take over. In sharded and all-active groups, the active members are standbys for each other.
+   * Returns whether no member could take over. In sharded and all-active groups, the active members
+   * are standbys for each other.
    */
   private static boolean lacksStandby(GetStatusResponse status, Group group) {
     if (!group.hasCandidates()) {
@@ -188,7 +225,8 @@ final class ProblemFinder {
   }
 
   /**
-   * Approximates {@link #lacksStandby} for a coordinator that does not report the number of candidates.
+   * Approximates {@link #lacksStandby} for a coordinator that does not report the number of
+   * candidates.
    */
   private static boolean lacksReadyMembers(GetStatusResponse status, Group group) {
     return switch (group.getSpec().getMode()) {

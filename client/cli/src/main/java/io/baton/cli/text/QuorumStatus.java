@@ -7,7 +7,9 @@ import java.util.Set;
 
 /**
  * Counts the voting coordinators that are up.
- * @param up the number of voters that responded to this client or had recent contact with the leader
+ *
+ * @param up the number of voters that responded to this client or had recent contact with the
+ *     leader
  * @param voters the total number of voters
  */
 record QuorumStatus(int up, int voters) {

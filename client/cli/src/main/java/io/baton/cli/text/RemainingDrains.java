@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Explains why an undrain may not have the intended effect: a member can be drained both individually and through its host, and a name can be misspelled. Uses the status from before the undrain, and does no I/O.
+ * Explains why an undrain may not have the intended effect: a member can be drained both
+ * individually and through its host, and a name can be misspelled. Uses the status from before the
+ * undrain, and does no I/O.
  */
 public final class RemainingDrains {
   private RemainingDrains() {}
@@ -27,7 +29,11 @@ public final class RemainingDrains {
             .orElse("");
     if (before.getDrainedHostsList().contains(host)) {
       return Optional.of(
-          member + " of " + group + " is still drained, because its host is. Try: baton undrain --host " + host);
+          member
+              + " of "
+              + group
+              + " is still drained, because its host is. Try: baton undrain --host "
+              + host);
     }
     List<String> drained =
         before.getGroupsList().stream()
@@ -40,7 +46,8 @@ public final class RemainingDrains {
   }
 
   /**
-   * Returns a message if members of the host are still drained individually, or if the host was not drained at all.
+   * Returns a message if members of the host are still drained individually, or if the host was not
+   * drained at all.
    */
   public static Optional<String> host(GetStatusResponse before, String host) {
     if (!before.getDrainedHostsList().contains(host)) {
@@ -54,7 +61,11 @@ public final class RemainingDrains {
     return drainedIndividually.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Host " + host + " is no longer drained, but these members are still drained individually: " + drainedIndividually + ". Try: baton undrain GROUP MEMBER");
+            "Host "
+                + host
+                + " is no longer drained, but these members are still drained individually: "
+                + drainedIndividually
+                + ". Try: baton undrain GROUP MEMBER");
   }
 
   private static Stream<String> drainedOn(GetStatusResponse status, Group group, String host) {
@@ -66,6 +77,8 @@ public final class RemainingDrains {
   }
 
   private static String others(List<String> drained) {
-    return drained.isEmpty() ? "; nothing is drained" : "; currently drained: " + String.join(", ", drained);
+    return drained.isEmpty()
+        ? "; nothing is drained"
+        : "; currently drained: " + String.join(", ", drained);
   }
 }

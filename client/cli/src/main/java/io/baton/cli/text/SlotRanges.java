@@ -4,19 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 
-/**
- * Formats a set of slots as ranges.
- */
+/** Formats a set of slots as ranges. */
 public final class SlotRanges {
-  /**
-   * The maximum number of ranges to list.
-   */
+  /** The maximum number of ranges to list. */
   private static final int MAX_RANGES = 4;
 
   private SlotRanges() {}
 
   /**
-   * Returns text such as {@code 3} or {@code 0-17,40}. If there are many ranges, returns the first few and the number of slots.
+   * Returns text such as {@code 3} or {@code 0-17,40}. If there are many ranges, returns the first
+   * few and the number of slots.
    */
   public static String of(SortedSet<Integer> slots) {
     List<String> ranges = new ArrayList<>();

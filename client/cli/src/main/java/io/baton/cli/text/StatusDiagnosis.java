@@ -8,12 +8,14 @@ import java.util.Set;
 
 /**
  * The health and the problems that the CLI derives from a status response.
+ *
  * @param subject a description of the diagnosed cluster or group
  * @param problems the problems, each with the command to try
  */
 public record StatusDiagnosis(String subject, HealthStatus health, List<String> problems) {
   /**
    * Diagnoses the cluster, including all its groups.
+   *
    * @param responding the API addresses at which a coordinator responded to this client
    */
   public static StatusDiagnosis ofCluster(GetStatusResponse status, Set<String> responding) {
@@ -23,9 +25,7 @@ public record StatusDiagnosis(String subject, HealthStatus health, List<String> 
         ProblemFinder.of(status, responding));
   }
 
-  /**
-   * Diagnoses one group.
-   */
+  /** Diagnoses one group. */
   public static StatusDiagnosis ofGroup(GetStatusResponse status, Group group) {
     ActiveSummary actives = ActiveSummary.of(status, group);
     String active = actives.held() == 0 ? "" : ", active: " + actives.names();

@@ -8,19 +8,18 @@ import java.util.stream.Stream;
 
 /**
  * Fits a table to the display's width. It takes these steps, as far as necessary:
+ *
  * <ol>
- * <li>Drop optional columns, from right to left.
- * <li>Shorten timestamps to seconds.
- * <li>Wrap the message column, or move it below the other columns.
- * <li>Shorten long names in the middle.
+ *   <li>Drop optional columns, from right to left.
+ *   <li>Shorten timestamps to seconds.
+ *   <li>Wrap the message column, or move it below the other columns.
+ *   <li>Shorten long names in the middle.
  * </ol>
  */
 final class TableLayout {
   private static final String GAP = "  ";
 
-  /**
-   * The minimum width of a wrapped message column.
-   */
+  /** The minimum width of a wrapped message column. */
   private static final int MIN_MESSAGE_WIDTH = 30;
 
   private static final int MIN_NAME_WIDTH = 12;
@@ -30,6 +29,7 @@ final class TableLayout {
 
   /**
    * The properties of a column.
+   *
    * @param number whether the column is right-aligned
    * @param optional whether the column may be dropped on a narrow display
    * @param message whether the column contains free text; only the last column may
@@ -72,7 +72,8 @@ final class TableLayout {
   private final int[] widths;
 
   /**
-   * The number of columns that are printed side by side. It excludes the message column if that is moved below them.
+   * The number of columns that are printed side by side. It excludes the message column if that is
+   * moved below them.
    */
   private final int inlineColumns;
 
@@ -81,7 +82,9 @@ final class TableLayout {
     this.rows = rows;
     this.display = display;
     this.minMessageWidth =
-        hasMessage() ? Math.max(MIN_MESSAGE_WIDTH, columns.get(columns.size() - 1).longestWord()) : 0;
+        hasMessage()
+            ? Math.max(MIN_MESSAGE_WIDTH, columns.get(columns.size() - 1).longestWord())
+            : 0;
     dropOptional();
     if (display.isNarrowerThan(minimumWidth())) {
       this.columns.replaceAll(Column::withTimesToTheSecond);
@@ -110,9 +113,7 @@ final class TableLayout {
     }
   }
 
-  /**
-   * Returns the table's width if the message column is wrapped to its minimum width.
-   */
+  /** Returns the table's width if the message column is wrapped to its minimum width. */
   private int minimumWidth() {
     int all = GAP.length() * (columns.size() - 1);
     for (Column column : columns) {
@@ -122,9 +123,7 @@ final class TableLayout {
     return all;
   }
 
-  /**
-   * Returns the width of the first {@code count} columns, including the gaps between them.
-   */
+  /** Returns the width of the first {@code count} columns, including the gaps between them. */
   private int widthOfFirst(int count) {
     return IntStream.range(0, count).map(i -> widths[i]).sum()
         + GAP.length() * Math.max(0, count - 1);
@@ -144,16 +143,15 @@ final class TableLayout {
   }
 
   /**
-   * Returns a column's width if it may be shortened, and otherwise 0. A shortened time or number would be wrong.
+   * Returns a column's width if it may be shortened, and otherwise 0. A shortened time or number
+   * would be wrong.
    */
   private int availableWidth(int column) {
     Column candidate = columns.get(column);
     return candidate.hasTimes() || candidate.kind().number() ? 0 : widths[column];
   }
 
-  /**
-   * Returns the table, without a trailing line break.
-   */
+  /** Returns the table, without a trailing line break. */
   String text() {
     List<String> lines = new ArrayList<>();
     lines.add(line(columns.stream().map(column -> column.kind().header()).toList(), Display.PLAIN));

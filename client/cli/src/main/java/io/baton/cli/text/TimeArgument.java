@@ -11,20 +11,20 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/**
- * Parses a point in time from the command line. Times without an offset are UTC.
- */
+/** Parses a point in time from the command line. Times without an offset are UTC. */
 public final class TimeArgument {
   private TimeArgument() {}
 
   /**
    * Parses one of these forms:
+   *
    * <ul>
-   * <li>a duration before now, such as {@code 30m} or {@code 1d}
-   * <li>{@code now}, {@code today} or {@code yesterday}
-   * <li>a time of day such as {@code 08:15}, which means its most recent occurrence
-   * <li>{@code 2026-11-21}, {@code 2026-11-21 08:15} or {@code 2026-11-21T08:06:57.980Z}
+   *   <li>a duration before now, such as {@code 30m} or {@code 1d}
+   *   <li>{@code now}, {@code today} or {@code yesterday}
+   *   <li>a time of day such as {@code 08:15}, which means its most recent occurrence
+   *   <li>{@code 2026-11-21}, {@code 2026-11-21 08:15} or {@code 2026-11-21T08:06:57.980Z}
    * </ul>
+   *
    * @throws IllegalArgumentException if the text is invalid; the message is suitable for users
    */
   public static Instant parse(String text, Instant now) {

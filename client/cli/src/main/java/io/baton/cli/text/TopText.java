@@ -11,19 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Formats the output of {@code baton top}, with one line per group.
- */
+/** Formats the output of {@code baton top}, with one line per group. */
 public final class TopText {
   private TopText() {}
 
   /**
    * Returns the text, with a trailing line break.
+   *
    * @param responding the API addresses at which a coordinator responded to this client
    */
   public static String render(GetStatusResponse status, Set<String> responding, Display display) {
     List<String> parts = new ArrayList<>();
-    parts.add(StatusText.clusterLine(status, responding));
+    parts.add(ClusterStatusText.clusterLine(status, responding));
     if (status.hasPaused()) {
       parts.add("PAUSED" + actorSuffix(status.getPaused()));
     }
@@ -38,7 +37,7 @@ public final class TopText {
       parts.add("\nSlots without an active member:");
       parts.add(UnfilledSlots.tableOfAll(unfilled, display));
     }
-    parts.add("\n" + StatusText.problems(status, responding));
+    parts.add("\n" + ClusterStatusText.problems(status, responding));
     return String.join("\n", parts);
   }
 

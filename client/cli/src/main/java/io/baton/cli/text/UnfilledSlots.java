@@ -14,6 +14,7 @@ import java.util.TreeSet;
 
 /**
  * Slots of a group that have no active member for the same reason.
+ *
  * @param rule the rule that holds the slots back, or an empty string if there is none
  * @param previous the previous holder, or an empty string if it is unknown
  */
@@ -48,7 +49,12 @@ record UnfilledSlots(
     if (!others.isEmpty()) {
       all.add(
           new UnfilledSlots(
-              group.getName(), others, "", "", Cause.CAUSE_UNSPECIFIED, noCandidateAdvice(group, others)));
+              group.getName(),
+              others,
+              "",
+              "",
+              Cause.CAUSE_UNSPECIFIED,
+              noCandidateAdvice(group, others)));
     }
     return all;
   }
@@ -76,7 +82,8 @@ record UnfilledSlots(
           group.hasPaused() || !status.hasPaused()
               ? "the group is paused. Try: baton resume " + group.getName()
               : "the cluster is paused. Try: baton resume --cluster";
-      case "MANUAL", "OBSERVE" -> "failover is manual. Try: baton failover " + slotArguments(group, slots);
+      case "MANUAL", "OBSERVE" ->
+          "failover is manual. Try: baton failover " + slotArguments(group, slots);
       default -> "Try: baton explain " + slotArguments(group, slots);
     };
   }
@@ -91,24 +98,19 @@ record UnfilledSlots(
     return SlotRanges.of(slots);
   }
 
-  /**
-   * Returns the previous holder and the cause, such as {@code sched-a (SESSION_EXPIRED)}.
-   */
+  /** Returns the previous holder and the cause, such as {@code sched-a (SESSION_EXPIRED)}. */
   String lastHolder() {
     String why = EnumNames.of(cause);
     return previous.isEmpty() || why.isEmpty() ? previous : previous + " (" + why + ")";
   }
 
-  /**
-   * Returns a table with one row per group and reason.
-   */
+  /** Returns a table with one row per group and reason. */
   static String tableOfAll(List<UnfilledSlots> all, Display display) {
-    return addReasonColumns(new Table<UnfilledSlots>().text("GROUP", UnfilledSlots::group)).render(all, display);
+    return addReasonColumns(new Table<UnfilledSlots>().text("GROUP", UnfilledSlots::group))
+        .render(all, display);
   }
 
-  /**
-   * Returns the table for one group, without the group column.
-   */
+  /** Returns the table for one group, without the group column. */
   static String tableOfGroup(List<UnfilledSlots> all, Display display) {
     return addReasonColumns(new Table<>()).render(all, display);
   }

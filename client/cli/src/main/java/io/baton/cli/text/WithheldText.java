@@ -4,14 +4,14 @@ import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.Group;
 
-/**
- * Describes the failovers that were withheld because a group has {@code failover: observe}.
- */
+/** Describes the failovers that were withheld because a group has {@code failover: observe}. */
 final class WithheldText {
   private WithheldText() {}
 
   /**
-   * Returns text such as {@code a lease would have moved 3 times, last at 2026-11-21T08:06:57.980Z}, or an empty string if the group does not have {@code failover: observe}.
+   * Returns text such as {@code a lease would have moved 3 times, last at
+   * 2026-11-21T08:06:57.980Z}, or an empty string if the group does not have {@code failover:
+   * observe}.
    */
   static String text(Group group) {
     if (group.getSpec().getFailover().getKind() != FailoverKind.FAILOVER_KIND_OBSERVE) {

@@ -6,9 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Measures, wraps and shortens text for a display of a given width.
- */
+/** Measures, wraps and shortens text for a display of a given width. */
 public final class WrappedText {
   static final String GREEN = "\u001b[32m";
   static final String YELLOW = "\u001b[33m";
@@ -22,16 +20,15 @@ public final class WrappedText {
 
   private WrappedText() {}
 
-  /**
-   * Returns the number of terminal columns that the text occupies, ignoring color codes.
-   */
+  /** Returns the number of terminal columns that the text occupies, ignoring color codes. */
   static int width(String text) {
     String visible = text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
     return visible.codePoints().map(WrappedText::width).sum();
   }
 
   /**
-   * Returns 2 for wide characters such as Han, Kana and Hangul, 0 for combining marks, and otherwise 1.
+   * Returns 2 for wide characters such as Han, Kana and Hangul, 0 for combining marks, and
+   * otherwise 1.
    */
   private static int width(int codePoint) {
     if (codePoint < 0x300) {
@@ -52,7 +49,9 @@ public final class WrappedText {
   }
 
   /**
-   * Wraps long lines, preferably at a run of several spaces, and otherwise between words. Continuation lines are indented. A word that is longer than a line is not split.
+   * Wraps long lines, preferably at a run of several spaces, and otherwise between words.
+   * Continuation lines are indented. A word that is longer than a line is not split.
+   *
    * @param columns the maximum line length, or 0 to leave the text unchanged
    */
   public static String fit(String text, int columns) {
@@ -81,7 +80,8 @@ public final class WrappedText {
   }
 
   /**
-   * Returns the index at which to break the line so that its first part fits, or a negative value if there is no place to break it.
+   * Returns the index at which to break the line so that its first part fits, or a negative value
+   * if there is no place to break it.
    */
   private static int lastBreak(String line, int columns, int after) {
     int words = -1;
@@ -101,16 +101,12 @@ public final class WrappedText {
     return gap >= 0 ? gap : words;
   }
 
-  /**
-   * Wraps the text to the given width, and returns the lines without indentation.
-   */
+  /** Wraps the text to the given width, and returns the lines without indentation. */
   static List<String> words(String text, int columns) {
     return fit(text, columns).lines().map(String::strip).toList();
   }
 
-  /**
-   * Shortens text that is too long by replacing its middle with {@code ..}.
-   */
+  /** Shortens text that is too long by replacing its middle with {@code ..}. */
   static String shorten(String text, int columns) {
     if (width(text) <= columns) {
       return text;

@@ -1,6 +1,4 @@
-/**
- * Formats human-readable output, such as tables and the status screen. Does no I/O.
- */
+/** Formats human-readable output, such as tables and the status screen. Does no I/O. */
 @NullMarked
 package io.baton.cli.text;
 

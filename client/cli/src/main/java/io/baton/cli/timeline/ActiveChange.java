@@ -5,6 +5,7 @@ import io.baton.proto.v1.StopKind;
 
 /**
  * A change of a slot's holder.
+ *
  * @param from the previous holder, or an empty string if there was none
  * @param to the new holder, or an empty string if the slot is still free
  * @param stop how the previous holder stopped

@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * A list of holder changes, in which slots that moved between the same members at about the same time are merged into one entry.
+ * A list of holder changes, in which slots that moved between the same members at about the same
+ * time are merged into one entry.
  */
 record ChangeList(List<MergedChange> entries) {
-  /**
-   * Changes that were merged, such as those of a crash or a rebalance that moves many slots.
-   */
+  /** Changes that were merged, such as those of a crash or a rebalance that moves many slots. */
   record MergedChange(ActiveChange first, TreeSet<Integer> slots, long freeMillis) {
     String ranges() {
       return SlotRanges.of(slots);
@@ -20,6 +19,7 @@ record ChangeList(List<MergedChange> entries) {
 
   /**
    * Merges the changes, which must be in chronological order.
+   *
    * @param windowMillis the time window within which changes are merged
    */
   static ChangeList of(List<ActiveChange> changes, long windowMillis) {
@@ -39,9 +39,7 @@ record ChangeList(List<MergedChange> entries) {
     return new ChangeList(entries);
   }
 
-  /**
-   * Returns the index of the entry that the change can be merged into, or -1 if there is none.
-   */
+  /** Returns the index of the entry that the change can be merged into, or -1 if there is none. */
   private static int entry(List<MergedChange> entries, ActiveChange change, long windowMillis) {
     for (int index = entries.size() - 1; index >= 0; index--) {
       MergedChange entry = entries.get(index);

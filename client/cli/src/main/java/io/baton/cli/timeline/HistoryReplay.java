@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Replays the history once, from the oldest event to the newest, to reconstruct the members' states. The order of the events is authoritative. Their timestamps come from different leaders' clocks, so a timestamp that goes backwards is raised to that of the previous event.
+ * Replays the history once, from the oldest event to the newest, to reconstruct the members'
+ * states. The order of the events is authoritative. Their timestamps come from different leaders'
+ * clocks, so a timestamp that goes backwards is raised to that of the previous event.
  */
 final class HistoryReplay {
-  /**
-   * The state of one slot: its holder, or the previous holder and when and why its lease ended.
-   */
+  /** The state of one slot: its holder, or the previous holder and when and why its lease ended. */
   private static final class SlotTrack {
     private String holder = "";
     private String last = "";
@@ -76,9 +76,7 @@ final class HistoryReplay {
     }
   }
 
-  /**
-   * Returns whether the event describes a change to an existing lease.
-   */
+  /** Returns whether the event describes a change to an existing lease. */
   private static boolean isLeaseEvent(Event event) {
     return switch (event.getType()) {
       case "LEASE_STARTED",
@@ -92,15 +90,14 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns whether the grant is the only event of its lease that survived compaction. Such a lease was for a shared slot, and may have ended long ago.
+   * Returns whether the grant is the only event of its lease that survived compaction. Such a lease
+   * was for a shared slot, and may have ended long ago.
    */
   private boolean isOrphanedGrant(Event grant) {
     return grant.getRevision() <= compacted && !epochsWithEvents.contains(grant.getRevision());
   }
 
-  /**
-   * Records the holder of a lease whose grant event has been compacted.
-   */
+  /** Records the holder of a lease whose grant event has been compacted. */
   private void inferHolder(Event event) {
     SlotTrack slot = slot(event);
     if (slot.holder.isEmpty()) {
@@ -179,9 +176,7 @@ final class HistoryReplay {
     member(event.getMember()).removeLease(event.getSlot());
   }
 
-  /**
-   * Handles a cluster restore, which drops all leases and members without an event for each.
-   */
+  /** Handles a cluster restore, which drops all leases and members without an event for each. */
   private void onClusterRestored() {
     slots.forEach(
         (index, slot) -> {
@@ -202,9 +197,7 @@ final class HistoryReplay {
     return members.computeIfAbsent(id, name -> new MemberTrack(initialState, begin));
   }
 
-  /**
-   * Returns the time of the last event.
-   */
+  /** Returns the time of the last event. */
   long now() {
     return now;
   }
@@ -217,7 +210,8 @@ final class HistoryReplay {
   }
 
   /**
-   * Returns the holder changes, plus an entry for each slot that has been free since its last lease ended.
+   * Returns the holder changes, plus an entry for each slot that has been free since its last lease
+   * ended.
    */
   List<ActiveChange> changes(long until) {
     List<ActiveChange> all = new ArrayList<>(changes);

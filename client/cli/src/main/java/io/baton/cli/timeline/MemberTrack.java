@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Tracks one member during a replay of the history: its current state, and its completed spans.
- */
+/** Tracks one member during a replay of the history: its current state, and its completed spans. */
 final class MemberTrack {
   private final List<StateSpan> spans = new ArrayList<>();
   private final Map<Integer, MemberState> slots = new TreeMap<>();
@@ -16,18 +14,14 @@ final class MemberTrack {
   private MemberState shown;
   private long since;
 
-  /**
-   * Creates a track that starts in the given state at the given time.
-   */
+  /** Creates a track that starts in the given state at the given time. */
   MemberTrack(MemberState initialState, long since) {
     this.presence = initialState;
     this.shown = initialState;
     this.since = since;
   }
 
-  /**
-   * Sets the member's presence or readiness.
-   */
+  /** Sets the member's presence or readiness. */
   void setPresence(MemberState next) {
     presence = next;
   }
@@ -54,9 +48,7 @@ final class MemberTrack {
     return slots.size();
   }
 
-  /**
-   * Closes the current span if the displayed state has changed.
-   */
+  /** Closes the current span if the displayed state has changed. */
   void updateSpan(long now) {
     MemberState next = state();
     if (next != shown) {
@@ -65,9 +57,7 @@ final class MemberTrack {
     }
   }
 
-  /**
-   * Closes the current span at the given time, and returns all spans.
-   */
+  /** Closes the current span at the given time, and returns all spans. */
   List<StateSpan> finish(long now) {
     close(now);
     return List.copyOf(spans);

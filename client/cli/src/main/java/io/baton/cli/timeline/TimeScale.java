@@ -2,6 +2,7 @@ package io.baton.cli.timeline;
 
 /**
  * Divides a period into equal steps of a round length, such as 5 seconds or 1 hour.
+ *
  * @param fromMillis the start of the first step
  */
 record TimeScale(long fromMillis, long stepMillis, int count) {
@@ -39,7 +40,8 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
   };
 
   /**
-   * Returns a scale of at most {@code atMost} steps that ends at {@code to}, and starts at or shortly before {@code from}.
+   * Returns a scale of at most {@code atMost} steps that ends at {@code to}, and starts at or
+   * shortly before {@code from}.
    */
   static TimeScale between(long from, long to, int atMost) {
     long length = Math.max(1, to - from);
@@ -73,9 +75,7 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
     return within ? (int) Math.min(count - 1, (atMillis - fromMillis) / stepMillis) : -1;
   }
 
-  /**
-   * Returns whether the scale is longer than a day, so that labels need a date.
-   */
+  /** Returns whether the scale is longer than a day, so that labels need a date. */
   boolean needsDate() {
     return begin(count) - fromMillis > DAY;
   }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The roles of a group's members over time, reconstructed from the history.
+ *
  * @param history the history from which the timeline was built
  * @param toMillis the end of the timeline
  * @param rows the track of each member, keyed by member id
@@ -24,7 +25,9 @@ public record Timeline(
 
   /**
    * The part of the cluster's history that is still available.
-   * @param events at least the events of the group and of the cluster, oldest first; events of other groups only show how far back the history reaches
+   *
+   * @param events at least the events of the group and of the cluster, oldest first; events of
+   *     other groups only show how far back the history reaches
    * @param compactedRevision the revision up to which the history has been compacted
    * @param hosts the known hosts, keyed by member id; needed to apply host drains
    */
@@ -35,59 +38,46 @@ public record Timeline(
       hosts = Map.copyOf(hosts);
     }
 
-    /**
-     * Returns whether none of the group's events are missing.
-     */
+    /** Returns whether none of the group's events are missing. */
     boolean isComplete() {
       return compactedRevision == 0
           || ofGroup().anyMatch(event -> event.getType().equals("GROUP_CREATED"));
     }
 
-    /**
-     * Returns whether the group has retained events from the compacted part of the history.
-     */
+    /** Returns whether the group has retained events from the compacted part of the history. */
     boolean hasRetainedEvents() {
       return ofGroup().anyMatch(event -> event.getRevision() <= compactedRevision);
     }
 
-    /**
-     * Returns whether any event belongs to the group.
-     */
+    /** Returns whether any event belongs to the group. */
     public boolean containsGroup() {
       return ofGroup().findAny().isPresent();
     }
 
-    /**
-     * Returns the group's events.
-     */
+    /** Returns the group's events. */
     public Stream<Event> ofGroup() {
       return events.stream().filter(event -> event.getGroup().equals(group));
     }
 
-    /**
-     * Returns the time of the oldest event, or 0 if there are no events.
-     */
+    /** Returns the time of the oldest event, or 0 if there are no events. */
     long begin() {
       return events.isEmpty() ? 0 : events.get(0).getAtMillis();
     }
   }
 
   /**
-   * One member's states since the start of the history, and the number of slots that it holds at the end.
+   * One member's states since the start of the history, and the number of slots that it holds at
+   * the end.
    */
   record Track(List<StateSpan> spans, int slotsHeld) {
-    /**
-     * Returns whether the member was in the group at any time during the given period.
-     */
+    /** Returns whether the member was in the group at any time during the given period. */
     boolean wasPresent(long from, long to) {
       return spans.stream()
           .filter(span -> span.state() != MemberState.GONE && span.state() != MemberState.ABSENT)
           .anyMatch(span -> span.overlapMillis(from, to) > 0);
     }
 
-    /**
-     * Returns the state that covers most of the given period, or the later state in a tie.
-     */
+    /** Returns the state that covers most of the given period, or the later state in a tie. */
     MemberState dominantState(long from, long to, MemberState fallback) {
       Map<MemberState, Long> parts = new EnumMap<>(MemberState.class);
       spans.forEach(span -> parts.merge(span.state(), span.overlapMillis(from, to), Long::sum));
@@ -106,7 +96,9 @@ public record Timeline(
 
   /**
    * Builds the timeline from the history.
-   * @param nowMillis the current time on the local clock; the timeline is extended if events have later timestamps
+   *
+   * @param nowMillis the current time on the local clock; the timeline is extended if events have
+   *     later timestamps
    */
   public static Timeline of(History history, long nowMillis) {
     HistoryReplay replay = new HistoryReplay(history);

@@ -14,21 +14,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws a timeline with one row per member and one column per time step, followed by a list of the holder changes.
+ * Draws a timeline with one row per member and one column per time step, followed by a list of the
+ * holder changes.
  */
 public final class TimelineText {
-  /**
-   * The maximum number of changes to list. {@code baton history} shows all of them.
-   */
+  /** The maximum number of changes to list. {@code baton history} shows all of them. */
   private static final int MAX_CHANGES = 30;
 
-  /**
-   * The characters that a terminal must support for a diagram with block symbols.
-   */
+  /** The characters that a terminal must support for a diagram with block symbols. */
   public static final String BLOCKS = "\u2588\u2581\u2592\u00b7";
 
   /**
-   * States that are usually too short to appear in the diagram, so the legend lists them only if they do.
+   * States that are usually too short to appear in the diagram, so the legend lists them only if
+   * they do.
    */
   private static final Set<MemberState> TRANSITIONS =
       Set.of(MemberState.STARTING, MemberState.RELEASING);
@@ -61,11 +59,14 @@ public final class TimelineText {
     int room = Math.max(MIN_COLUMNS, width - nameWidth - held);
     this.steps = TimeScale.between(fromMillis, timeline.toMillis(), room);
     this.changes =
-        timeline.changes().stream().filter(change -> steps.indexOf(change.atMillis()) >= 0).toList();
+        timeline.changes().stream()
+            .filter(change -> steps.indexOf(change.atMillis()) >= 0)
+            .toList();
   }
 
   /**
    * Returns the text, with a trailing line break.
+   *
    * @param width the maximum line length of the diagram
    * @param blocks whether to use Unicode block symbols instead of ASCII
    * @param display the display for the text around the diagram
@@ -133,13 +134,13 @@ public final class TimelineText {
     return line(member.getKey(), cells.toString());
   }
 
-  /**
-   * Returns the member's state in each column.
-   */
+  /** Returns the member's state in each column. */
   private List<MemberState> states(Timeline.Track row) {
-    MemberState fallback = timeline.history().isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
+    MemberState fallback =
+        timeline.history().isComplete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     return IntStream.range(0, steps.count())
-        .mapToObj(column -> row.dominantState(steps.begin(column), steps.begin(column + 1), fallback))
+        .mapToObj(
+            column -> row.dominantState(steps.begin(column), steps.begin(column + 1), fallback))
         .toList();
   }
 
@@ -169,20 +170,24 @@ public final class TimelineText {
     return rows.values().stream().anyMatch(row -> states(row).contains(state));
   }
 
-  /**
-   * Returns notes about the information that compaction has removed.
-   */
+  /** Returns notes about the information that compaction has removed. */
   private List<String> compactionNotes() {
     Timeline.History history = timeline.history();
     if (history.hasRetainedEvents()) {
       return List.of(
-          "Up to revision " + history.compactedRevision() + ", the history shows which member was active, but not the members' health.");
+          "Up to revision "
+              + history.compactedRevision()
+              + ", the history shows which member was active, but not the members' health.");
     }
     if (history.isComplete()) {
       return List.of();
     }
     return List.of(
-        "The history starts at " + TimeFormats.instant(history.begin()) + "; events up to revision " + history.compactedRevision() + " have been compacted.",
+        "The history starts at "
+            + TimeFormats.instant(history.begin())
+            + "; events up to revision "
+            + history.compactedRevision()
+            + " have been compacted.",
         "Earlier states are shown as ? if they have changed since, and are omitted otherwise.");
   }
 

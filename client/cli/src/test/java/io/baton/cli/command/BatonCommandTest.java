@@ -14,7 +14,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 class BatonCommandTest {
   @Test
   void loadsEverySubcommandWhoseNameIsAmongTheArguments() {
-    assertThat(subcommands("--endpoints", "status", "members")).containsExactly("status", "members");
+    assertThat(subcommands("--endpoints", "status", "members"))
+        .containsExactly("status", "members");
   }
 
   @Test
@@ -43,10 +44,14 @@ class BatonCommandTest {
   void translatesAliasesAndSuggestsCorrections() {
     assertThat(ArgumentAliases.translate("help", "drain")).containsExactly("drain", "--help");
     assertThat(ArgumentAliases.translate("--version")).containsExactly("version");
-    assertThat(BatonCommand.unknownSubcommandMessage("stauts")).endsWith("'stauts' (did you mean 'baton status'?)");
-    assertThat(BatonCommand.unknownSubcommandMessage("ls")).endsWith("(did you mean 'baton status'?)");
-    assertThat(BatonCommand.unknownSubcommandMessage("uncordon")).endsWith("(did you mean 'baton undrain'?)");
-    assertThat(BatonCommand.unknownSubcommandMessage("sing")).isEqualTo("unknown subcommand 'sing'");
+    assertThat(BatonCommand.unknownSubcommandMessage("stauts"))
+        .endsWith("'stauts' (did you mean 'baton status'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("ls"))
+        .endsWith("(did you mean 'baton status'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("uncordon"))
+        .endsWith("(did you mean 'baton undrain'?)");
+    assertThat(BatonCommand.unknownSubcommandMessage("sing"))
+        .isEqualTo("unknown subcommand 'sing'");
     assertThat(ArgumentAliases.findTypographicDash("status", "\u2013check"))
         .contains("'\u2013check' starts with a dash instead of two hyphens; use --check");
     assertThat(ArgumentAliases.findTypographicDash("ack", "g", "--reason", "\u2013x")).isEmpty();

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 final class MeasurementsTest {
   private static final Duration YEAR = Duration.ofDays(365);
 
-  private final Patient cluster = new Patient();
+  private final ClusterFactsFixture cluster = new ClusterFactsFixture();
 
   @Test
   void reportsTheWallClockThatDiffersFromTheMajority() {
-    cluster.clocks.put("n2", Patient.clock(900, 1, 2));
+    cluster.clocks.put("n2", ClusterFactsFixture.clock(900, 1, 2));
     assertThat(cluster.findingIds()).isEmpty();
 
-    cluster.clocks.put("n2", Patient.clock(-1_800, 1, 2));
+    cluster.clocks.put("n2", ClusterFactsFixture.clock(-1_800, 1, 2));
     assertThat(cluster.onlyFindingText()).contains("of n2 is 1.80 s behind", "run NTP on n2");
   }
 
   @Test
   void reportsTheLocalClockIfAllCoordinatorsAgree() {
-    cluster.clocks.replaceAll((id, right) -> Patient.clock(5_000, 1, 2));
+    cluster.clocks.replaceAll((id, right) -> ClusterFactsFixture.clock(5_000, 1, 2));
 
     assertThat(cluster.findingIds()).containsExactly("clock-offset this machine");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.OK);
@@ -33,28 +33,29 @@ final class MeasurementsTest {
 
   @Test
   void aSlowResponseNeitherCausesNorHidesAClockFinding() {
-    cluster.clocks.put("n1", Patient.clock(2_000, 1.02, 4_000).subList(0, 1));
-    cluster.clocks.put("n2", Patient.clock(0, 1.02, 100));
+    cluster.clocks.put("n1", ClusterFactsFixture.clock(2_000, 1.02, 4_000).subList(0, 1));
+    cluster.clocks.put("n2", ClusterFactsFixture.clock(0, 1.02, 100));
     assertThat(cluster.findingIds()).isEmpty();
 
-    cluster.clocks.put("n3", Patient.clock(3_000, 1, 2));
+    cluster.clocks.put("n3", ClusterFactsFixture.clock(3_000, 1, 2));
     assertThat(cluster.findingIds()).containsExactly("clock-offset n3");
   }
 
   @Test
   void aMonotonicClockMayUseHalfOfTheDriftBound() {
-    cluster.clocks.put("n3", Patient.clock(0, 1.004, 1));
+    cluster.clocks.put("n3", ClusterFactsFixture.clock(0, 1.004, 1));
     assertThat(cluster.findingIds()).isEmpty();
 
-    cluster.clocks.put("n3", Patient.clock(0, 0.993, 1));
-    assertThat(cluster.onlyFindingText()).contains("of n3 runs 0.7 % slower", "two members may be active");
+    cluster.clocks.put("n3", ClusterFactsFixture.clock(0, 0.993, 1));
+    assertThat(cluster.onlyFindingText())
+        .contains("of n3 runs 0.7 % slower", "two members may be active");
   }
 
   @Test
   void clockRatesAreNotCheckedIfResponsesAreTooSlow() {
     assertThat(clocks()).contains("rates within 0.");
 
-    cluster.clocks.put("n2", Patient.clock(0, 1.02, 100));
+    cluster.clocks.put("n2", ClusterFactsFixture.clock(0, 1.02, 100));
     assertThat(clocks()).contains("rates not checked");
   }
 
@@ -79,16 +80,21 @@ final class MeasurementsTest {
   @Test
   void reportsStalledAndFailingDisks() {
     cluster.examineResponse("n2").getDiskBuilder().clearFsyncMicros().clearFreeBytes();
-    cluster.examineResponse("n3").getDiskBuilder().clearFsyncMicros().clearFreeBytes().setFailure("EIO");
+    cluster
+        .examineResponse("n3")
+        .getDiskBuilder()
+        .clearFsyncMicros()
+        .clearFreeBytes()
+        .setFailure("EIO");
 
     assertThat(cluster.findingIds()).containsExactly("disk-stalled n2", "disk-failing n3");
   }
 
   @Test
   void diskSpaceIsLowBelowTwiceTheWatermark() {
-    cluster.examineResponse("n1").getDiskBuilder().setFreeBytes(512 * Patient.MB);
-    cluster.examineResponse("n2").getDiskBuilder().setFreeBytes(511 * Patient.MB);
-    cluster.examineResponse("n3").getDiskBuilder().setFreeBytes(255 * Patient.MB);
+    cluster.examineResponse("n1").getDiskBuilder().setFreeBytes(512 * ClusterFactsFixture.MB);
+    cluster.examineResponse("n2").getDiskBuilder().setFreeBytes(511 * ClusterFactsFixture.MB);
+    cluster.examineResponse("n3").getDiskBuilder().setFreeBytes(255 * ClusterFactsFixture.MB);
 
     assertThat(cluster.findingIds()).containsExactly("disk-low n2", "disk-full n3");
   }
@@ -99,7 +105,8 @@ final class MeasurementsTest {
     assertThat(cluster.findingIds()).isEmpty();
 
     cluster.roundMicros = List.of(1_500_000L);
-    assertThat(cluster.onlyFindingText()).contains("takes 1.50 s", "web (5s)", "baton group set web --ttl 7s");
+    assertThat(cluster.onlyFindingText())
+        .contains("takes 1.50 s", "web (5s)", "baton group set web --ttl 7s");
 
     cluster.status.setMaxTtlMillis(6_000);
     assertThat(cluster.onlyFindingText()).contains("reduce the latency").doesNotContain("--ttl");
@@ -108,11 +115,13 @@ final class MeasurementsTest {
   @Test
   void manyGroupsBelowTheSafeTtlAreOneFinding() {
     for (int i = 0; i < 5; i++) {
-      cluster.status.addGroups(Patient.group("g" + i, 3_000 - i).addWarnings("below the safe TTL"));
+      cluster.status.addGroups(
+          ClusterFactsFixture.group("g" + i, 3_000 - i).addWarnings("below the safe TTL"));
     }
-    cluster.status.addGroups(Patient.group("just", 3_500));
+    cluster.status.addGroups(ClusterFactsFixture.group("just", 3_500));
 
-    assertThat(cluster.onlyFindingText()).contains("g4 (", " and 2 more", "baton group set g4 --ttl 3.5s");
+    assertThat(cluster.onlyFindingText())
+        .contains("g4 (", " and 2 more", "baton group set g4 --ttl 3.5s");
   }
 
   @Test
@@ -121,20 +130,26 @@ final class MeasurementsTest {
     assertThat(cluster.findingIds()).isEmpty();
 
     cluster.changeLinksTo("n3", way -> way.setRoundTripMicros(240_000));
-    assertThat(cluster.onlyFindingText()).contains("to n3 takes 240 ms", "election-timeout to 1s..2s");
+    assertThat(cluster.onlyFindingText())
+        .contains("to n3 takes 240 ms", "election-timeout to 1s..2s");
   }
 
   @Test
   void reportsACertificateAMonthBeforeExpiryOrInTheLastQuarterOfAShortLifetime() {
-    cluster.certificates.put("n1", List.of(Patient.certificate("a", YEAR, Duration.ofDays(31))));
     cluster.certificates.put(
-        "n2", List.of(Patient.certificate("b", Duration.ofHours(16), Duration.ofHours(8))));
+        "n1", List.of(ClusterFactsFixture.certificate("a", YEAR, Duration.ofDays(31))));
+    cluster.certificates.put(
+        "n2",
+        List.of(ClusterFactsFixture.certificate("b", Duration.ofHours(16), Duration.ofHours(8))));
     assertThat(cluster.findingIds()).isEmpty();
 
-    cluster.certificates.put("n1", List.of(Patient.certificate("a", YEAR, Duration.ofDays(29))));
     cluster.certificates.put(
-        "n2", List.of(Patient.certificate("b", Duration.ofHours(19), Duration.ofHours(5))));
-    cluster.certificates.put("", List.of(Patient.certificate("c", Duration.ofDays(-1), YEAR)));
+        "n1", List.of(ClusterFactsFixture.certificate("a", YEAR, Duration.ofDays(29))));
+    cluster.certificates.put(
+        "n2",
+        List.of(ClusterFactsFixture.certificate("b", Duration.ofHours(19), Duration.ofHours(5))));
+    cluster.certificates.put(
+        "", List.of(ClusterFactsFixture.certificate("c", Duration.ofDays(-1), YEAR)));
     assertThat(cluster.findingIds())
         .containsExactly("certificate-ending a", "certificate-ending b", "certificate-early c");
   }
@@ -142,10 +157,12 @@ final class MeasurementsTest {
   @Test
   void anExpiringCaIsOneFindingForAllItsUsers() {
     for (String id : List.of("n1", "n2", "")) {
-      cluster.certificates.put(id, List.of(Patient.certificate("ca", YEAR, Duration.ofDays(3))));
+      cluster.certificates.put(
+          id, List.of(ClusterFactsFixture.certificate("ca", YEAR, Duration.ofDays(3))));
     }
 
-    assertThat(cluster.onlyFindingText()).contains("used by n1, n2, this CLI, expires in 3d", "certs init");
+    assertThat(cluster.onlyFindingText())
+        .contains("used by n1, n2, this CLI, expires in 3d", "certs init");
   }
 
   @Test
@@ -153,7 +170,7 @@ final class MeasurementsTest {
     cluster.status.setFeatureLevel(1);
     cluster.contacts.put(
         "n3:7000",
-        Patient.successfulContact(
+        ClusterFactsFixture.successfulContact(
             "n3:7000", "n3", cluster.status.build().toBuilder().clearLatestLevel().build()));
     cluster.versions.put("n3", "0.1.0");
     cluster.unexamined.put("n3", new ContactFailure(ContactFailure.Kind.UNKNOWN_CALL, ""));
@@ -179,11 +196,11 @@ final class MeasurementsTest {
 
   @Test
   void aGroupWithoutAnActiveMemberIsDownAsInStatus() {
-    cluster.status.addGroups(Patient.group("alone", 5_000).setCandidates(0));
+    cluster.status.addGroups(ClusterFactsFixture.group("alone", 5_000).setCandidates(0));
     assertThat(cluster.onlyFindingText()).endsWith("could take over. Try: baton status alone");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.WARNING);
 
-    cluster.status.addGroups(Patient.group("empty", 5_000).clearLeases());
+    cluster.status.addGroups(ClusterFactsFixture.group("empty", 5_000).clearLeases());
     assertThat(cluster.findingIds()).containsExactly("no-active empty", "group-problem alone");
     assertThat(cluster.assessment().code()).isEqualTo(ExitCode.DOWN);
   }

@@ -112,10 +112,12 @@ final class ErrorsPage {
   }
 
   private static String retry(CallFailure failure) {
-    if ((Boolean) Internals.call(failure, "notTried")) {
+    if ((Boolean) Internals.call(failure, "wasNotExecuted")) {
       return "yes";
     }
-    return (Boolean) Internals.call(failure, "outcomeUnknown") ? "with the same request id" : "no";
+    return (Boolean) Internals.call(failure, "isOutcomeUnknown")
+        ? "with the same request id"
+        : "no";
   }
 
   private static void doctorFindings(Markdown page) {

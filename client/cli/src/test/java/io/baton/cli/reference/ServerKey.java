@@ -21,7 +21,7 @@ record ServerKey(String path, String variable, String defaultValue) {
   private static ServerKey of(Object key) {
     return new ServerKey(
         (String) Internals.call(key, "path"),
-        (String) Internals.call(key, "environment"),
-        ((Optional<?>) Internals.call(key, "otherwise")).map(Object::toString).orElse(""));
+        (String) Internals.call(key, "environmentVariable"),
+        ((Optional<?>) Internals.call(key, "defaultValue")).map(Object::toString).orElse(""));
   }
 }

@@ -95,8 +95,7 @@ final class SpecTextTest {
   }
 
   @Property(tries = 500)
-  void aSpecSurvivesARoundTrip(@ForAll("specs") GroupSpec spec)
-      throws InvalidSettingsException {
+  void aSpecSurvivesARoundTrip(@ForAll("specs") GroupSpec spec) throws InvalidSettingsException {
     List<GroupFile> read = SpecFile.read("f", SpecText.of("g", spec), Map.of());
 
     assertThat(read).hasSize(1);
@@ -160,7 +159,12 @@ final class SpecTextTest {
   }
 
   private static Check check(
-      String name, Check.KindCase kind, List<String> words, long bytes, long millis, int threshold) {
+      String name,
+      Check.KindCase kind,
+      List<String> words,
+      long bytes,
+      long millis,
+      int threshold) {
     Check.Builder check =
         Check.newBuilder()
             .setName(name)

@@ -60,7 +60,8 @@ final class MysqlBlockers {
   private static List<Blocker> oldWriters(Sql sql, Token token, long epoch) throws SQLException {
     String prefix = legacyLockPrefix(token.resource(), epoch);
     String filter =
-        " AND IS_USED_LOCK(CONCAT(?, id)) = id AND COALESCE(info, '') NOT LIKE 'UPDATE baton_fence%'";
+        " AND IS_USED_LOCK(CONCAT(?, id)) = id AND COALESCE(info, '') NOT LIKE 'UPDATE"
+            + " baton_fence%'";
     List<Blocker> blockers = new ArrayList<>();
     for (Session session : sessions(sql, filter, prefix)) {
       String name = prefix + session.id();

@@ -15,13 +15,17 @@ import java.util.Enumeration;
 import java.util.OptionalLong;
 
 /**
- * A servlet filter that serves a request only if its {@link EpochHeader} has the newest epoch of a resource. The filter responds with 428 if the epoch is missing, with 400 if it is malformed, and with 412 if the gate refuses it, usually because a newer epoch has superseded it.
+ * A servlet filter that serves a request only if its {@link EpochHeader} has the newest epoch of a
+ * resource. The filter responds with 428 if the epoch is missing, with 400 if it is malformed, and
+ * with 412 if the gate refuses it, usually because a newer epoch has superseded it.
  *
  * <pre>{@code
  * Filter filter = new EpochFilter(EpochGate.inFile("scheduler", Path.of("/var/lib/app/epoch")));
  * }</pre>
  *
- * <p>A request with a newer epoch waits until the requests of the previous epoch have returned from the filter chain. It does not wait for asynchronous work that a servlet continues afterwards. A request with a slow or incomplete body blocks the newer epoch until the server's read timeout.
+ * <p>A request with a newer epoch waits until the requests of the previous epoch have returned from
+ * the filter chain. It does not wait for asynchronous work that a servlet continues afterwards. A
+ * request with a slow or incomplete body blocks the newer epoch until the server's read timeout.
  *
  * <p>This class is thread-safe.
  */
@@ -30,9 +34,7 @@ public final class EpochFilter implements Filter {
 
   private final EpochGate gate;
 
-  /**
-   * Creates a filter that runs each request inside the given gate.
-   */
+  /** Creates a filter that runs each request inside the given gate. */
   public EpochFilter(EpochGate gate) {
     this.gate = gate;
   }
@@ -50,7 +52,8 @@ public final class EpochFilter implements Filter {
     }
     if (epoch.isEmpty()) {
       httpResponse.sendError(
-          PRECONDITION_REQUIRED, "the " + EpochHeader.NAME + " header must contain the epoch of " + gate.resource());
+          PRECONDITION_REQUIRED,
+          "the " + EpochHeader.NAME + " header must contain the epoch of " + gate.resource());
       return;
     }
     try {

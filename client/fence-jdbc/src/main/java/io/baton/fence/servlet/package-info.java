@@ -1,6 +1,4 @@
-/**
- * A servlet filter that fences an HTTP service.
- */
+/** A servlet filter that fences an HTTP service. */
 @NullMarked
 package io.baton.fence.servlet;
 

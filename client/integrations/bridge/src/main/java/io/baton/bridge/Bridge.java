@@ -11,16 +11,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts agents that are active only while they also lead the election that the service used before Baton. Use it during a rolling migration, while old and new instances run side by side.
+ * Starts agents that are active only while they also lead the election that the service used before
+ * Baton. Use it during a rolling migration, while old and new instances run side by side.
  *
  * <pre>{@code
  * Bridge bridge = new Bridge(new CuratorElection(curator, "/reports/leader", id));
  * Agent agent = bridge.start(builder, listener);
  * }</pre>
  *
- * <p>The member that is granted Baton's lease enters the old election, and does not become active until it has won. The group's {@code promote-deadline} must allow time for that. If the member later loses the old election, it ends its lease immediately, which counts as a failover. It withdraws from the old election only after its {@code onPassive} has returned. The old election therefore excludes new and old instances from each other, just as it does old ones among themselves. Baton's lease excludes bridged instances from those of the next release, which have no bridge.
+ * <p>The member that is granted Baton's lease enters the old election, and does not become active
+ * until it has won. The group's {@code promote-deadline} must allow time for that. If the member
+ * later loses the old election, it ends its lease immediately, which counts as a failover. It
+ * withdraws from the old election only after its {@code onPassive} has returned. The old election
+ * therefore excludes new and old instances from each other, just as it does old ones among
+ * themselves. Baton's lease excludes bridged instances from those of the next release, which have
+ * no bridge.
  *
- * <p>{@link Agent#leases()} and the methods that take a slot consider only Baton's lease, so they report the member as active while an old instance still leads. Use the methods without a slot.
+ * <p>{@link Agent#leases()} and the methods that take a slot consider only Baton's lease, so they
+ * report the member as active while an old instance still leads. Use the methods without a slot.
  */
 public final class Bridge {
   private static final long POLL_MILLIS = 20;
@@ -29,7 +37,9 @@ public final class Bridge {
 
   /**
    * Creates a bridge to the given election.
-   * @param election a {@link CuratorElection}, {@link KubernetesElection}, {@link ShedLockElection} or your own implementation
+   *
+   * @param election a {@link CuratorElection}, {@link KubernetesElection}, {@link ShedLockElection}
+   *     or your own implementation
    */
   public Bridge(OldElection election) {
     this.election = election;
@@ -37,8 +47,10 @@ public final class Bridge {
 
   /**
    * Starts a bridged agent. Call this instead of {@link AgentBuilder#start}.
+   *
    * @param builder a builder for one active-passive group, with no listener set
-   * @param listener the service's listener; the lease that it receives is valid only while this member also leads the old election
+   * @param listener the service's listener; the lease that it receives is valid only while this
+   *     member also leads the old election
    * @return the started agent, which the caller must close
    */
   public Agent start(AgentBuilder builder, RoleListener listener) {
@@ -50,6 +62,7 @@ public final class Bridge {
 
   /**
    * Starts a bridged agent for a service that has no listener.
+   *
    * @see #start(AgentBuilder, RoleListener)
    */
   public Agent start(AgentBuilder builder) {
@@ -65,7 +78,8 @@ public final class Bridge {
   }
 
   /**
-   * Wraps the service's listener so that the member must win both elections. It needs no lock, because the agent calls {@code onActive} and {@code onPassive} sequentially and in pairs.
+   * Wraps the service's listener so that the member must win both elections. It needs no lock,
+   * because the agent calls {@code onActive} and {@code onPassive} sequentially and in pairs.
    */
   private final class BridgeListener implements RoleListener {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
@@ -95,7 +109,8 @@ public final class Bridge {
     }
 
     /**
-     * Waits until the old election is lost, and then fails the lease. Resigning would be unsafe, because it keeps the lease valid for running tasks while an old instance leads.
+     * Waits until the old election is lost, and then fails the lease. Resigning would be unsafe,
+     * because it keeps the lease valid for running tasks while an old instance leads.
      */
     private void failWhenLost(Lease lease, BridgedLease bridged) {
       try {
@@ -114,7 +129,8 @@ public final class Bridge {
         if (activeLease != null) {
           // The service itself did not fail, so report a lost election to it as a resignation.
           service.onPassive(
-              activeLease, cause == Cause.FAILED && !activeLease.isLeader() ? Cause.RESIGNED : cause);
+              activeLease,
+              cause == Cause.FAILED && !activeLease.isLeader() ? Cause.RESIGNED : cause);
         }
       } finally {
         activeLease = null;

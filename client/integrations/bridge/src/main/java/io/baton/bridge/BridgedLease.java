@@ -6,7 +6,8 @@ import io.baton.bridge.OldElection.Candidacy;
 import java.time.Duration;
 
 /**
- * A lease that also ends, permanently, as soon as a check finds that the old election is lost. This class is thread-safe.
+ * A lease that also ends, permanently, as soon as a check finds that the old election is lost. This
+ * class is thread-safe.
  */
 final class BridgedLease implements Lease {
   private final Lease lease;

@@ -4,9 +4,7 @@ import java.io.IOException;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 
-/**
- * An {@link OldElection} for services whose old instances use Curator's {@link LeaderLatch}.
- */
+/** An {@link OldElection} for services whose old instances use Curator's {@link LeaderLatch}. */
 public final class CuratorElection implements OldElection {
   private final CuratorFramework client;
   private final String path;
@@ -14,6 +12,7 @@ public final class CuratorElection implements OldElection {
 
   /**
    * Creates an election on a latch path.
+   *
    * @param client a started client; the caller remains responsible for closing it
    * @param path the ZooKeeper path of the old instances' latch
    * @param id the participant id of this instance

@@ -10,7 +10,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link OldElection} for services whose old instances hold a Kubernetes Lease, as the leader elections of client-go and fabric8 do. This instance takes over another holder's Lease after it has observed no change for the lease duration. It never compares wall clocks.
+ * An {@link OldElection} for services whose old instances hold a Kubernetes Lease, as the leader
+ * elections of client-go and fabric8 do. This instance takes over another holder's Lease after it
+ * has observed no change for the lease duration. It never compares wall clocks.
  */
 public final class KubernetesElection implements OldElection {
   private final KubernetesClient client;
@@ -21,6 +23,7 @@ public final class KubernetesElection implements OldElection {
 
   /**
    * Creates an election on a Kubernetes Lease.
+   *
    * @param client the Kubernetes client; the caller remains responsible for closing it
    * @param namespace the namespace of the Lease
    * @param name the name of the Lease
@@ -46,7 +49,8 @@ public final class KubernetesElection implements OldElection {
   }
 
   /**
-   * Acquires and renews the Lease. Each update carries the resource version that was read, so only one of two concurrent updates succeeds.
+   * Acquires and renews the Lease. Each update carries the resource version that was read, so only
+   * one of two concurrent updates succeeds.
    */
   private final class LeaseRecord implements RenewedCandidacy.LeaderRecord {
     private final LeaseLock lock = new LeaseLock(namespace, name, id);

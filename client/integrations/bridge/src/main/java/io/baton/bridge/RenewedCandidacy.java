@@ -9,24 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A candidacy in an election whose leader holds a record for a fixed term and renews it periodically. The candidacy leads for two thirds of the term, measured from when the request was sent, regardless of when the response arrived.
+ * A candidacy in an election whose leader holds a record for a fixed term and renews it
+ * periodically. The candidacy leads for two thirds of the term, measured from when the request was
+ * sent, regardless of when the response arrived.
  */
 final class RenewedCandidacy implements Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(RenewedCandidacy.class);
   private static final int ATTEMPTS_PER_TERM = 6;
 
-  /**
-   * The shared record that the leader holds. Only one thread at a time calls it.
-   */
+  /** The shared record that the leader holds. Only one thread at a time calls it. */
   interface LeaderRecord {
-    /**
-     * Acquires or renews the record. Returns false if another instance holds it.
-     */
+    /** Acquires or renews the record. Returns false if another instance holds it. */
     boolean tryAcquire();
 
-    /**
-     * Releases the record if this instance holds it.
-     */
+    /** Releases the record if this instance holds it. */
     void release();
   }
 
@@ -59,9 +55,11 @@ final class RenewedCandidacy implements Candidacy {
   private synchronized void renew() {
     long sentNanos = System.nanoTime();
     try {
-      leaderUntilNanos = !withdrawn && leaderRecord.tryAcquire() ? sentNanos + leadNanos : sentNanos;
+      leaderUntilNanos =
+          !withdrawn && leaderRecord.tryAcquire() ? sentNanos + leadNanos : sentNanos;
     } catch (RuntimeException e) {
-      LOG.warn("failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
+      LOG.warn(
+          "failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
     }
   }
 

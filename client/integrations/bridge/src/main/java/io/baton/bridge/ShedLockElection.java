@@ -11,7 +11,9 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * An {@link OldElection} for services whose old instances take a ShedLock lock for each run of a job. This instance leads once it holds all of the locks. It keeps extending them, so the old instances skip their runs.
+ * An {@link OldElection} for services whose old instances take a ShedLock lock for each run of a
+ * job. This instance leads once it holds all of the locks. It keeps extending them, so the old
+ * instances skip their runs.
  */
 public final class ShedLockElection implements OldElection {
   private final ExtensibleLockProvider provider;
@@ -20,6 +22,7 @@ public final class ShedLockElection implements OldElection {
 
   /**
    * Creates an election on a set of ShedLock locks.
+   *
    * @param provider a provider for the lock store that the old instances use
    * @param names the lock names of all jobs
    * @param term how long the locks remain held after this instance dies
@@ -44,7 +47,8 @@ public final class ShedLockElection implements OldElection {
     private boolean hasLed;
 
     /**
-     * Acquires or extends every lock. A lock that could not be extended is not acquired again until the next call, so that the caller notices the loss.
+     * Acquires or extends every lock. A lock that could not be extended is not acquired again until
+     * the next call, so that the caller notices the loss.
      */
     @Override
     public boolean tryAcquire() {
@@ -68,7 +72,8 @@ public final class ShedLockElection implements OldElection {
     }
 
     /**
-     * Releases only the locks that can still be extended, because some providers unlock a lock regardless of who holds it.
+     * Releases only the locks that can still be extended, because some providers unlock a lock
+     * regardless of who holds it.
      */
     @Override
     public void release() {

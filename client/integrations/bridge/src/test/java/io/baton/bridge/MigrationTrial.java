@@ -54,7 +54,9 @@ abstract class MigrationTrial {
         String id = "bridged-" + i;
         requireNonNull(instances.remove("old-" + i)).close();
         instances.put(
-            id, new Bridge(signalOnEntry(election(id))).start(cluster.agent(GROUP, id), recordingListener(id)));
+            id,
+            new Bridge(signalOnEntry(election(id)))
+                .start(cluster.agent(GROUP, id), recordingListener(id)));
         cluster.awaitReady(GROUP, id);
         entered.await();
         work.awaitWorker(instances::containsKey);

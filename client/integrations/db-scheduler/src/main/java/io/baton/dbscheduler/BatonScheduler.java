@@ -18,22 +18,28 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
 /**
- * A replacement for db-scheduler's {@code Scheduler.create} that detects dead nodes after the group's TTL instead of after six missed heartbeats.
+ * A replacement for db-scheduler's {@code Scheduler.create} that detects dead nodes after the
+ * group's TTL instead of after six missed heartbeats.
  *
  * <pre>{@code
  * Scheduler scheduler = BatonScheduler.create(agent.locks(), dataSource, tasks).build();
  * scheduler.start();
  * }</pre>
  *
- * <p>Each node picks executions under a unique name, and holds the Baton lock of that name. If another node acquires the lock, it treats the owner as dead and passes the owner's executions to their tasks' {@code DeadExecutionHandler}.
+ * <p>Each node picks executions under a unique name, and holds the Baton lock of that name. If
+ * another node acquires the lock, it treats the owner as dead and passes the owner's executions to
+ * their tasks' {@code DeadExecutionHandler}.
  *
- * <p>All nodes that share a table must be members of the same group. A node that has no lock, because it is stopping or the coordinators are unreachable, keeps working under its plain name. Only db-scheduler's heartbeats can then detect its failure.
+ * <p>All nodes that share a table must be members of the same group. A node that has no lock,
+ * because it is stopping or the coordinators are unreachable, keeps working under its plain name.
+ * Only db-scheduler's heartbeats can then detect its failure.
  */
 public final class BatonScheduler {
   private BatonScheduler() {}
 
   /**
    * Returns a db-scheduler builder, which can build one scheduler.
+   *
    * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
    * @param database the database that has db-scheduler's table
    * @param tasks the tasks that the scheduler can execute
@@ -44,6 +50,7 @@ public final class BatonScheduler {
 
   /**
    * Returns a db-scheduler builder for a list of tasks. The builder can build one scheduler.
+   *
    * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
    * @param database the database that has db-scheduler's table
    * @param tasks the tasks that the scheduler can execute
@@ -53,7 +60,8 @@ public final class BatonScheduler {
   }
 
   /**
-   * Extends db-scheduler's builder, because only a subclass can read the table name and the serializer that the service has configured.
+   * Extends db-scheduler's builder, because only a subclass can read the table name and the
+   * serializer that the service has configured.
    */
   private static final class Builder extends SchedulerBuilder {
     private final Locks locks;
@@ -66,7 +74,8 @@ public final class BatonScheduler {
     @Override
     public Scheduler build() {
       if (schedulerName instanceof NodeName) {
-        throw new IllegalStateException("this builder has already built a scheduler; create a new builder");
+        throw new IllegalStateException(
+            "this builder has already built a scheduler; create a new builder");
       }
       NodeName name =
           new NodeName(

@@ -11,19 +11,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects dead nodes by trying to acquire the lock of every other node that has picked an execution. Only the thread of the {@link DeadNodeMonitor} uses it.
+ * Detects dead nodes by trying to acquire the lock of every other node that has picked an
+ * execution. Only the thread of the {@link DeadNodeMonitor} uses it.
  */
 final class DeadNodeDetector {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeDetector.class);
 
   /**
-   * The delay before an execution that its handler left unchanged is passed to the handler again. It is also the maximum retry delay.
+   * The delay before an execution that its handler left unchanged is passed to the handler again.
+   * It is also the maximum retry delay.
    */
   private static final long MAX_DELAY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /**
-   * The retry delay after a handler's first failure. It doubles with each further failure.
-   */
+  /** The retry delay after a handler's first failure. It doubles with each further failure. */
   private static final long INITIAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private record Backoff(long sinceNanos, long nanos) {

@@ -11,7 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the lock on this node's name and checks for dead nodes, once a second while the scheduler runs. Both can block on the coordinators, so a second thread watches for the expiry of the lock.
+ * Maintains the lock on this node's name and checks for dead nodes, once a second while the
+ * scheduler runs. Both can block on the coordinators, so a second thread watches for the expiry of
+ * the lock.
  */
 final class DeadNodeMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeMonitor.class);
@@ -35,7 +37,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Starts both threads. It first tries to lock a name, and blocks for the result, so that the node's first executions are picked under that name.
+   * Starts both threads. It first tries to lock a name, and blocks for the result, so that the
+   * node's first executions are picked under that name.
    */
   void start() {
     attempt(name::acquireIfAbsent);
@@ -66,7 +69,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Moves executions to the plain name as soon as their lock expires. A lock expires locally a tenth of the TTL before another node can acquire it, which leaves time for the update.
+   * Moves executions to the plain name as soon as their lock expires. A lock expires locally a
+   * tenth of the TTL before another node can acquire it, which leaves time for the update.
    */
   private void watchForExpiry() {
     try {
@@ -84,7 +88,9 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Replaces this node's name if its lock is about to be lost. Executions are moved off the old name twice before its lock is released, because a pick that has already read the name may still be in flight.
+   * Replaces this node's name if its lock is about to be lost. Executions are moved off the old
+   * name twice before its lock is released, because a pick that has already read the name may still
+   * be in flight.
    */
   private void maintainOwnName() {
     moveToPlainName();
@@ -99,7 +105,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Gives up this node's name at shutdown. The lock stays held while a job still runs under the name.
+   * Gives up this node's name at shutdown. The lock stays held while a job still runs under the
+   * name.
    */
   private void retire() throws InterruptedException {
     name.giveUp().ifPresent(formerLocks::add);
@@ -110,7 +117,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Moves the executions of all former names to the plain name. They keep running, and only their heartbeats show that this node is alive.
+   * Moves the executions of all former names to the plain name. They keep running, and only their
+   * heartbeats show that this node is alive.
    */
   private void moveToPlainName() {
     formerLocks.forEach(this::moveToPlainName);
@@ -121,7 +129,8 @@ final class DeadNodeMonitor {
   }
 
   /**
-   * Runs a step and returns whether it succeeded. Failures are logged at most every five minutes, because an outage can last for hours.
+   * Runs a step and returns whether it succeeded. Failures are logged at most every five minutes,
+   * because an outage can last for hours.
    */
   private boolean attempt(Runnable step) {
     try {
@@ -130,7 +139,9 @@ final class DeadNodeMonitor {
     } catch (RuntimeException e) {
       if (System.nanoTime() - nextLogNanos >= 0) {
         nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
-        LOG.warn("dead node detection through Baton failed; relying on heartbeats until it recovers: {}", e.toString());
+        LOG.warn(
+            "dead node detection through Baton failed; relying on heartbeats until it recovers: {}",
+            e.toString());
       }
       return false;
     }

@@ -11,13 +11,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name under which this node picks executions: the name of a lock that it holds, or its plain name if it holds none. Lock names are never reused, so a node that acquires one can conclude that the previous holder has lost it for good. Any thread may call {@link #getName} and {@link #lock}. The methods that change the name belong to the thread of the {@link DeadNodeMonitor}.
+ * The name under which this node picks executions: the name of a lock that it holds, or its plain
+ * name if it holds none. Lock names are never reused, so a node that acquires one can conclude that
+ * the previous holder has lost it for good. Any thread may call {@link #getName} and {@link #lock}.
+ * The methods that change the name belong to the thread of the {@link DeadNodeMonitor}.
  */
 final class NodeName implements SchedulerName {
   private static final Pattern LOCK_NAME = Pattern.compile(".*@baton-[0-9a-f]{16}");
 
   /**
-   * The maximum length of the plain name. With the lock suffix, it fills the 50 characters of the table's column.
+   * The maximum length of the plain name. With the lock suffix, it fills the 50 characters of the
+   * table's column.
    */
   private static final int MAX_PLAIN_CHARS = 27;
 
@@ -33,7 +37,8 @@ final class NodeName implements SchedulerName {
   }
 
   /**
-   * Returns whether the name has the format of a lock name, which means that a node has held that lock.
+   * Returns whether the name has the format of a lock name, which means that a node has held that
+   * lock.
    */
   static boolean isLockName(String name) {
     return LOCK_NAME.matcher(name).matches();
@@ -53,9 +58,7 @@ final class NodeName implements SchedulerName {
     return plain;
   }
 
-  /**
-   * Tries to lock a new name, unless this node already has one.
-   */
+  /** Tries to lock a new name, unless this node already has one. */
   void acquireIfAbsent() {
     if (currentLock == null) {
       currentLock =
@@ -66,7 +69,8 @@ final class NodeName implements SchedulerName {
   }
 
   /**
-   * Returns whether the lock is lost or about to be lost. The only sign that the agent is closing is that it grants no more locks, so this method probes it with a lock request.
+   * Returns whether the lock is lost or about to be lost. The only sign that the agent is closing
+   * is that it grants no more locks, so this method probes it with a lock request.
    */
   boolean isFailing() {
     HeldLock lock = currentLock;

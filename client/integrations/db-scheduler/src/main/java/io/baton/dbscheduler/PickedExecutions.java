@@ -42,14 +42,16 @@ record PickedExecutions(
   }
 
   /**
-   * Returns all picked executions. Every one of them has a heartbeat before tomorrow, and the heartbeat column is indexed.
+   * Returns all picked executions. Every one of them has a heartbeat before tomorrow, and the
+   * heartbeat column is indexed.
    */
   private List<Execution> all() {
     return table.getDeadExecutions(clock.now().plus(Duration.ofDays(1)));
   }
 
   /**
-   * Changes the owner of executions. The row versions are unchanged, so the node that runs them is not affected.
+   * Changes the owner of executions. The row versions are unchanged, so the node that runs them is
+   * not affected.
    */
   void rename(String owner, String newOwner) {
     try (Connection connection = database.getConnection();
@@ -63,12 +65,15 @@ record PickedExecutions(
         connection.commit();
       }
     } catch (SQLException e) {
-      throw new IllegalStateException("failed to update picked_by for the executions of " + owner, e);
+      throw new IllegalStateException(
+          "failed to update picked_by for the executions of " + owner, e);
     }
   }
 
   /**
-   * Passes the owner's executions to their tasks' dead execution handlers. Rows are versioned, so if two nodes do this concurrently, only one of them changes a row.
+   * Passes the owner's executions to their tasks' dead execution handlers. Rows are versioned, so
+   * if two nodes do this concurrently, only one of them changes a row.
+   *
    * @return true if no handler failed
    */
   boolean handleDeadExecutionsOf(String owner) {

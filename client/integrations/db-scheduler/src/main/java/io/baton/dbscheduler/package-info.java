@@ -1,5 +1,6 @@
 /**
- * Lets db-scheduler recover the executions of a dead node without waiting for missed heartbeats. Start with {@link io.baton.dbscheduler.BatonScheduler}.
+ * Lets db-scheduler recover the executions of a dead node without waiting for missed heartbeats.
+ * Start with {@link io.baton.dbscheduler.BatonScheduler}.
  */
 @NullMarked
 package io.baton.dbscheduler;

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a target to a single address: that of the member that is active for a slot. A watch pushes every change, so the resolver never polls.
+ * Resolves a target to a single address: that of the member that is active for a slot. A watch
+ * pushes every change, so the resolver never polls.
  */
 final class ActiveResolver extends NameResolver {
   private final String group;
@@ -29,6 +30,7 @@ final class ActiveResolver extends NameResolver {
 
   /**
    * Creates a resolver, which opens its watch when it is started.
+   *
    * @param watchFactory opens a watch of the group
    * @param syncContext the context in which gRPC's listener must be called
    */
@@ -61,7 +63,8 @@ final class ActiveResolver extends NameResolver {
   }
 
   /**
-   * Resolves the host name again. gRPC calls this after a connection failure, and the name may have a new address by then.
+   * Resolves the host name again. gRPC calls this after a connection failure, and the name may have
+   * a new address by then.
    */
   @Override
   public void refresh() {
@@ -82,7 +85,10 @@ final class ActiveResolver extends NameResolver {
     }
     Optional<InetSocketAddress> address = active.get().socketAddress();
     if (address.isEmpty()) {
-      return unavailable("the active member " + active.get().member() + " does not advertise an address with a port");
+      return unavailable(
+          "the active member "
+              + active.get().member()
+              + " does not advertise an address with a port");
     }
     InetSocketAddress resolved =
         new InetSocketAddress(address.get().getHostString(), address.get().getPort());

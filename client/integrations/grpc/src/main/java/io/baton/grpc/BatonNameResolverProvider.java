@@ -11,22 +11,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gRPC name resolver that routes a channel to the active member. The target is {@code baton:///orders} for a group, or {@code baton:///orders/3} for one of its slots. gRPC discovers this provider if the library is on the class path.
+ * A gRPC name resolver that routes a channel to the active member. The target is {@code
+ * baton:///orders} for a group, or {@code baton:///orders/3} for one of its slots. gRPC discovers
+ * this provider if the library is on the class path.
  *
  * <pre>{@code
  * ManagedChannel channel = Grpc.newChannelBuilder("baton:///orders", credentials).build();
  * }</pre>
  *
- * <p>The resolver connects to the coordinators in the target, as in {@code baton://n1:7000,n2:7000/orders}. If the target has none, it uses {@code BATON_ENDPOINTS}, or else {@code 127.0.0.1:7000}. The active member must advertise an address with a port.
+ * <p>The resolver connects to the coordinators in the target, as in {@code
+ * baton://n1:7000,n2:7000/orders}. If the target has none, it uses {@code BATON_ENDPOINTS}, or else
+ * {@code 127.0.0.1:7000}. The active member must advertise an address with a port.
  *
- * <p>While no member is active, calls fail immediately with {@code UNAVAILABLE}. Calls that use {@code withWaitForReady} wait instead.
+ * <p>While no member is active, calls fail immediately with {@code UNAVAILABLE}. Calls that use
+ * {@code withWaitForReady} wait instead.
  */
 public final class BatonNameResolverProvider extends NameResolverProvider {
   private static final int PRIORITY = 5;
 
-  /**
-   * Creates the provider. gRPC's service loader calls this constructor.
-   */
+  /** Creates the provider. gRPC's service loader calls this constructor. */
   public BatonNameResolverProvider() {}
 
   @Override
@@ -61,7 +64,8 @@ public final class BatonNameResolverProvider extends NameResolverProvider {
             : System.getenv().getOrDefault("BATON_ENDPOINTS", "127.0.0.1:7000");
     String[] path = String.valueOf(target.getPath()).split("/", -1);
     if (path.length < 2 || path.length > 3 || path[1].isEmpty()) {
-      throw new IllegalArgumentException("invalid target " + target + ": expected baton:///GROUP or baton:///GROUP/SLOT");
+      throw new IllegalArgumentException(
+          "invalid target " + target + ": expected baton:///GROUP or baton:///GROUP/SLOT");
     }
     int slot = path.length == 3 ? Integer.parseInt(path[2]) : 0;
     return new ActiveResolver(

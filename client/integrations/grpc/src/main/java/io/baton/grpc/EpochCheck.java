@@ -12,9 +12,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.OptionalLong;
 
-/**
- * A server interceptor that runs the handler of each call inside an {@link EpochGate}.
- */
+/** A server interceptor that runs the handler of each call inside an {@link EpochGate}. */
 final class EpochCheck implements ServerInterceptor {
   private final EpochGate gate;
 
@@ -70,7 +68,8 @@ final class EpochCheck implements ServerInterceptor {
   }
 
   /**
-   * Runs the service's callbacks for each message and for the half-close inside the gate. A unary method does its work in the half-close callback.
+   * Runs the service's callbacks for each message and for the half-close inside the gate. A unary
+   * method does its work in the half-close callback.
    */
   private final class GatedListener<Q, A> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, A> call;

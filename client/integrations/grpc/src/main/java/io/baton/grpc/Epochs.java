@@ -14,7 +14,8 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Provides interceptors that fence gRPC calls. The active member sends its epoch in a header of each call, and the called service rejects calls from formerly active members.
+ * Provides interceptors that fence gRPC calls. The active member sends its epoch in a header of
+ * each call, and the called service rejects calls from formerly active members.
  *
  * <pre>{@code
  * // In the active member:
@@ -27,9 +28,7 @@ import java.util.function.Supplier;
  * <p>The interceptors are thread-safe.
  */
 public final class Epochs {
-  /**
-   * The metadata key, which has the same name as the HTTP header.
-   */
+  /** The metadata key, which has the same name as the HTTP header. */
   static final Metadata.Key<String> HEADER =
       Metadata.Key.of(EpochHeader.NAME, Metadata.ASCII_STRING_MARSHALLER);
 
@@ -37,8 +36,10 @@ public final class Epochs {
 
   /**
    * Returns a client interceptor that adds the current epoch to each call.
+   *
    * @param resource the name of the fenced resource, usually the group's name
-   * @param epoch supplies the epoch of the current lease at the start of each call; if it returns empty, the call has no epoch header
+   * @param epoch supplies the epoch of the current lease at the start of each call; if it returns
+   *     empty, the call has no epoch header
    */
   public static ClientInterceptor sending(String resource, Supplier<OptionalLong> epoch) {
     return new ClientInterceptor() {
@@ -48,7 +49,9 @@ public final class Epochs {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
           @Override
           public void start(Listener<A> listener, Metadata headers) {
-            epoch.get().ifPresent(current -> headers.put(HEADER, EpochHeader.of(resource, current)));
+            epoch
+                .get()
+                .ifPresent(current -> headers.put(HEADER, EpochHeader.of(resource, current)));
             super.start(listener, headers);
           }
         };
@@ -57,7 +60,11 @@ public final class Epochs {
   }
 
   /**
-   * Returns a server interceptor that admits only calls with the newest epoch. A call fails with {@code FAILED_PRECONDITION} if the gate refuses its epoch, and with {@code INVALID_ARGUMENT} if the epoch is missing or malformed. A call with a newer epoch waits until the running unary methods have returned.
+   * Returns a server interceptor that admits only calls with the newest epoch. A call fails with
+   * {@code FAILED_PRECONDITION} if the gate refuses its epoch, and with {@code INVALID_ARGUMENT} if
+   * the epoch is missing or malformed. A call with a newer epoch waits until the running unary
+   * methods have returned.
+   *
    * @param gate the gate of the fenced resource
    */
   public static ServerInterceptor checking(EpochGate gate) {

@@ -11,13 +11,17 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * A ShedLock provider that takes its locks in a Baton group. The lock of a crashed instance is free after the group's TTL or {@code lockAtLeastFor}, without waiting for {@code lockAtMostFor}.
+ * A ShedLock provider that takes its locks in a Baton group. The lock of a crashed instance is free
+ * after the group's TTL or {@code lockAtLeastFor}, without waiting for {@code lockAtMostFor}.
  *
  * <pre>{@code
  * LockProvider provider = new BatonLockProvider(agent.locks());
  * }</pre>
  *
- * <p>If no coordinator is reachable, {@link #lock} throws {@link io.baton.agent.lock.LocksUnavailableException}, and the task does not run. ShedLock cannot notify a task that its lock is lost, so a task that must never overlap must fence its writes with the epoch of {@link #currentLock}.
+ * <p>If no coordinator is reachable, {@link #lock} throws {@link
+ * io.baton.agent.lock.LocksUnavailableException}, and the task does not run. ShedLock cannot notify
+ * a task that its lock is lost, so a task that must never overlap must fence its writes with the
+ * epoch of {@link #currentLock}.
  *
  * <p>This class is thread-safe.
  */

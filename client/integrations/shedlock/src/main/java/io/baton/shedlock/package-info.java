@@ -1,6 +1,4 @@
-/**
- * A ShedLock lock provider that is backed by Baton's locks.
- */
+/** A ShedLock lock provider that is backed by Baton's locks. */
 @NullMarked
 package io.baton.shedlock;
 

@@ -39,7 +39,8 @@ final class BatonLockProviderTest {
     cluster.awaitActive("jobs", "b");
   }
 
-  private static Optional<SimpleLock> lock(LockProvider provider, Duration atMost, Duration atLeast) {
+  private static Optional<SimpleLock> lock(
+      LockProvider provider, Duration atMost, Duration atLeast) {
     return provider.lock(new LockConfiguration(Instant.now(), "Scheduler_report", atMost, atLeast));
   }
 
@@ -102,7 +103,8 @@ final class BatonLockProviderTest {
     cluster.awaitActive("jobs", "c");
     HeldLock held = locks.tryLock("Scheduler_report").orElseThrow();
     SimpleLock task =
-        lock(new BatonLockProvider(locksReturning(withFailingExtend(held))), DAY, Duration.ZERO).orElseThrow();
+        lock(new BatonLockProvider(locksReturning(withFailingExtend(held))), DAY, Duration.ZERO)
+            .orElseThrow();
 
     assertThat(task.extend(DAY, Duration.ZERO)).isEmpty();
 

@@ -13,7 +13,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies a failed gRPC call: what went wrong, whether a retry is safe, and which error to show to the user. This record does no I/O.
+ * Classifies a failed gRPC call: what went wrong, whether a retry is safe, and which error to show
+ * to the user. This record does no I/O.
+ *
  * @param endpoint the endpoint that was called
  * @param status the gRPC status code
  * @param detail the coordinator's error detail, or the default instance if it sent none
@@ -59,7 +61,8 @@ public record CallFailure(
   }
 
   /**
-   * Returns whether the request id is older than the ids that the cluster retains for deduplication.
+   * Returns whether the request id is older than the ids that the cluster retains for
+   * deduplication.
    */
   static boolean isStale(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
@@ -76,7 +79,8 @@ public record CallFailure(
   }
 
   /**
-   * Returns a one-line description without a stack trace. It prefers the innermost cause, which is the most specific (for example, "Connection refused").
+   * Returns a one-line description without a stack trace. It prefers the innermost cause, which is
+   * the most specific (for example, "Connection refused").
    */
   private static String text(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
@@ -97,7 +101,8 @@ public record CallFailure(
   }
 
   /**
-   * Returns whether the error came from a Baton coordinator, and not from the transport or another server.
+   * Returns whether the error came from a Baton coordinator, and not from the transport or another
+   * server.
    */
   public boolean isFromCoordinator() {
     return detail.getCode() != ErrorCode.ERROR_CODE_UNSPECIFIED;
@@ -108,7 +113,8 @@ public record CallFailure(
   }
 
   /**
-   * Returns whether the request was certainly not executed, and may succeed later or on another coordinator.
+   * Returns whether the request was certainly not executed, and may succeed later or on another
+   * coordinator.
    */
   boolean wasNotExecuted() {
     return isNotLeader()
@@ -116,12 +122,9 @@ public record CallFailure(
         || (hasNoResponse() && !sent);
   }
 
-  /**
-   * Returns whether the request may have been executed, or may still be.
-   */
+  /** Returns whether the request may have been executed, or may still be. */
   boolean isOutcomeUnknown() {
-    return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN
-        || (hasNoResponse() && sent);
+    return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN || (hasNoResponse() && sent);
   }
 
   private boolean hasNoResponse() {
@@ -132,21 +135,18 @@ public record CallFailure(
             || status == Status.Code.CANCELLED);
   }
 
-  /**
-   * Returns whether the request was sent, but timed out without a response.
-   */
+  /** Returns whether the request was sent, but timed out without a response. */
   boolean timedOutAfterSend() {
     return !isFromCoordinator() && sent && status == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  /**
-   * Converts this failure to the error that the caller gets if there is no further retry.
-   */
+  /** Converts this failure to the error that the caller gets if there is no further retry. */
   CommandFailure toFailure() {
     return switch (detail.getCode()) {
       case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, messageWithField(), refusal());
       case ERROR_CODE_NOT_FOUND ->
-          new CommandFailure(ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listCommands());
+          new CommandFailure(
+              ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listCommands());
       case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_PRECONDITION ->
           new CommandFailure(
               ExitCode.PRECONDITION, message() + "; for details, run: baton status", refusal());
@@ -156,22 +156,28 @@ public record CallFailure(
           new CommandFailure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
       case ERROR_CODE_OVERLOADED ->
           new CommandFailure(
-              ExitCode.FAILED, endpoint + " is overloaded and did not execute the request; retry later");
+              ExitCode.FAILED,
+              endpoint + " is overloaded and did not execute the request; retry later");
       case ERROR_CODE_NOT_LEADER ->
           new CommandFailure(
-              ExitCode.NO_LEADER, endpoint + " has no known leader; for details, run: baton status --local");
+              ExitCode.NO_LEADER,
+              endpoint + " has no known leader; for details, run: baton status --local");
       case ERROR_CODE_OUTCOME_UNKNOWN -> unknownOutcome();
       case ERROR_CODE_COMPACTED ->
           new CommandFailure(
-              ExitCode.FAILED, "COMPACTED: " + message() + "; to see the retained events, run: baton history");
+              ExitCode.FAILED,
+              "COMPACTED: " + message() + "; to see the retained events, run: baton history");
       case ERROR_CODE_STALE_REQUEST ->
           new CommandFailure(
               ExitCode.FAILED,
-              "the request is too old for the cluster to determine whether it was executed; before retrying, check: baton history");
+              "the request is too old for the cluster to determine whether it was executed; before"
+                  + " retrying, check: baton history");
       case ERROR_CODE_READ_ONLY ->
           new CommandFailure(
               ExitCode.FAILED,
-              "the cluster is read-only because a disk is nearly full (" + endpoint + "); free up disk space");
+              "the cluster is read-only because a disk is nearly full ("
+                  + endpoint
+                  + "); free up disk space");
       case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, messageWithField());
       case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
           failureFromStatus();
@@ -182,22 +188,28 @@ public record CallFailure(
     return switch (status) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, UNKNOWN, CANCELLED -> unknownOutcome();
       case PERMISSION_DENIED ->
-          new CommandFailure(ExitCode.PERMISSION, "permission denied by " + endpoint + ": " + message());
+          new CommandFailure(
+              ExitCode.PERMISSION, "permission denied by " + endpoint + ": " + message());
       case UNAUTHENTICATED ->
-          new CommandFailure(ExitCode.PERMISSION, "authentication failed at " + endpoint + ": " + message());
+          new CommandFailure(
+              ExitCode.PERMISSION, "authentication failed at " + endpoint + ": " + message());
       case UNIMPLEMENTED ->
           CommandFailure.ofUnknownRequest(
-              endpoint + " does not support this request; check that it is a coordinator of the same version as this client");
+              endpoint
+                  + " does not support this request; check that it is a coordinator of the same"
+                  + " version as this client");
       case INVALID_ARGUMENT -> new CommandFailure(ExitCode.USAGE, message());
       case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
       case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
           new CommandFailure(ExitCode.PRECONDITION, message());
-      default -> new CommandFailure(ExitCode.FAILED, endpoint + ": " + message() + " (" + status + ")");
+      default ->
+          new CommandFailure(ExitCode.FAILED, endpoint + ": " + message() + " (" + status + ")");
     };
   }
 
   /**
-   * Returns the subcommands that list the kind of object that was not found. Only coordinators are identified by a field named {@code id}.
+   * Returns the subcommands that list the kind of object that was not found. Only coordinators are
+   * identified by a field named {@code id}.
    */
   private String listCommands() {
     if (detail.getField().equals("revoke")) {
@@ -218,16 +230,22 @@ public record CallFailure(
   }
 
   /**
-   * Returns the error for a command that a coordinator may have received, but whose outcome is unknown.
+   * Returns the error for a command that a coordinator may have received, but whose outcome is
+   * unknown.
    */
   CommandFailure unknownOutcome() {
     return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
-        "the request may have been executed (" + endpoint + ": " + unknownOutcomeReason() + "); before retrying, check: baton status, baton history");
+        "the request may have been executed ("
+            + endpoint
+            + ": "
+            + unknownOutcomeReason()
+            + "); before retrying, check: baton status, baton history");
   }
 
   /**
-   * Returns why the outcome is unknown. The coordinator's own message is omitted, because its advice to retry with the same request id is meant for programs.
+   * Returns why the outcome is unknown. The coordinator's own message is omitted, because its
+   * advice to retry with the same request id is meant for programs.
    */
   private String unknownOutcomeReason() {
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN ? "outcome unknown" : message();
@@ -239,11 +257,14 @@ public record CallFailure(
 
   private String messageWithField() {
     String field = detail.getField();
-    return field.isEmpty() ? message() : FLAG_BY_FIELD.getOrDefault(field, field) + ": " + message();
+    return field.isEmpty()
+        ? message()
+        : FLAG_BY_FIELD.getOrDefault(field, field) + ": " + message();
   }
 
   /**
-   * Returns a human-readable line: the coordinator's message, or else the description of the gRPC status.
+   * Returns a human-readable line: the coordinator's message, or else the description of the gRPC
+   * status.
    */
   public String message() {
     return detail.getMessage().isEmpty() ? text : detail.getMessage();

@@ -9,11 +9,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Holds one gRPC channel per coordinator, and opens each on first use. Channels bypass the machine's web proxy, which has no route to the coordinators. This class is thread-safe.
+ * Holds one gRPC channel per coordinator, and opens each on first use. Channels bypass the
+ * machine's web proxy, which has no route to the coordinators. This class is thread-safe.
  */
 public final class ChannelPool implements AutoCloseable {
   /**
-   * The maximum response size. A status response can list a thousand members with 4 KB of metadata each.
+   * The maximum response size. A status response can list a thousand members with 4 KB of metadata
+   * each.
    */
   private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
@@ -28,7 +30,8 @@ public final class ChannelPool implements AutoCloseable {
   }
 
   /**
-   * Returns the channel to an endpoint without blocking. It resets the connect backoff, so that a connection that just failed is retried immediately.
+   * Returns the channel to an endpoint without blocking. It resets the connect backoff, so that a
+   * connection that just failed is retried immediately.
    */
   public synchronized ManagedChannel channelTo(Endpoint endpoint) {
     if (closed) {

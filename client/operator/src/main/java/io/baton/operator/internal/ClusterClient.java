@@ -214,7 +214,10 @@ public final class ClusterClient implements AutoCloseable {
    * respond within one second.
    */
   public long revisionAt(String address) {
-    return new CoordinatorProbe(channels).probe(address).map(HelloResponse::getRevision).orElse(-1L);
+    return new CoordinatorProbe(channels)
+        .probe(address)
+        .map(HelloResponse::getRevision)
+        .orElse(-1L);
   }
 
   /**
@@ -351,7 +354,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private CommandFailure unreachable(CallFailure last) {
-    String all = selector.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
+    String all =
+        selector.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
         "no coordinator is reachable at "

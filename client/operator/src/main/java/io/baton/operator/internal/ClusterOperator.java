@@ -112,7 +112,8 @@ public final class ClusterOperator implements Operator {
   @Override
   public Switchover switchover(SwitchoverRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    SwitchoverRequest withActor = request.toBuilder().setActor(withActor(request.getActor())).build();
+    SwitchoverRequest withActor =
+        request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
         request.getForce() ? control().forcePending(withActor) : Optional.empty();
     return new RunningSwitchover(clients, request, sent, forced.orElseGet(() -> send(withActor)));

@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failure of a CLI subcommand or an admin call. It carries the exit code, and a message (usually one line) that states the cause and the next step.
+ * The failure of a CLI subcommand or an admin call. It carries the exit code, and a message
+ * (usually one line) that states the cause and the next step.
  */
 public final class CommandFailure extends OperatorException {
   private final transient @Nullable Refusal refusal;
@@ -23,15 +24,14 @@ public final class CommandFailure extends OperatorException {
     this.unknownRequest = unknownRequest;
   }
 
-  /**
-   * Creates a failure whose message is printed as one line.
-   */
+  /** Creates a failure whose message is printed as one line. */
   public CommandFailure(ExitCode code, String message) {
     this(code, List.of(message));
   }
 
   /**
    * Creates a failure for a coordinator's rejection.
+   *
    * @param message the text to print, which refers to CLI flags instead of request fields
    * @param refusal the rejection as the coordinator sent it
    */
@@ -40,7 +40,8 @@ public final class CommandFailure extends OperatorException {
   }
 
   /**
-   * Creates the failure for a server that does not support the request, because it is too old or is not a coordinator.
+   * Creates the failure for a server that does not support the request, because it is too old or is
+   * not a coordinator.
    */
   public static CommandFailure ofUnknownRequest(String message) {
     return new CommandFailure(ExitCode.FAILED, List.of(message), null, true);
@@ -48,20 +49,18 @@ public final class CommandFailure extends OperatorException {
 
   /**
    * A rejection as the coordinator sent it.
-   * @param field the name of the offending request field in the gRPC API, or empty if no field is at fault
+   *
+   * @param field the name of the offending request field in the gRPC API, or empty if no field is
+   *     at fault
    */
   public record Refusal(String field, String message) {}
 
-  /**
-   * Creates a failure with several errors, which are printed one per line.
-   */
+  /** Creates a failure with several errors, which are printed one per line. */
   public CommandFailure(ExitCode code, List<String> errors) {
     this(code, errors, null, false);
   }
 
-  /**
-   * Returns a failure with the same exit code, and with the text appended to the last line.
-   */
+  /** Returns a failure with the same exit code, and with the text appended to the last line. */
   public CommandFailure withSuffix(String suffix) {
     List<String> extended = new ArrayList<>(lines);
     extended.set(extended.size() - 1, extended.get(extended.size() - 1) + "; " + suffix);
@@ -72,23 +71,17 @@ public final class CommandFailure extends OperatorException {
     return text.replaceAll("\\s*\\R\\s*", " ");
   }
 
-  /**
-   * Returns whether the server does not support the request.
-   */
+  /** Returns whether the server does not support the request. */
   public boolean isUnknownRequest() {
     return unknownRequest;
   }
 
-  /**
-   * Returns the coordinator's rejection, or empty if the failure has another cause.
-   */
+  /** Returns the coordinator's rejection, or empty if the failure has another cause. */
   public Optional<Refusal> refusal() {
     return Optional.ofNullable(refusal);
   }
 
-  /**
-   * Returns the lines to print.
-   */
+  /** Returns the lines to print. */
   public List<String> lines() {
     return lines;
   }

@@ -15,14 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Checks whether coordinators respond at given addresses, by sending a Hello request with a timeout of one second. This record is thread-safe.
+ * Checks whether coordinators respond at given addresses, by sending a Hello request with a timeout
+ * of one second. This record is thread-safe.
  */
 record CoordinatorProbe(ChannelPool channels) {
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /**
-   * Probes all addresses in parallel, and returns the responses that arrived, by address.
-   */
+  /** Probes all addresses in parallel, and returns the responses that arrived, by address. */
   SortedMap<String, HelloResponse> probe(Collection<String> addresses) {
     Map<String, HelloResponse> responses = new ConcurrentHashMap<>();
     List<Thread> threads =
@@ -31,7 +30,9 @@ record CoordinatorProbe(ChannelPool channels) {
             .map(
                 address ->
                     new Thread(
-                        () -> probe(address).ifPresent(response -> responses.put(address, response)), "hello"))
+                        () ->
+                            probe(address).ifPresent(response -> responses.put(address, response)),
+                        "hello"))
             .toList();
     threads.forEach(thread -> thread.setDaemon(true));
     threads.forEach(Thread::start);

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the coordinator for the next attempt: the leader if a hint has named one, and otherwise each endpoint in turn. This class does no I/O and is not thread-safe.
+ * Selects the coordinator for the next attempt: the leader if a hint has named one, and otherwise
+ * each endpoint in turn. This class does no I/O and is not thread-safe.
  */
 final class CoordinatorSelector {
   private final List<Endpoint> endpoints;
@@ -19,29 +20,24 @@ final class CoordinatorSelector {
     this.endpoints = new ArrayList<>(endpoints);
   }
 
-  /**
-   * Returns all known endpoints: the configured ones, and the leaders that hints have named.
-   */
+  /** Returns all known endpoints: the configured ones, and the leaders that hints have named. */
   List<Endpoint> known() {
     return List.copyOf(endpoints);
   }
 
-  /**
-   * Returns the endpoint for a request that only the leader serves.
-   */
+  /** Returns the endpoint for a request that only the leader serves. */
   Endpoint leaderOrAny() {
     return leader != null ? leader : any();
   }
 
-  /**
-   * Returns the endpoint for a request that any coordinator serves.
-   */
+  /** Returns the endpoint for a request that any coordinator serves. */
   Endpoint any() {
     return endpoints.get(position);
   }
 
   /**
-   * Records a not-leader response. The hint's address is empty if that coordinator has no known leader.
+   * Records a not-leader response. The hint's address is empty if that coordinator has no known
+   * leader.
    */
   void onNotLeader(Endpoint source, LeaderAddress hint) {
     consecutiveFailures++;
@@ -58,30 +54,25 @@ final class CoordinatorSelector {
     }
   }
 
-  /**
-   * Records that a coordinator did not respond.
-   */
+  /** Records that a coordinator did not respond. */
   void onUnreachable(Endpoint endpoint) {
     consecutiveFailures++;
     skip(endpoint);
   }
 
-  /**
-   * Records a temporary error, after which the same coordinator is tried again.
-   */
+  /** Records a temporary error, after which the same coordinator is tried again. */
   void onTemporaryError() {
     consecutiveFailures++;
   }
 
-  /**
-   * Records a successful response.
-   */
+  /** Records a successful response. */
   void onSuccess() {
     consecutiveFailures = 0;
   }
 
   /**
-   * Returns whether every endpoint has just been tried without success, so that the caller should back off.
+   * Returns whether every endpoint has just been tried without success, so that the caller should
+   * back off.
    */
   boolean isExhausted() {
     return consecutiveFailures > 0 && consecutiveFailures % (endpoints.size() + 1) == 0;

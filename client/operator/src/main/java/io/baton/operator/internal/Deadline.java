@@ -4,24 +4,19 @@ import java.time.Duration;
 
 /**
  * A point in time on this process's monotonic clock.
+ *
  * @param nanos a value on the scale of {@link System#nanoTime}
  */
 public record Deadline(long nanos) {
-  /**
-   * Longer durations are capped at this value, so that nanoseconds do not overflow.
-   */
+  /** Longer durations are capped at this value, so that nanoseconds do not overflow. */
   private static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
-  /**
-   * Returns the deadline that is the given time from now.
-   */
+  /** Returns the deadline that is the given time from now. */
   public static Deadline in(Duration time) {
     return new Deadline(System.nanoTime()).plus(time);
   }
 
-  /**
-   * Returns a deadline that is later by the given time.
-   */
+  /** Returns a deadline that is later by the given time. */
   Deadline plus(Duration time) {
     return new Deadline(nanos + (time.compareTo(MAX_DURATION) < 0 ? time : MAX_DURATION).toNanos());
   }
@@ -31,30 +26,22 @@ public record Deadline(long nanos) {
     return other.nanos - nanos > 0 ? other : this;
   }
 
-  /**
-   * Returns the remaining time, or zero if the deadline has passed.
-   */
+  /** Returns the remaining time, or zero if the deadline has passed. */
   public Duration left() {
     return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
   }
 
-  /**
-   * Returns the time since the deadline, or zero if it is in the future.
-   */
+  /** Returns the time since the deadline, or zero if it is in the future. */
   Duration elapsed() {
     return Duration.ofNanos(Math.max(0, System.nanoTime() - nanos));
   }
 
-  /**
-   * Returns whether the deadline has passed.
-   */
+  /** Returns whether the deadline has passed. */
   public boolean hasPassed() {
     return nanos - System.nanoTime() <= 0;
   }
 
-  /**
-   * Sleeps for the given time, but not beyond the deadline.
-   */
+  /** Sleeps for the given time, but not beyond the deadline. */
   public void sleep(Duration time) {
     try {
       Thread.sleep(leftAtMost(time).toMillis());
@@ -63,9 +50,7 @@ public record Deadline(long nanos) {
     }
   }
 
-  /**
-   * Returns the remaining time, capped at the given limit.
-   */
+  /** Returns the remaining time, capped at the given limit. */
   Duration leftAtMost(Duration limit) {
     Duration left = left();
     return left.compareTo(limit) < 0 ? left : limit;

@@ -10,7 +10,10 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
 /**
- * Records whether a call was passed to an established connection. Before that, no server can have received the request. After that, one may have, whatever the call's status is. The status alone is not enough, because a timeout while connecting looks the same as a timeout while waiting for the response. Each instance tracks one call, and is thread-safe.
+ * Records whether a call was passed to an established connection. Before that, no server can have
+ * received the request. After that, one may have, whatever the call's status is. The status alone
+ * is not enough, because a timeout while connecting looks the same as a timeout while waiting for
+ * the response. Each instance tracks one call, and is thread-safe.
  */
 final class DeliveryTracker implements ClientInterceptor {
   private final ClientStreamTracer.Factory tracers =

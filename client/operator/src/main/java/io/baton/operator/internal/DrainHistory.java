@@ -25,6 +25,7 @@ final class DrainHistory {
 
   /**
    * Creates a reader that starts after the drain's own revision.
+   *
    * @param group the group's name, or an empty string for all groups
    */
   DrainHistory(String group, long drainRevision) {

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Produces the progress and error messages while a caller waits for a drain. Only the waiting thread uses it.
+ * Produces the progress and error messages while a caller waits for a drain. Only the waiting
+ * thread uses it.
  */
 public final class DrainProgress {
   private final DrainRequest request;
@@ -23,7 +24,8 @@ public final class DrainProgress {
   }
 
   /**
-   * Returns the command line that addresses this drain, to which {@code --force} or {@code --abort} can be appended.
+   * Returns the command line that addresses this drain, to which {@code --force} or {@code --abort}
+   * can be appended.
    */
   public static String command(DrainRequest request) {
     return "baton drain "
@@ -51,7 +53,10 @@ public final class DrainProgress {
   CommandFailure timedOut(RemainingLeases remaining, Duration timeout) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        name() + " still holds leases after " + TimeFormats.setting(timeout.toMillis()) + "; the drain continues. Remaining holders:");
+        name()
+            + " still holds leases after "
+            + TimeFormats.setting(timeout.toMillis())
+            + "; the drain continues. Remaining holders:");
     lines.addAll(remaining.lines(System.currentTimeMillis()));
     if (!remaining.releasing().isEmpty()) {
       lines.add(ReleaseDescriptions.options(command(request)));
@@ -63,7 +68,14 @@ public final class DrainProgress {
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
-            name() + " still holds leases: the handover of " + abort.getGroup() + " was aborted " + StopEvents.abortedBy(abort) + "; " + abort.getMember() + " keeps the role, under a new epoch if it had begun to stop",
+            name()
+                + " still holds leases: the handover of "
+                + abort.getGroup()
+                + " was aborted "
+                + StopEvents.abortedBy(abort)
+                + "; "
+                + abort.getMember()
+                + " keeps the role, under a new epoch if it had begun to stop",
             "to try again: " + command(request)));
   }
 

@@ -6,12 +6,14 @@ import java.util.List;
 
 /**
  * The address of a coordinator's gRPC API.
+ *
  * @param host a host name or an IP address; an IPv6 address has no brackets
  * @param port the port, from 1 to 65535
  */
 public record Endpoint(String host, int port) {
   /**
    * Parses the value of {@code -e} or {@code BATON_ENDPOINTS}, by the same rules as the agent.
+   *
    * @throws CommandFailure if the list is empty, or an address is invalid
    */
   public static List<Endpoint> parseList(String text) {
@@ -28,6 +30,7 @@ public record Endpoint(String host, int port) {
 
   /**
    * Parses a single address.
+   *
    * @throws CommandFailure if the text is not exactly one valid address
    */
   public static Endpoint parse(String text) {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the enum values of the gRPC API for display, without their type prefixes such as {@code CAUSE_}.
+ * Formats the enum values of the gRPC API for display, without their type prefixes such as {@code
+ * CAUSE_}.
  */
 public final class EnumNames {
   private EnumNames() {}
@@ -23,16 +24,15 @@ public final class EnumNames {
   }
 
   /**
-   * Parses the name of a cause. Case, the prefix, and hyphens in place of underscores are ignored. Returns empty if there is no such cause.
+   * Parses the name of a cause. Case, the prefix, and hyphens in place of underscores are ignored.
+   * Returns empty if there is no such cause.
    */
   public static Optional<Cause> cause(String text) {
     String normalized = strip(text.strip().toUpperCase(Locale.ROOT).replace('-', '_'), "CAUSE_");
     return known().filter(cause -> of(cause).equals(normalized)).findFirst();
   }
 
-  /**
-   * Returns the names of all causes, separated by commas.
-   */
+  /** Returns the names of all causes, separated by commas. */
   public static String causes() {
     return known().map(EnumNames::of).collect(Collectors.joining(", "));
   }
@@ -62,15 +62,14 @@ public final class EnumNames {
     return strip(mode.name(), "MODE_").toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /**
-   * Formats a number, or returns an empty string if it is 0.
-   */
+  /** Formats a number, or returns an empty string if it is 0. */
   public static String orEmpty(long number) {
     return number == 0 ? "" : Long.toString(number);
   }
 
   /**
-   * Replaces control characters with spaces, so that untrusted text cannot move the cursor of a terminal.
+   * Replaces control characters with spaces, so that untrusted text cannot move the cursor of a
+   * terminal.
    */
   public static String printable(String text) {
     return text.codePoints().anyMatch(Character::isISOControl)

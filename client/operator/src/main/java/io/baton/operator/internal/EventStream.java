@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers every event from a given revision on, exactly once and in order. This class blocks, and is not thread-safe.
+ * Delivers every event from a given revision on, exactly once and in order. This class blocks, and
+ * is not thread-safe.
  */
 public final class EventStream extends WatchStream<WatchResponse> {
   private final Supplier<HelloResponse> hello;
@@ -38,12 +39,14 @@ public final class EventStream extends WatchStream<WatchResponse> {
 
   /**
    * Delivers events until the sink returns false or the deadline passes.
+   *
    * @param fromRevision the first revision to deliver, or 0 for new events only
    * @param groupName the group's name, or an empty string for the whole cluster
    * @param deadline the deadline, or null for none
    * @param sink receives each event, and returns false to stop
    * @return true if the sink stopped the stream, or false if the deadline passed
-   * @throws CommandFailure if the requested history has been compacted, or no coordinator serves the watch
+   * @throws CommandFailure if the requested history has been compacted, or no coordinator serves
+   *     the watch
    */
   public boolean follow(
       long fromRevision, String groupName, @Nullable Deadline deadline, Predicate<Event> sink) {
@@ -60,7 +63,8 @@ public final class EventStream extends WatchStream<WatchResponse> {
 
   @Override
   WatchCall<?, WatchResponse> open(Endpoint endpoint, ChannelPool pool) {
-    WatchRequest request = WatchRequest.newBuilder().setFromRevision(nextRevision).setGroup(group).build();
+    WatchRequest request =
+        WatchRequest.newBuilder().setFromRevision(nextRevision).setGroup(group).build();
     return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watch, request);
   }
 
@@ -85,7 +89,12 @@ public final class EventStream extends WatchStream<WatchResponse> {
     long oldest = oldestRevision.getAsLong();
     throw new CommandFailure(
         ExitCode.FAILED,
-        "COMPACTED: the history from revision " + nextRevision + " is no longer complete; the oldest retained revision is " + oldest + ", so use --from-revision " + oldest);
+        "COMPACTED: the history from revision "
+            + nextRevision
+            + " is no longer complete; the oldest retained revision is "
+            + oldest
+            + ", so use --from-revision "
+            + oldest);
   }
 
   @Override

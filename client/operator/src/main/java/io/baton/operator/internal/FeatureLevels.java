@@ -9,6 +9,7 @@ import java.util.Collection;
 
 /**
  * The feature levels of a cluster, as reported by its leader.
+ *
  * @param current the cluster's feature level
  * @param latest the highest feature level that the leader supports
  */

@@ -141,7 +141,8 @@ public final class GroupStore {
     int bytes = MAX_BATCH_BYTES;
     for (GroupToApply group : groups) {
       int size = group.getSerializedSize();
-      if (bytes + size > MAX_BATCH_BYTES || batches.get(batches.size() - 1).size() == MAX_BATCH_GROUPS) {
+      if (bytes + size > MAX_BATCH_BYTES
+          || batches.get(batches.size() - 1).size() == MAX_BATCH_GROUPS) {
         batches.add(new ArrayList<>());
         bytes = 0;
       }

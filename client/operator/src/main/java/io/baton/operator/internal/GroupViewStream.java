@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Delivers a snapshot of a group's view, followed by its changes. This class blocks, and is not thread-safe.
+ * Delivers a snapshot of a group's view, followed by its changes. This class blocks, and is not
+ * thread-safe.
  */
 public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   private String group = "";
@@ -16,18 +17,20 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   private String clusterId = "";
   private long nextRevision;
 
-  /**
-   * The highest revision delivered so far.
-   */
+  /** The highest revision delivered so far. */
   private long highestRevision;
 
   GroupViewStream(
-      CoordinatorSelector selector, ChannelPool channels, Consumer<String> notices, Duration timeout) {
+      CoordinatorSelector selector,
+      ChannelPool channels,
+      Consumer<String> notices,
+      Duration timeout) {
     super(selector, channels, notices, timeout);
   }
 
   /**
    * Delivers messages until the sink returns false.
+   *
    * @param fromRevision the revision of the first change to deliver, or 0 to start with a snapshot
    * @param sink receives each message, and returns false to stop
    * @throws CommandFailure if no coordinator serves the watch
@@ -47,12 +50,11 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
             .setFromRevision(nextRevision)
             .setClusterId(clusterId)
             .build();
-    return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watchGroup, request);
+    return new WatchCall<>(
+        endpoint, pool.channelTo(endpoint), WatchServiceStub::watchGroup, request);
   }
 
-  /**
-   * Detects a snapshot that is older than a message that was already delivered.
-   */
+  /** Detects a snapshot that is older than a message that was already delivered. */
   @Override
   boolean isBehind(WatchGroupResponse message) {
     return message.getSnapshot().getBegins() && message.getRevision() < highestRevision;
@@ -72,13 +74,18 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
 
   @Override
   void onCompacted() {
-    notice("the history from revision " + nextRevision + " is no longer complete; restarting from a new snapshot");
+    notice(
+        "the history from revision "
+            + nextRevision
+            + " is no longer complete; restarting from a new snapshot");
     nextRevision = 0;
   }
 
   @Override
   String describeResume() {
-    return nextRevision == 0 ? "restarting from a new snapshot" : "resuming from revision " + nextRevision;
+    return nextRevision == 0
+        ? "restarting from a new snapshot"
+        : "resuming from revision " + nextRevision;
   }
 
   @Override

@@ -18,7 +18,8 @@ import io.baton.proto.v1.SwitchoverResponse;
 import java.util.Optional;
 
 /**
- * Forces and aborts pending handovers. Its methods block, and only the thread that owns the client may call them.
+ * Forces and aborts pending handovers. Its methods block, and only the thread that owns the client
+ * may call them.
  */
 final class HandoverControl {
   private final ClusterClient cluster;
@@ -39,7 +40,8 @@ final class HandoverControl {
   }
 
   /**
-   * Throws, with the remedy in the message, if the cluster's feature level has no pending handovers to force or abort.
+   * Throws, with the remedy in the message, if the cluster's feature level has no pending handovers
+   * to force or abort.
    */
   void requireSupport(String action) {
     FeatureLevels levels = FeatureLevels.of(cluster);
@@ -98,6 +100,7 @@ final class HandoverControl {
         && ReleaseDescriptions.isPending(lease)
         && lease.getRelease().getCause() != Cause.CAUSE_HANDOVER_ABORTED
         && (switchover.getFrom().isEmpty() || switchover.getFrom().equals(lease.getMember()))
-        && (switchover.getTo().isEmpty() || switchover.getTo().equals(lease.getRelease().getTarget()));
+        && (switchover.getTo().isEmpty()
+            || switchover.getTo().equals(lease.getRelease().getTarget()));
   }
 }

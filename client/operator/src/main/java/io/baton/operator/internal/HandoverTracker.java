@@ -11,38 +11,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks one switchover through its history events, and formats a progress line for each. Tracking starts when the switchover is planned or, if it needs no waiting, when the holder is asked to step down. It ends when the first new lease has started. Times come from the coordinators' wall clock, and are for display only. This class does no I/O and is not thread-safe.
+ * Tracks one switchover through its history events, and formats a progress line for each. Tracking
+ * starts when the switchover is planned or, if it needs no waiting, when the holder is asked to
+ * step down. It ends when the first new lease has started. Times come from the coordinators' wall
+ * clock, and are for display only. This class does no I/O and is not thread-safe.
  */
 public final class HandoverTracker {
-  /**
-   * The phase of the switchover.
-   */
+  /** The phase of the switchover. */
   public enum State {
-    /**
-     * The switchover is accepted, and begins when a suitable member is a candidate.
-     */
+    /** The switchover is accepted, and begins when a suitable member is a candidate. */
     WAITING,
     /** The holder is finishing its work, and its lease is still valid. */
     RELEASING,
-    /**
-     * The old lease is revoked or has ended, and no new lease has started yet.
-     */
+    /** The old lease is revoked or has ended, and no new lease has started yet. */
     RUNNING,
-    /**
-     * A new lease has started.
-     */
+    /** A new lease has started. */
     DONE,
-    /**
-     * The switchover never began; {@link #reason} returns the reason.
-     */
+    /** The switchover never began; {@link #reason} returns the reason. */
     NOT_BEGUN,
-    /**
-     * The release request was withdrawn; {@link #reason} returns who or what withdrew it.
-     */
+    /** The release request was withdrawn; {@link #reason} returns who or what withdrew it. */
     ABORTED,
-    /**
-     * The group is being deleted, so no member will become active.
-     */
+    /** The group is being deleted, so no member will become active. */
     GROUP_DELETED
   }
 
@@ -62,6 +51,7 @@ public final class HandoverTracker {
 
   /**
    * Creates a tracker that has not seen any event yet.
+   *
    * @param request the switchover request
    * @param oldEpoch the epoch of the lease that is being handed over
    */
@@ -70,16 +60,12 @@ public final class HandoverTracker {
     this.oldEpoch = oldEpoch;
   }
 
-  /**
-   * Returns the current phase.
-   */
+  /** Returns the current phase. */
   public State state() {
     return state;
   }
 
-  /**
-   * Returns whether the switchover is still in progress.
-   */
+  /** Returns whether the switchover is still in progress. */
   public boolean isInProgress() {
     return state == State.WAITING || state == State.RELEASING || state == State.RUNNING;
   }
@@ -91,9 +77,7 @@ public final class HandoverTracker {
     return forcedStop;
   }
 
-  /**
-   * Returns the new active member, or an empty string if the switchover is not done.
-   */
+  /** Returns the new active member, or an empty string if the switchover is not done. */
   public String active() {
     return state == State.DONE ? holder : "";
   }
@@ -106,7 +90,8 @@ public final class HandoverTracker {
   }
 
   /**
-   * Applies the next event. Returns a progress line, or null if the event has nothing to report about this handover.
+   * Applies the next event. Returns a progress line, or null if the event has nothing to report
+   * about this handover.
    */
   public @Nullable String onEvent(Event event) {
     if (!event.getGroup().equals(request.getGroup()) || !isInProgress()) {
@@ -131,7 +116,8 @@ public final class HandoverTracker {
   private @Nullable String onLease(Event event) {
     return switch (event.getType()) {
       case "SWITCHOVER_PLANNED" -> onPlanned(event);
-      case "LEASE_RELEASE_REQUESTED" -> event.getEpoch() == oldEpoch ? onReleaseRequested(event) : null;
+      case "LEASE_RELEASE_REQUESTED" ->
+          event.getEpoch() == oldEpoch ? onReleaseRequested(event) : null;
       case "LEASE_RELEASE_ABORTED" -> event.getEpoch() == oldEpoch ? onAborted(event) : null;
       case "LEASE_REVOKED" -> onRevoked(event);
       case "LEASE_ENDED" -> ended(event);
@@ -148,16 +134,21 @@ public final class HandoverTracker {
       return null;
     }
     if (state == State.WAITING) {
-      return notBegun(event, "it was replaced by another switchover" + targetSuffix(event) + actorSuffix(event));
+      return notBegun(
+          event,
+          "it was replaced by another switchover" + targetSuffix(event) + actorSuffix(event));
     }
     state = State.WAITING;
     plannedAtMillis = event.getAtMillis();
     String targetName = request.getTo().isEmpty() ? "any member" : request.getTo();
-    return line(event, "waiting up to " + formatWaitTime() + " for " + targetName + " to become a candidate");
+    return line(
+        event,
+        "waiting up to " + formatWaitTime() + " for " + targetName + " to become a candidate");
   }
 
   /**
-   * Returns whether the target member has left. A new incarnation that replaces the member does not count.
+   * Returns whether the target member has left. A new incarnation that replaces the member does not
+   * count.
    */
   private boolean isLossOfTarget(Event event) {
     return event.getType().equals("MEMBER_GONE")
@@ -167,10 +158,16 @@ public final class HandoverTracker {
   }
 
   /**
-   * Describes the loss of the target. The cluster keeps the switchover, so it still begins if the member returns in time.
+   * Describes the loss of the target. The cluster keeps the switchover, so it still begins if the
+   * member returns in time.
    */
   private String describeLostTarget(Event event) {
-    return request.getTo() + " is gone (" + EnumNames.of(event.getCause()) + "); the handover may still begin if it returns within " + formatWaitTime() + " of the request";
+    return request.getTo()
+        + " is gone ("
+        + EnumNames.of(event.getCause())
+        + "); the handover may still begin if it returns within "
+        + formatWaitTime()
+        + " of the request";
   }
 
   private String describeDrop(Event event) {
@@ -178,7 +175,10 @@ public final class HandoverTracker {
       return "it was aborted " + StopEvents.abortedBy(event);
     }
     return event.getCause() == Cause.CAUSE_DEADLINE_PASSED
-        ? (request.getTo().isEmpty() ? "no member became a" : request.getTo() + " did not become a") + " candidate within " + formatWaitTime() + ", so the switchover was dropped"
+        ? (request.getTo().isEmpty() ? "no member became a" : request.getTo() + " did not become a")
+            + " candidate within "
+            + formatWaitTime()
+            + ", so the switchover was dropped"
         : "the switchover was dropped: " + EnumNames.of(event.getCause());
   }
 
@@ -239,7 +239,8 @@ public final class HandoverTracker {
   }
 
   /**
-   * Handles an abort. While this switchover is waiting for a candidate, an abort belongs to an earlier handover and is ignored.
+   * Handles an abort. While this switchover is waiting for a candidate, an abort belongs to an
+   * earlier handover and is ignored.
    */
   private @Nullable String onAborted(Event event) {
     if (state == State.WAITING) {
@@ -255,7 +256,10 @@ public final class HandoverTracker {
     if (waited && !belongsToThisSwitchover(event)) {
       return notBegun(
           event,
-          event.getMember() + " was told to step down in the meantime: " + EnumNames.of(event.getCause()) + targetSuffix(event));
+          event.getMember()
+              + " was told to step down in the meantime: "
+              + EnumNames.of(event.getCause())
+              + targetSuffix(event));
     }
     state = next;
     begunAtMillis = event.getAtMillis();
@@ -265,7 +269,8 @@ public final class HandoverTracker {
   private String ended(Event event) {
     if (state == State.WAITING) {
       return notBegun(
-          event, event.getMember() + "'s lease ended in the meantime: " + EnumNames.of(event.getCause()));
+          event,
+          event.getMember() + "'s lease ended in the meantime: " + EnumNames.of(event.getCause()));
     }
     boolean first = event.getEpoch() == oldEpoch;
     if (first) {
@@ -274,7 +279,8 @@ public final class HandoverTracker {
       begunAtMillis = begunAtMillis == 0 ? endedAtMillis : begunAtMillis;
       forcedStop = StopEvents.forcedStop(event, revocation);
     }
-    return line(event, describeEnd(event), event.getAtMillis() - (first ? begunAtMillis : grantedAtMillis));
+    return line(
+        event, describeEnd(event), event.getAtMillis() - (first ? begunAtMillis : grantedAtMillis));
   }
 
   private static String describeEnd(Event ended) {
@@ -303,52 +309,57 @@ public final class HandoverTracker {
     return line(event, "reported ACTIVE", startedAtMillis - grantedAtMillis);
   }
 
-  /**
-   * Returns the epoch of the new lease, or 0 if none has been granted yet.
-   */
+  /** Returns the epoch of the new lease, or 0 if none has been granted yet. */
   public long epoch() {
     return epoch;
   }
 
-  /**
-   * Returns the time from the request to step down until the new lease started.
-   */
+  /** Returns the time from the request to step down until the new lease started. */
   public long tookMillis() {
     return startedAtMillis - begunAtMillis;
   }
 
-  /**
-   * Returns the time during the handover in which no member was active.
-   */
+  /** Returns the time during the handover in which no member was active. */
   public long withoutActiveMillis() {
     return startedAtMillis - endedAtMillis;
   }
 
   // ------------------------------------------------------------------ formatting
 
-  /**
-   * Returns the summary line of a completed switchover.
-   */
+  /** Returns the summary line of a completed switchover. */
   public static String summary(SwitchoverRequest request, Switchover.Result result) {
-    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (request.getSlot() == 0 ? "Time" : "Time that slot " + request.getSlot() + " was") + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
+    return result
+            .forcedStop()
+            .map(
+                stop ->
+                    "Forced: "
+                        + stop.member()
+                        + " did not stop cleanly ("
+                        + stop.reason()
+                        + "). Handed over in ")
+            .orElse("Done in ")
+        + TimeFormats.span(result.took().toMillis())
+        + ". "
+        + (request.getSlot() == 0 ? "Time" : "Time that slot " + request.getSlot() + " was")
+        + " without an active member: "
+        + TimeFormats.span(result.withoutActive().toMillis())
+        + ".";
   }
 
-  /**
-   * Returns the name of the group that is handed over, with the slot unless it is slot 0.
-   */
+  /** Returns the name of the group that is handed over, with the slot unless it is slot 0. */
   public static String slotLabel(SwitchoverRequest request) {
-    return (request.getSlot() == 0 ? "" : "slot " + request.getSlot() + " of ") + request.getGroup();
+    return (request.getSlot() == 0 ? "" : "slot " + request.getSlot() + " of ")
+        + request.getGroup();
   }
 
-  /**
-   * Returns the command line that watches this handover.
-   */
+  /** Returns the command line that watches this handover. */
   public static String watchCommand(SwitchoverRequest request, SwitchoverResponse response) {
     return "baton watch " + request.getGroup() + " --from-revision " + response.getRevision();
   }
 
   /**
-   * Returns the command line that addresses this handover, to which {@code --force} or {@code --abort} can be appended.
+   * Returns the command line that addresses this handover, to which {@code --force} or {@code
+   * --abort} can be appended.
    */
   public static String command(SwitchoverRequest request, SwitchoverResponse response) {
     return "baton switchover "

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that a host drain covers every lease holder that might run on the host. The coordinators compare host names exactly, so this class also maps what an operator types to the name that the members report. It does no I/O.
+ * Checks that a host drain covers every lease holder that might run on the host. The coordinators
+ * compare host names exactly, so this class also maps what an operator types to the name that the
+ * members report. It does no I/O.
  */
 public final class HostCheck {
   private static final int MAX_NAMES = 10;
@@ -27,13 +29,18 @@ public final class HostCheck {
       throw refuse(
           host,
           "no present member reports that host ("
-              + (reported.isEmpty() ? "none reports any" : "reported hosts: " + abbreviate(reported))
+              + (reported.isEmpty()
+                  ? "none reports any"
+                  : "reported hosts: " + abbreviate(reported))
               + "). Check the name, or drain the members by name: baton drain GROUP MEMBER");
     }
     if (matches.size() > 1) {
       throw refuse(
           host,
-          "members report several names that may refer to it (" + abbreviate(matches) + "). Give all members of one machine the same host name, or drain each name that belongs to it");
+          "members report several names that may refer to it ("
+              + abbreviate(matches)
+              + "). Give all members of one machine the same host name, or drain each name that"
+              + " belongs to it");
     }
     requireHoldersReportHosts(host, members);
     return matches.get(0);
@@ -57,9 +64,7 @@ public final class HostCheck {
     }
   }
 
-  /**
-   * Returns the distinct host names that present members report, in sorted order.
-   */
+  /** Returns the distinct host names that present members report, in sorted order. */
   public static List<String> reportedHosts(List<Member> members) {
     return members.stream()
         .filter(HostCheck::isPresent)
@@ -82,7 +87,8 @@ public final class HostCheck {
   }
 
   /**
-   * Returns whether the names are equal, or one is the short form of the other. Two qualified names in different domains are different hosts.
+   * Returns whether the names are equal, or one is the short form of the other. Two qualified names
+   * in different domains are different hosts.
    */
   private static boolean mayBeSameHost(String one, String other) {
     return one.equals(other) || one.equals(shortName(other)) || other.equals(shortName(one));

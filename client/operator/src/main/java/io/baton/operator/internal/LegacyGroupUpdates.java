@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Applies groups one at a time, for coordinators of version 0.1, which do not support the batch request.
+ * Applies groups one at a time, for coordinators of version 0.1, which do not support the batch
+ * request.
  */
 final class LegacyGroupUpdates {
   private final GroupStore store;

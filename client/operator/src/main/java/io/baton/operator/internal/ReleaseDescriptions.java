@@ -6,20 +6,20 @@ import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
 /**
- * Describes leases whose holders are finishing their work for a planned handover. This class does no I/O.
+ * Describes leases whose holders are finishing their work for a planned handover. This class does
+ * no I/O.
  */
 public final class ReleaseDescriptions {
   private ReleaseDescriptions() {}
 
-  /**
-   * Returns whether the handover is still waiting for the holder, and has not been forced.
-   */
+  /** Returns whether the handover is still waiting for the holder, and has not been forced. */
   public static boolean isPending(Lease lease) {
     return lease.hasRelease() && lease.getRevokedAtRevision() == 0;
   }
 
   /**
-   * Returns whether an operator can abort the release. That is not possible if the holder started the release itself, or if it follows an aborted handover.
+   * Returns whether an operator can abort the release. That is not possible if the holder started
+   * the release itself, or if it follows an aborted handover.
    */
   public static boolean canAbort(PendingRelease release) {
     return switch (release.getCause()) {
@@ -29,16 +29,16 @@ public final class ReleaseDescriptions {
   }
 
   /**
-   * Describes the elapsed time and the deadline, for example {@code 12s so far; the stop is forced in 4m 48s}.
+   * Describes the elapsed time and the deadline, for example {@code 12s so far; the stop is forced
+   * in 4m 48s}.
+   *
    * @param nowMillis the current wall-clock time
    */
   public static String progress(PendingRelease release, long nowMillis) {
     return seconds(nowMillis - release.getRequestedAtMillis()) + " so far; " + deadline(release);
   }
 
-  /**
-   * Describes when the deadline expires, and what happens then.
-   */
+  /** Describes when the deadline expires, and what happens then. */
   public static String deadline(PendingRelease release) {
     if (!release.hasRemainingMillis()) {
       return "the member enforces its own deadline";
@@ -51,7 +51,8 @@ public final class ReleaseDescriptions {
   }
 
   /**
-   * Describes the cause, target and actor of a release, for example {@code SWITCHOVER to b, by alice@desk}.
+   * Describes the cause, target and actor of a release, for example {@code SWITCHOVER to b, by
+   * alice@desk}.
    */
   public static String origin(PendingRelease release) {
     String actor = release.getActor().getName();
@@ -63,6 +64,7 @@ public final class ReleaseDescriptions {
 
   /**
    * Returns a hint with the commands that force or abort the handover.
+   *
    * @param command the command line without {@code --force} or {@code --abort}
    */
   public static String options(String command) {

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in that phase, so the monitor polls the lease. Only the waiting thread uses it.
+ * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in
+ * that phase, so the monitor polls the lease. Only the waiting thread uses it.
  */
 final class ReleaseMonitor {
   private final ClusterClient cluster;
@@ -50,7 +51,9 @@ final class ReleaseMonitor {
     }
     Group group = readGroup();
     return group.getLeasesList().stream()
-        .filter(lease -> lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
+        .filter(
+            lease ->
+                lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
         .filter(ReleaseDescriptions::isPending)
         .findFirst()
         .flatMap(lease -> report(lease, group.getSpec()));
@@ -63,7 +66,8 @@ final class ReleaseMonitor {
     boolean first = !reported;
     reported = true;
     if (first && ReleaseDescriptions.canAbort(release)) {
-      emitStep(now, lease, ReleaseDescriptions.options(HandoverTracker.command(switchover, response)));
+      emitStep(
+          now, lease, ReleaseDescriptions.options(HandoverTracker.command(switchover, response)));
     }
     // A deadline that has passed must not extend the wait again: without a leader it never applies.
     long stopMillis =
@@ -81,7 +85,8 @@ final class ReleaseMonitor {
   }
 
   /**
-   * Reads the group. A failed read only skips one report, because the event stream determines the outcome of the handover.
+   * Reads the group. A failed read only skips one report, because the event stream determines the
+   * outcome of the handover.
    */
   private Group readGroup() {
     GetGroupRequest request =

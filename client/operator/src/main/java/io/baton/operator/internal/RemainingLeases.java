@@ -10,17 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The leases that drained members still hold, grouped by holder, with descriptions of what each is waiting for. This class does no I/O.
+ * The leases that drained members still hold, grouped by holder, with descriptions of what each is
+ * waiting for. This class does no I/O.
  */
 public final class RemainingLeases {
-  /**
-   * The maximum number of holders to list by name.
-   */
+  /** The maximum number of holders to list by name. */
   private static final int MAX_LISTED = 20;
 
-  /**
-   * The empty set of leases.
-   */
+  /** The empty set of leases. */
   public static final RemainingLeases NONE = new RemainingLeases(new TreeMap<>());
 
   private final SortedMap<String, List<Lease>> byHolder;
@@ -29,9 +26,7 @@ public final class RemainingLeases {
     this.byHolder = byHolder;
   }
 
-  /**
-   * Groups the leases of drained members by holder.
-   */
+  /** Groups the leases of drained members by holder. */
   public static RemainingLeases of(List<Lease> leases) {
     return new RemainingLeases(
         leases.stream()
@@ -42,37 +37,27 @@ public final class RemainingLeases {
                     Collectors.toList())));
   }
 
-  /**
-   * Returns the display name of a member, for example {@code pay-1 of payments}.
-   */
+  /** Returns the display name of a member, for example {@code pay-1 of payments}. */
   public static String holder(String group, String member) {
     return member + " of " + group;
   }
 
-  /**
-   * Returns whether no lease remains, which means that the drain is complete.
-   */
+  /** Returns whether no lease remains, which means that the drain is complete. */
   public boolean isEmpty() {
     return byHolder.isEmpty();
   }
 
-  /**
-   * Returns the number of leases.
-   */
+  /** Returns the number of leases. */
   public int count() {
     return byHolder.values().stream().mapToInt(List::size).sum();
   }
 
-  /**
-   * Returns the holders, in the format of {@link #holder}.
-   */
+  /** Returns the holders, in the format of {@link #holder}. */
   Set<String> holders() {
     return byHolder.keySet();
   }
 
-  /**
-   * Returns the leases whose holders are finishing their work.
-   */
+  /** Returns the leases whose holders are finishing their work. */
   List<Lease> releasing() {
     return byHolder.values().stream()
         .flatMap(List::stream)
@@ -87,13 +72,15 @@ public final class RemainingLeases {
     return byHolder.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(ReleaseDescriptions::isPending))
         .limit(MAX_LISTED)
-        .map(entry -> entry.getKey() + slots(entry.getValue()) + describeWait(entry.getValue(), nowMillis))
+        .map(
+            entry ->
+                entry.getKey()
+                    + slots(entry.getValue())
+                    + describeWait(entry.getValue(), nowMillis))
         .toList();
   }
 
-  /**
-   * Returns a progress line if the set of holders has changed, and otherwise an empty list.
-   */
+  /** Returns a progress line if the set of holders has changed, and otherwise an empty list. */
   public List<String> changesSince(RemainingLeases before) {
     if (byHolder.keySet().equals(before.byHolder.keySet())) {
       return List.of();
@@ -102,12 +89,14 @@ public final class RemainingLeases {
   }
 
   /**
-   * Returns one line for each holder, which states what the holder is waiting for and how to investigate.
+   * Returns one line for each holder, which states what the holder is waiting for and how to
+   * investigate.
    */
   public List<String> lines(long nowMillis) {
     List<String> lines = new ArrayList<>();
     byHolder.forEach(
-        (holder, leases) -> lines.add("  " + holder + slots(leases) + describeWait(leases, nowMillis)));
+        (holder, leases) ->
+            lines.add("  " + holder + slots(leases) + describeWait(leases, nowMillis)));
     if (lines.size() <= MAX_LISTED) {
       return lines;
     }
@@ -133,6 +122,8 @@ public final class RemainingLeases {
     if (first.getRevokedAtRevision() != 0) {
       return ": its lease is revoked, but it has not stopped yet";
     }
-    return ": no member can take over yet; for details, run: baton explain " + first.getGroup() + (first.getSlot() == 0 ? "" : " --slot " + first.getSlot());
+    return ": no member can take over yet; for details, run: baton explain "
+        + first.getGroup()
+        + (first.getSlot() == 0 ? "" : " --slot " + first.getSlot());
   }
 }

@@ -47,7 +47,10 @@ record RunningSwitchover(
                 .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
     boolean ended =
         events.follow(
-            begun.getRevision(), request.getGroup(), deadline, event -> handleEvent(handover, event, steps));
+            begun.getRevision(),
+            request.getGroup(),
+            deadline,
+            event -> handleEvent(handover, event, steps));
     if (!ended) {
       Duration waited = extend ? sentAt.elapsed().truncatedTo(ChronoUnit.SECONDS) : timeout;
       throw timeoutFailure(handover.state(), waited);

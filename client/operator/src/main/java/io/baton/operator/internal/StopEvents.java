@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StopEvents {
   private StopEvents() {}
 
-  /**
-   * Returns how the holder stopped, according to a LEASE_ENDED event.
-   */
+  /** Returns how the holder stopped, according to a LEASE_ENDED event. */
   public static StopKind kind(Event ended) {
     if (isForced(ended)) {
       return StopKind.STOP_KIND_FORCED;
@@ -33,7 +31,8 @@ public final class StopEvents {
   }
 
   /**
-   * Returns what ended the wait for the holder, according to a LEASE_REVOKED event: the name of a cause, or an empty string if no release was pending.
+   * Returns what ended the wait for the holder, according to a LEASE_REVOKED event: the name of a
+   * cause, or an empty string if no release was pending.
    */
   static String trigger(Event revoked) {
     return revoked.getDetailsOrDefault("trigger", "");
@@ -78,16 +77,15 @@ public final class StopEvents {
     };
   }
 
-  /**
-   * Returns whether a drain gives up on a lease after this LEASE_RELEASE_ABORTED event.
-   */
+  /** Returns whether a drain gives up on a lease after this LEASE_RELEASE_ABORTED event. */
   static boolean endsDrain(Event aborted) {
     String reason = aborted.getDetailsOrDefault("reason", "");
     return !reason.equals("no_successor") && !reason.equals("spec_changed");
   }
 
   /**
-   * Describes who or what caused a LEASE_RELEASE_ABORTED event, as a phrase that follows the word "aborted".
+   * Describes who or what caused a LEASE_RELEASE_ABORTED event, as a phrase that follows the word
+   * "aborted".
    */
   static String abortedBy(Event aborted) {
     return switch (aborted.getDetailsOrDefault("reason", "")) {

@@ -13,33 +13,25 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One streaming gRPC call of a watch. The next batch is requested only after the previous one has been consumed, so the queue holds at most two items: a batch and the end of the stream.
+ * One streaming gRPC call of a watch. The next batch is requested only after the previous one has
+ * been consumed, so the queue holds at most two items: a batch and the end of the stream.
+ *
  * @param <Q> the request type
  * @param <R> the response type, which is one batch
  */
 final class WatchCall<Q, R> implements AutoCloseable {
-  /**
-   * An item that the stream has received.
-   */
+  /** An item that the stream has received. */
   sealed interface Item<R> {}
 
-  /**
-   * A batch of updates. An empty batch is a heartbeat.
-   */
+  /** A batch of updates. An empty batch is a heartbeat. */
   record Batch<R>(R response) implements Item<R> {}
 
-  /**
-   * The end of the stream.
-   */
+  /** The end of the stream. */
   record End<R>(CallFailure failure) implements Item<R> {}
 
-  /**
-   * The gRPC watch method to call.
-   */
+  /** The gRPC watch method to call. */
   interface Method<Q, R> {
-    /**
-     * Starts the call.
-     */
+    /** Starts the call. */
     void call(WatchServiceGrpc.WatchServiceStub stub, Q request, StreamObserver<R> receiver);
   }
 
@@ -56,9 +48,7 @@ final class WatchCall<Q, R> implements AutoCloseable {
     return endpoint;
   }
 
-  /**
-   * Returns the next item, or null if none arrives within the timeout.
-   */
+  /** Returns the next item, or null if none arrives within the timeout. */
   @Nullable Item<R> poll(Duration timeout) {
     try {
       Item<R> item = items.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -76,9 +66,7 @@ final class WatchCall<Q, R> implements AutoCloseable {
     receiver.cancel();
   }
 
-  /**
-   * Queues the responses. gRPC calls it on its own threads.
-   */
+  /** Queues the responses. gRPC calls it on its own threads. */
   private final class Receiver implements ClientResponseObserver<Q, R> {
     private volatile @Nullable ClientCallStreamObserver<Q> call;
 

@@ -7,7 +7,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that survives coordinator failures. If its stream breaks or misses three heartbeats, the watch reopens it on another coordinator at the same position. This class blocks, and is not thread-safe.
+ * A watch that survives coordinator failures. If its stream breaks or misses three heartbeats, the
+ * watch reopens it on another coordinator at the same position. This class blocks, and is not
+ * thread-safe.
+ *
  * @param <R> the response type, which is one batch
  */
 abstract class WatchStream<R> {
@@ -15,7 +18,8 @@ abstract class WatchStream<R> {
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The minimum time to keep reconnecting after a stream has worked. It is longer than the usual request timeout, because such an outage is more likely to be temporary.
+   * The minimum time to keep reconnecting after a stream has worked. It is longer than the usual
+   * request timeout, because such an outage is more likely to be temporary.
    */
   private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(1);
 
@@ -26,13 +30,14 @@ abstract class WatchStream<R> {
   private Deadline reconnectDeadline;
   private @Nullable Deadline deadline;
 
-  /**
-   * Whether a batch has arrived since the last stream was lost.
-   */
+  /** Whether a batch has arrived since the last stream was lost. */
   private boolean receivedSinceLoss;
 
   WatchStream(
-      CoordinatorSelector selector, ChannelPool channels, Consumer<String> notices, Duration timeout) {
+      CoordinatorSelector selector,
+      ChannelPool channels,
+      Consumer<String> notices,
+      Duration timeout) {
     this.selector = selector;
     this.channels = channels;
     this.notices = notices;
@@ -40,36 +45,30 @@ abstract class WatchStream<R> {
     this.reconnectDeadline = Deadline.in(timeout);
   }
 
-  /**
-   * Opens a stream that continues where the previous one stopped.
-   */
+  /** Opens a stream that continues where the previous one stopped. */
   abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool pool);
 
   /**
-   * Returns whether the sending coordinator lags behind what was already delivered. If so, the watch tries another one.
+   * Returns whether the sending coordinator lags behind what was already delivered. If so, the
+   * watch tries another one.
    */
   boolean isBehind(R batch) {
     return false;
   }
 
-  /**
-   * Processes a batch. Returns false to end the watch.
-   */
+  /** Processes a batch. Returns false to end the watch. */
   abstract boolean onBatch(R batch);
 
   /**
-   * Handles the error that the history at the current position has been compacted. An implementation either moves its position or throws {@link CommandFailure}.
+   * Handles the error that the history at the current position has been compacted. An
+   * implementation either moves its position or throws {@link CommandFailure}.
    */
   abstract void onCompacted();
 
-  /**
-   * Describes where the watch continues, for example "resuming from revision 7".
-   */
+  /** Describes where the watch continues, for example "resuming from revision 7". */
   abstract String describeResume();
 
-  /**
-   * Describes what the user can do if no coordinator serves the watch.
-   */
+  /** Describes what the user can do if no coordinator serves the watch. */
   abstract String retryAdvice();
 
   final void notice(String line) {
@@ -78,6 +77,7 @@ abstract class WatchStream<R> {
 
   /**
    * Runs the watch.
+   *
    * @param end the deadline, or null for none
    * @return true if the consumer ended the watch, or false if the deadline passed
    */
@@ -101,18 +101,21 @@ abstract class WatchStream<R> {
   }
 
   /**
-   * Delivers the batches of one stream. Returns true if the consumer ended the watch, or false if the stream is unusable or the deadline passed.
+   * Delivers the batches of one stream. Returns true if the consumer ended the watch, or false if
+   * the stream is unusable or the deadline passed.
    */
   private boolean deliver(WatchCall<?, R> call) {
     while (true) {
-      Duration pollTimeout = deadline == null ? HEARTBEAT_TIMEOUT : deadline.leftAtMost(HEARTBEAT_TIMEOUT);
+      Duration pollTimeout =
+          deadline == null ? HEARTBEAT_TIMEOUT : deadline.leftAtMost(HEARTBEAT_TIMEOUT);
       WatchCall.Item<R> item = call.poll(pollTimeout);
       if (item instanceof WatchCall.Batch<R> batch) {
         if (isBehind(batch.response())) {
           onStreamLost(call.endpoint(), "it lags behind the revisions already received");
           return false;
         }
-        reconnectDeadline = Deadline.in(timeout.compareTo(RECONNECT_TIMEOUT) > 0 ? timeout : RECONNECT_TIMEOUT);
+        reconnectDeadline =
+            Deadline.in(timeout.compareTo(RECONNECT_TIMEOUT) > 0 ? timeout : RECONNECT_TIMEOUT);
         receivedSinceLoss = true;
         if (!onBatch(batch.response())) {
           return true;
@@ -134,13 +137,18 @@ abstract class WatchStream<R> {
     if (failure != null && !failure.wasNotExecuted() && !failure.isOutcomeUnknown()) {
       throw failure.toFailure();
     }
-    onStreamLost(endpoint, failure == null ? "no heartbeat for " + HEARTBEAT_TIMEOUT.toSeconds() + " s" : failure.message());
+    onStreamLost(
+        endpoint,
+        failure == null
+            ? "no heartbeat for " + HEARTBEAT_TIMEOUT.toSeconds() + " s"
+            : failure.message());
   }
 
   private void onStreamLost(Endpoint endpoint, String cause) {
     if (reconnectDeadline.hasPassed()) {
       throw new CommandFailure(
-          ExitCode.UNREACHABLE, "no coordinator can serve the watch (" + cause + "); " + retryAdvice());
+          ExitCode.UNREACHABLE,
+          "no coordinator can serve the watch (" + cause + "); " + retryAdvice());
     }
     if (receivedSinceLoss) {
       notice("lost the watch on " + endpoint + " (" + cause + "); " + describeResume());

@@ -10,17 +10,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Pushes a group's active members to an external system, such as a load balancer, whenever they change. The full state is also pushed every few seconds, because the external system may have lost it or another party may have changed it. All updates run on one dedicated thread.
+ * Pushes a group's active members to an external system, such as a load balancer, whenever they
+ * change. The full state is also pushed every few seconds, because the external system may have
+ * lost it or another party may have changed it. All updates run on one dedicated thread.
  */
 public final class BalancerUpdater implements AutoCloseable {
   private static final long RESYNC_INTERVAL_SECONDS = 5;
 
-  /**
-   * Applies a group's state to the external system.
-   */
+  /** Applies a group's state to the external system. */
   public interface Target {
     /**
      * Applies the active members of an existing group.
+     *
      * @return a description of any problem that remains after the update, or an empty string
      */
     String update(GroupSnapshot group) throws IOException;
@@ -34,6 +35,7 @@ public final class BalancerUpdater implements AutoCloseable {
 
   /**
    * Starts watching the group and pushing updates.
+   *
    * @param targetName the name of the external system, for error messages
    */
   public BalancerUpdater(List<String> endpoints, String group, String targetName, Target target) {
@@ -58,7 +60,8 @@ public final class BalancerUpdater implements AutoCloseable {
   }
 
   /**
-   * Pushes the current view again, but only while the watch is connected. Otherwise the view may be stale and could overwrite a newer one that another updater has pushed.
+   * Pushes the current view again, but only while the watch is connected. Otherwise the view may be
+   * stale and could overwrite a newer one that another updater has pushed.
    */
   private void resync() {
     if (watch.isConnected()) {
@@ -78,16 +81,12 @@ public final class BalancerUpdater implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the current problem with the updates or the watch, or empty if none is known.
-   */
+  /** Returns the current problem with the updates or the watch, or empty if none is known. */
   public Optional<String> problem() {
     return problem.isEmpty() ? watch.problem() : Optional.of(problem);
   }
 
-  /**
-   * Stops updating. The external system keeps its current state.
-   */
+  /** Stops updating. The external system keeps its current state. */
   @Override
   public void close() {
     watch.close();

@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Builds the runtime API commands that route an HAProxy backend to the active members. The backend's servers must have the same names as the members. Performs no I/O.
+ * Builds the runtime API commands that route an HAProxy backend to the active members. The
+ * backend's servers must have the same names as the members. Performs no I/O.
  */
 final class HaproxyCommands {
   private final String backend;
@@ -20,7 +21,11 @@ final class HaproxyCommands {
   }
 
   /**
-   * Returns the commands for the given view of the group. Inactive members are marked down before active ones are marked up. An inactive member's connections are closed once another member is active, unless it is still finishing its work for a planned handover. HAProxy's own health checks keep running, in case this updater stops.
+   * Returns the commands for the given view of the group. Inactive members are marked down before
+   * active ones are marked up. An inactive member's connections are closed once another member is
+   * active, unless it is still finishing its work for a planned handover. HAProxy's own health
+   * checks keep running, in case this updater stops.
+   *
    * @param servers the names of the backend's servers
    */
   List<String> commandsFor(GroupSnapshot group, Set<String> servers) {
@@ -54,15 +59,22 @@ final class HaproxyCommands {
   }
 
   /**
-   * Returns the command that sets the server's address, or empty if the member advertises no IP address. HAProxy accepts only IP addresses here, so for a host name the configured address stays in effect.
+   * Returns the command that sets the server's address, or empty if the member advertises no IP
+   * address. HAProxy accepts only IP addresses here, so for a host name the configured address
+   * stays in effect.
    */
   private Optional<String> addressCommand(ActiveMember member) {
     return member
         .socketAddress()
-        .filter(addressCommand -> addressCommand.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
+        .filter(
+            addressCommand ->
+                addressCommand.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
         .map(
             addressCommand ->
                 "set server %s addr %s port %d"
-                    .formatted(qualifiedName(member.member()), addressCommand.getHostString(), addressCommand.getPort()));
+                    .formatted(
+                        qualifiedName(member.member()),
+                        addressCommand.getHostString(),
+                        addressCommand.getPort()));
   }
 }

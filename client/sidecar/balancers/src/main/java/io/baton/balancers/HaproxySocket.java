@@ -16,12 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client for HAProxy's runtime API. Each request uses its own connection, which HAProxy closes after the response.
+ * A client for HAProxy's runtime API. Each request uses its own connection, which HAProxy closes
+ * after the response.
  */
 final class HaproxySocket {
-  /**
-   * The column that holds the server name in the output of {@code show servers state}.
-   */
+  /** The column that holds the server name in the output of {@code show servers state}. */
   private static final int SERVER_NAME_COLUMN = 3;
 
   private static final int TIMEOUT_SECONDS = 5;
@@ -30,6 +29,7 @@ final class HaproxySocket {
 
   /**
    * Creates a client without connecting.
+   *
    * @param socketAddress a Unix socket path, or host:port
    */
   HaproxySocket(String socketAddress) {
@@ -37,13 +37,12 @@ final class HaproxySocket {
     address =
         socketAddress.matches("[^/]+:[0-9]{1,5}")
             ? new InetSocketAddress(
-                socketAddress.substring(0, colon), Integer.parseInt(socketAddress.substring(colon + 1)))
+                socketAddress.substring(0, colon),
+                Integer.parseInt(socketAddress.substring(colon + 1)))
             : UnixDomainSocketAddress.of(socketAddress);
   }
 
-  /**
-   * Returns the names of a backend's servers.
-   */
+  /** Returns the names of a backend's servers. */
   Set<String> servers(String backend) throws IOException {
     Set<String> names = new TreeSet<>();
     for (String line : send("show servers state " + backend).lines().toList()) {
@@ -58,15 +57,14 @@ final class HaproxySocket {
     return names;
   }
 
-  /**
-   * Sends all commands in one request and returns HAProxy's error messages, if any.
-   */
+  /** Sends all commands in one request and returns HAProxy's error messages, if any. */
   List<String> execute(List<String> commands) throws IOException {
     return send(String.join("; ", commands)).lines().filter(HaproxySocket::isError).toList();
   }
 
   /**
-   * Returns whether a response line is an error. The lines that confirm an unchanged or a changed address are not.
+   * Returns whether a response line is an error. The lines that confirm an unchanged or a changed
+   * address are not.
    */
   private static boolean isError(String line) {
     return !line.isBlank()
@@ -75,7 +73,8 @@ final class HaproxySocket {
   }
 
   /**
-   * Sends one line and reads the response until the connection closes. A timer closes the connection after the timeout, so the call cannot block forever.
+   * Sends one line and reads the response until the connection closes. A timer closes the
+   * connection after the timeout, so the call cannot block forever.
    */
   private String send(String line) throws IOException {
     try (SocketChannel channel =

@@ -1,6 +1,4 @@
-/**
- * Pushes a group's active members to load balancers, so that they do not have to poll.
- */
+/** Pushes a group's active members to load balancers, so that they do not have to poll. */
 @NullMarked
 package io.baton.balancers;
 

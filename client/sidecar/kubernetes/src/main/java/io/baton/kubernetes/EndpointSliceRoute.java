@@ -21,7 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the EndpointSlices of a Service that has no selector, with one slice per address type. One slice holds the address that the active member advertises. All slices are empty while no member is active.
+ * Manages the EndpointSlices of a Service that has no selector, with one slice per address type.
+ * One slice holds the address that the active member advertises. All slices are empty while no
+ * member is active.
  */
 final class EndpointSliceRoute implements ActiveRoute {
   private static final String SERVICE = "kubernetes.io/service-name";
@@ -85,7 +87,10 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   private void createOrUpdate(
-      @Nullable EndpointSlice matchingSlice, InetSocketAddress address, String type, long revision) {
+      @Nullable EndpointSlice matchingSlice,
+      InetSocketAddress address,
+      String type,
+      long revision) {
     EndpointSlice desired = slice(matchingSlice, address, type);
     if (matchingSlice == null) {
       EndpointSlice unused = client.resource(withRevision(desired, revision)).create();
@@ -112,7 +117,8 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   /**
-   * Returns the member's advertised address. An EndpointSlice accepts only IP addresses, not host names.
+   * Returns the member's advertised address. An EndpointSlice accepts only IP addresses, not host
+   * names.
    */
   private static InetSocketAddress addressOf(ActiveMember active) {
     return active
@@ -121,7 +127,11 @@ final class EndpointSliceRoute implements ActiveRoute {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "active member " + active.member() + " advertises '" + active.address() + "', but must advertise its pod's IP address and a port"));
+                    "active member "
+                        + active.member()
+                        + " advertises '"
+                        + active.address()
+                        + "', but must advertise its pod's IP address and a port"));
   }
 
   private static String typeOf(InetSocketAddress address) {
@@ -153,7 +163,10 @@ final class EndpointSliceRoute implements ActiveRoute {
     Map<String, String> selector = found.getSpec().getSelector();
     if (selector != null && !selector.isEmpty()) {
       throw new IllegalStateException(
-          "Service " + service + " has a selector, so Kubernetes routes it to all matching pods: remove the selector");
+          "Service "
+              + service
+              + " has a selector, so Kubernetes routes it to all matching pods: remove the"
+              + " selector");
     }
     return found;
   }
@@ -168,7 +181,8 @@ final class EndpointSliceRoute implements ActiveRoute {
   }
 
   /**
-   * Returns the ports of the slice. The first is the port that the member advertises; the others come from the Service.
+   * Returns the ports of the slice. The first is the port that the member advertises; the others
+   * come from the Service.
    */
   private static List<EndpointPort> ports(Service target, InetSocketAddress address) {
     List<EndpointPort> ports = new ArrayList<>();

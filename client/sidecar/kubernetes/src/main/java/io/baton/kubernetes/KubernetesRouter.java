@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a Kubernetes Service or a pod label pointed at the active member of a group. Two instances may run at the same time for high availability.
+ * Keeps a Kubernetes Service or a pod label pointed at the active member of a group. Two instances
+ * may run at the same time for high availability.
  */
 public final class KubernetesRouter implements AutoCloseable {
   private final KubernetesClient client;
@@ -17,11 +18,7 @@ public final class KubernetesRouter implements AutoCloseable {
   private final BalancerUpdater updater;
 
   private KubernetesRouter(
-      KubernetesClient client,
-      ActiveRoute route,
-      List<String> endpoints,
-      String group,
-      int slot) {
+      KubernetesClient client, ActiveRoute route, List<String> endpoints, String group, int slot) {
     this.client = client;
     this.route = route;
     this.slot = slot;
@@ -30,7 +27,9 @@ public final class KubernetesRouter implements AutoCloseable {
 
   /**
    * Starts a router that manages the EndpointSlices of a Service without a selector.
-   * @param namespace the namespace, or an empty string for that of this pod or of the kubectl configuration
+   *
+   * @param namespace the namespace, or an empty string for that of this pod or of the kubectl
+   *     configuration
    * @param slot the slot to route to; 0 in an active-passive group
    */
   public static KubernetesRouter service(
@@ -45,7 +44,9 @@ public final class KubernetesRouter implements AutoCloseable {
   }
 
   /**
-   * Starts a router that keeps a label on the active member's pod. The pod must have the same name as the member.
+   * Starts a router that keeps a label on the active member's pod. The pod must have the same name
+   * as the member.
+   *
    * @param label the label, as key=value
    */
   public static KubernetesRouter label(
@@ -74,16 +75,12 @@ public final class KubernetesRouter implements AutoCloseable {
     return "";
   }
 
-  /**
-   * Returns the current problem with the updates or the watch, or empty if none is known.
-   */
+  /** Returns the current problem with the updates or the watch, or empty if none is known. */
   public Optional<String> problem() {
     return updater.problem();
   }
 
-  /**
-   * Stops updating. The Kubernetes objects keep their current state.
-   */
+  /** Stops updating. The Kubernetes objects keep their current state. */
   @Override
   public void close() {
     updater.close();

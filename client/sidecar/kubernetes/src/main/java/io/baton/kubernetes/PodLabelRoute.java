@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a label on the active member's pod, for a Service that selects by that label. Members must have the same names as their pods. A pod keeps its label when its node is partitioned away, so the old pod's label is set to {@code passive} before the new pod is labelled.
+ * Keeps a label on the active member's pod, for a Service that selects by that label. Members must
+ * have the same names as their pods. A pod keeps its label when its node is partitioned away, so
+ * the old pod's label is set to {@code passive} before the new pod is labelled.
  */
 final class PodLabelRoute implements ActiveRoute {
   private static final String PASSIVE = "passive";
@@ -26,7 +28,8 @@ final class PodLabelRoute implements ActiveRoute {
     if (!key.matches("[A-Za-z0-9][A-Za-z0-9._/-]*")
         || !value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")
         || value.equals(PASSIVE)) {
-      throw new IllegalArgumentException("'" + key + "=" + value + "' is not a valid label for the active member");
+      throw new IllegalArgumentException(
+          "'" + key + "=" + value + "' is not a valid label for the active member");
     }
     this.client = client;
     this.namespace = namespace;
@@ -74,7 +77,8 @@ final class PodLabelRoute implements ActiveRoute {
   }
 
   /**
-   * Sets the label with a merge patch, which touches no other field and so cannot conflict with concurrent changes.
+   * Sets the label with a merge patch, which touches no other field and so cannot conflict with
+   * concurrent changes.
    */
   private void label(String pod, String labelValue, long revision) {
     String patch =

@@ -1,6 +1,4 @@
-/**
- * Routes Kubernetes Services to a group's active member.
- */
+/** Routes Kubernetes Services to a group's active member. */
 @NullMarked
 package io.baton.kubernetes;
 

@@ -141,7 +141,8 @@ final class ActiveRouteTest {
                   epoch ->
                       () -> {
                         new EndpointSliceRoute(client, NAMESPACE, "jobs")
-                            .routeTo(active(epoch, "m" + epoch, "10.1.0." + epoch + ":8080"), epoch);
+                            .routeTo(
+                                active(epoch, "m" + epoch, "10.1.0." + epoch + ":8080"), epoch);
                         return true;
                       })
               .toList();

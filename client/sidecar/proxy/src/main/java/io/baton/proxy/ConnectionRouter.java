@@ -11,21 +11,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes all connections of a port to the active member. While no member is active, new connections wait and established ones stay open, so that a member that stops gracefully can finish responding to them. They are closed when the next member becomes active. Guarded by its own monitor.
+ * Routes all connections of a port to the active member. While no member is active, new connections
+ * wait and established ones stay open, so that a member that stops gracefully can finish responding
+ * to them. They are closed when the next member becomes active. Guarded by its own monitor.
  */
 final class ConnectionRouter {
-  /**
-   * A client connection. Neither method blocks.
-   */
+  /** A client connection. Neither method blocks. */
   interface Connection {
-    /**
-     * Connects to the given backend.
-     */
+    /** Connects to the given backend. */
     void routeTo(ActiveBackend target);
 
-    /**
-     * Disconnects from the current backend, which is no longer active.
-     */
+    /** Disconnects from the current backend, which is no longer active. */
     void disconnect();
   }
 
@@ -33,9 +29,7 @@ final class ConnectionRouter {
   private final Map<Connection, ActiveBackend> routed = new LinkedHashMap<>();
   private @Nullable ActiveBackend current;
 
-  /**
-   * Registers a connection and routes it, either immediately or as soon as a member is active.
-   */
+  /** Registers a connection and routes it, either immediately or as soon as a member is active. */
   synchronized void register(Connection connection) {
     ActiveBackend target = current;
     if (target == null) {
@@ -50,9 +44,7 @@ final class ConnectionRouter {
     connection.routeTo(target);
   }
 
-  /**
-   * Returns whether the given backend is currently the active one.
-   */
+  /** Returns whether the given backend is currently the active one. */
   synchronized boolean routesTo(ActiveBackend target) {
     return target.equals(current);
   }
@@ -62,9 +54,7 @@ final class ConnectionRouter {
     routed.remove(connection);
   }
 
-  /**
-   * Sets the active backend. An empty value means that no member is active.
-   */
+  /** Sets the active backend. An empty value means that no member is active. */
   synchronized void setActive(Optional<ActiveBackend> next) {
     current = next.orElse(null);
     if (next.isPresent()) {

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * Watches a group on every coordinator and uses whichever reports a revision first. The active member receives its stop command from the leader, so a follower that is stalled or has a slow disk might report the change only after the member has stopped. Views are passed to the listener under this object's lock, and therefore in order.
+ * Watches a group on every coordinator and uses whichever reports a revision first. The active
+ * member receives its stop command from the leader, so a follower that is stalled or has a slow
+ * disk might report the change only after the member has stopped. Views are passed to the listener
+ * under this object's lock, and therefore in order.
  */
 final class MultiCoordinatorWatch implements GroupWatch {
   private final List<GroupWatch> watches = new ArrayList<>();
@@ -28,6 +31,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
 
   /**
    * Opens one watch per coordinator address.
+   *
    * @param endpoints the coordinator addresses; each string may hold a comma-separated list
    */
   MultiCoordinatorWatch(
@@ -48,9 +52,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
     }
   }
 
-  /**
-   * Opens a watch that connects in the background.
-   */
+  /** Opens a watch that connects in the background. */
   static GroupWatch open(List<String> endpoints, String group, GroupListener listener) {
     AgentRuntime shared = new AgentRuntime();
     KnownCluster cluster = new KnownCluster();
@@ -89,7 +91,8 @@ final class MultiCoordinatorWatch implements GroupWatch {
   }
 
   /**
-   * Returns a problem only if all connected watches have one, or all watches if none is connected. One working coordinator is enough.
+   * Returns a problem only if all connected watches have one, or all watches if none is connected.
+   * One working coordinator is enough.
    */
   @Override
   public Optional<String> problem() {

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection together with its connection to the active member. Nothing is read from the client until the member is connected. Owned by the client channel's event loop.
+ * A client connection together with its connection to the active member. Nothing is read from the
+ * client until the member is connected. Owned by the client channel's event loop.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Connection {
@@ -33,6 +34,7 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
 
   /**
    * Creates the handler for a newly accepted connection.
+   *
    * @param holdTimeoutNanos how long the client may wait for a connection to an active member
    * @param openChannels the group that tracks all open channels
    */
@@ -57,7 +59,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Closes both sides without flushing, because a stalled member would never read the remaining data.
+   * Closes both sides without flushing, because a stalled member would never read the remaining
+   * data.
    */
   private void closeBoth() {
     router.unregister(this);
@@ -78,7 +81,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Handles the loss of the backend. If the connection to it was not established yet, no data has been forwarded, so the client can be routed to the next active member.
+   * Handles the loss of the backend. If the connection to it was not established yet, no data has
+   * been forwarded, so the client can be routed to the next active member.
    */
   private void onBackendInactive() {
     if (server == null) {
@@ -103,11 +107,13 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .handler(new ChannelInboundHandlerAdapter())
             .connect(target.address())
-            .addListener((ChannelFutureListener) outcome -> onConnectResult(outcome, target, attemptNumber));
+            .addListener(
+                (ChannelFutureListener) outcome -> onConnectResult(outcome, target, attemptNumber));
   }
 
   /**
-   * Handles the result of a connection attempt. No data is forwarded to a member that was told to stop during the attempt.
+   * Handles the result of a connection attempt. No data is forwarded to a member that was told to
+   * stop during the attempt.
    */
   private void onConnectResult(ChannelFuture outcome, ActiveBackend target, int attemptNumber) {
     if (attemptNumber != attempt) {
@@ -140,7 +146,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Schedules another attempt unless the hold timeout has passed. The active member may not be listening yet, or may have stopped listening.
+   * Schedules another attempt unless the hold timeout has passed. The active member may not be
+   * listening yet, or may have stopped listening.
    */
   private void scheduleRetry() {
     router.unregister(this);
@@ -150,12 +157,12 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     }
     int failedAttempt = attempt;
     var unused =
-        client.eventLoop().schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        client
+            .eventLoop()
+            .schedule(() -> retry(failedAttempt), RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Retries the connection, unless a handover has already started a newer attempt.
-   */
+  /** Retries the connection, unless a handover has already started a newer attempt. */
   private void retry(int failedAttempt) {
     if (failedAttempt == attempt) {
       registerAgain();
@@ -188,16 +195,16 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       var unused =
-          other.writeAndFlush(message).addListener(written -> readNextOrClose(context, written.isSuccess()));
+          other
+              .writeAndFlush(message)
+              .addListener(written -> readNextOrClose(context, written.isSuccess()));
     }
 
     private static void readNextOrClose(ChannelHandlerContext context, boolean written) {
       var unused = written ? context.read() : context.close();
     }
 
-    /**
-     * Propagates a half-close: one side has finished sending, but may still receive.
-     */
+    /** Propagates a half-close: one side has finished sending, but may still receive. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
       if (event instanceof ChannelInputShutdownEvent && other instanceof DuplexChannel duplex) {
@@ -210,7 +217,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     }
 
     /**
-     * Shuts down the output to the receiver, or closes both channels if both sides have finished sending.
+     * Shuts down the output to the receiver, or closes both channels if both sides have finished
+     * sending.
      */
     private static void propagateShutdown(ChannelHandlerContext sender, DuplexChannel receiver) {
       if (receiver.isInputShutdown()) {

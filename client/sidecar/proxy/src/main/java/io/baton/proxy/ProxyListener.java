@@ -25,13 +25,11 @@ final class ProxyListener implements AutoCloseable {
 
   /**
    * Binds the socket and starts listening.
+   *
    * @param holdTimeout how long a connection waits for a member to become active
    */
   ProxyListener(
-      EventLoopGroup threads,
-      InetSocketAddress bind,
-      ConnectionRouter router,
-      Duration holdTimeout)
+      EventLoopGroup threads, InetSocketAddress bind, ConnectionRouter router, Duration holdTimeout)
       throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
@@ -50,11 +48,13 @@ final class ProxyListener implements AutoCloseable {
     listener = bound.channel();
   }
 
-  private ChannelInitializer<Channel> connectionInitializer(ConnectionRouter router, long holdTimeoutNanos) {
+  private ChannelInitializer<Channel> connectionInitializer(
+      ConnectionRouter router, long holdTimeoutNanos) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel client) {
-        ProxyConnection connection = new ProxyConnection(client, router, holdTimeoutNanos, openChannels);
+        ProxyConnection connection =
+            new ProxyConnection(client, router, holdTimeoutNanos, openChannels);
         client.pipeline().addLast(connection);
         router.register(connection);
       }
@@ -65,16 +65,12 @@ final class ProxyListener implements AutoCloseable {
     return (InetSocketAddress) listener.localAddress();
   }
 
-  /**
-   * Returns the number of open connections, to clients and to members.
-   */
+  /** Returns the number of open connections, to clients and to members. */
   int connections() {
     return openChannels.size();
   }
 
-  /**
-   * Closes the socket and all connections.
-   */
+  /** Closes the socket and all connections. */
   @Override
   public void close() {
     var unusedListener = listener.close().awaitUninterruptibly();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Warms up the proxy by running synthetic clients through synthetic handovers, between two private ports on the loopback interface. A cold proxy is too slow for its first clients, and data that it forwards late can reach a member that is no longer active. The calling thread acts as both the clients and the member.
+ * Warms up the proxy by running synthetic clients through synthetic handovers, between two private
+ * ports on the loopback interface. A cold proxy is too slow for its first clients, and data that it
+ * forwards late can reach a member that is no longer active. The calling thread acts as both the
+ * clients and the member.
  */
 final class ProxyWarmUp {
   private static final int HANDOVERS = 20;
@@ -31,6 +34,7 @@ final class ProxyWarmUp {
 
   /**
    * Runs the warm-up, blocking until it finishes or times out.
+   *
    * @return the number of clients that received a response
    */
   static int run(EventLoopGroup threads, Duration timeout) {

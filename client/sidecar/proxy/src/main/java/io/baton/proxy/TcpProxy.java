@@ -17,11 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A TCP proxy that routes connections to the active member of a slot, at the address that the member's agent advertises. Connections that arrive during a handover are held until it completes.
+ * A TCP proxy that routes connections to the active member of a slot, at the address that the
+ * member's agent advertises. Connections that arrive during a handover are held until it completes.
  */
 public final class TcpProxy implements AutoCloseable {
   /**
-   * The longest time to wait for the warm-up and the first view of the group before opening the port anyway.
+   * The longest time to wait for the warm-up and the first view of the group before opening the
+   * port anyway.
    */
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -33,6 +35,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /**
    * Opens a proxy that uses the given watch.
+   *
    * @param watchFactory opens the watch on the group
    */
   TcpProxy(
@@ -56,7 +59,8 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Warms up and waits for the first view of the group. This happens before the port opens, because probes take an open port as ready and early clients would pile up.
+   * Warms up and waits for the first view of the group. This happens before the port opens, because
+   * probes take an open port as ready and early clients would pile up.
    */
   private void prepare() {
     long startNanos = System.nanoTime();
@@ -69,7 +73,9 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Opens a proxy. Blocks until the state of the group is known and the warm-up has finished, but for at most 5 seconds, and then opens the port.
+   * Opens a proxy. Blocks until the state of the group is known and the warm-up has finished, but
+   * for at most 5 seconds, and then opens the port.
+   *
    * @param slot the slot to route to; 0 in an active-passive group
    * @param holdTimeout how long a connection waits for a member to become active
    * @throws IOException if the port cannot be opened
@@ -78,7 +84,10 @@ public final class TcpProxy implements AutoCloseable {
       List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration holdTimeout)
       throws IOException {
     return new TcpProxy(
-        listener -> MultiCoordinatorWatch.open(endpoints, group, listener), slot, bind, holdTimeout);
+        listener -> MultiCoordinatorWatch.open(endpoints, group, listener),
+        slot,
+        bind,
+        holdTimeout);
   }
 
   private void onGroupChanged(GroupSnapshot snapshot) {
@@ -89,22 +98,19 @@ public final class TcpProxy implements AutoCloseable {
     return active.socketAddress().map(address -> new ActiveBackend(address, active.epoch()));
   }
 
-  /**
-   * Returns the number of open connections, to clients and to members.
-   */
+  /** Returns the number of open connections, to clients and to members. */
   int connections() {
     return port.connections();
   }
 
-  /**
-   * Returns the port that the proxy listens on.
-   */
+  /** Returns the port that the proxy listens on. */
   public int port() {
     return port.address().getPort();
   }
 
   /**
-   * Returns the reason why the proxy cannot find the active member, or empty if no problem is known.
+   * Returns the reason why the proxy cannot find the active member, or empty if no problem is
+   * known.
    */
   public Optional<String> problem() {
     GroupSnapshot latest = watch.latest();
@@ -117,12 +123,14 @@ public final class TcpProxy implements AutoCloseable {
                     .filter(active -> target(active).isEmpty())
                     .map(
                         active ->
-                            "active member " + active.member() + " does not advertise an address with a port: '" + active.address() + "'"));
+                            "active member "
+                                + active.member()
+                                + " does not advertise an address with a port: '"
+                                + active.address()
+                                + "'"));
   }
 
-  /**
-   * Closes the port and all connections.
-   */
+  /** Closes the port and all connections. */
   @Override
   public void close() {
     port.close();

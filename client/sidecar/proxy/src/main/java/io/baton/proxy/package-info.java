@@ -1,6 +1,4 @@
-/**
- * A TCP proxy that routes connections to a group's active member.
- */
+/** A TCP proxy that routes connections to a group's active member. */
 @NullMarked
 package io.baton.proxy;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class MultiCoordinatorWatchTest {
   private final Map<String, GroupListener> coordinators = new TreeMap<>();
-  private final List<StandInWatch> watches = new ArrayList<>();
+  private final List<StubGroupWatch> watches = new ArrayList<>();
   private final List<Long> deliveredRevisions = new ArrayList<>();
   private final GroupWatch combined =
       new MultiCoordinatorWatch(
@@ -27,7 +27,7 @@ final class MultiCoordinatorWatchTest {
           () -> {});
 
   private GroupWatch open(String address, GroupListener listener) {
-    StandInWatch watch = new StandInWatch();
+    StubGroupWatch watch = new StubGroupWatch();
     coordinators.put(address, listener);
     watches.add(watch);
     return watch;

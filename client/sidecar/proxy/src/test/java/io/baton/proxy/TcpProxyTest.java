@@ -33,7 +33,7 @@ final class TcpProxyTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
-  private final StandInWatch watch = new StandInWatch();
+  private final StubGroupWatch watch = new StubGroupWatch();
   private TcpProxy proxy;
 
   @BeforeEach
@@ -173,14 +173,15 @@ final class TcpProxyTest {
   @Test
   void reportsAnInvalidAdvertisedAddress() {
     setActive(7, "http://somewhere/x");
-    assertThat(proxy.problem()).hasValueSatisfying(message -> assertThat(message).contains("m7", "/x"));
+    assertThat(proxy.problem())
+        .hasValueSatisfying(message -> assertThat(message).contains("m7", "/x"));
   }
 
   @Test
   void thePortIsClosedUntilTheGroupIsKnown() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      StandInWatch freesThePort =
-          new StandInWatch() {
+      StubGroupWatch freesThePort =
+          new StubGroupWatch() {
             @Override
             public Optional<GroupSnapshot> await(Duration timeout) {
               assertThatCode(taken::close).doesNotThrowAnyException();
@@ -196,7 +197,7 @@ final class TcpProxyTest {
 
   @Test
   void reportsAPortThatIsInUseAndClosesTheWatch() {
-    StandInWatch newWatch = new StandInWatch();
+    StubGroupWatch newWatch = new StubGroupWatch();
     InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
     assertThatThrownBy(() -> new TcpProxy(listener -> newWatch, 0, taken, TIMEOUT).close())

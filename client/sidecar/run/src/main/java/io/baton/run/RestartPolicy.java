@@ -6,7 +6,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether and when a command that has exited is restarted on this member. It allows a limited number of restarts within a time window: the first immediately, and the others after delays that double. Beyond that limit the member gives up, so that another member can try, and is not a candidate for a backoff period that also doubles. This class does no I/O. All times are nanoseconds of the same clock.
+ * Decides whether and when a command that has exited is restarted on this member. It allows a
+ * limited number of restarts within a time window: the first immediately, and the others after
+ * delays that double. Beyond that limit the member gives up, so that another member can try, and is
+ * not a candidate for a backoff period that also doubles. This class does no I/O. All times are
+ * nanoseconds of the same clock.
  */
 final class RestartPolicy {
   private static final long INITIAL_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -20,6 +24,7 @@ final class RestartPolicy {
 
   /**
    * Creates a policy with no recorded restarts.
+   *
    * @param maxRestarts the maximum number of restarts within the window, or 0 to never restart
    */
   RestartPolicy(int maxRestarts, long windowNanos) {
@@ -28,7 +33,8 @@ final class RestartPolicy {
   }
 
   /**
-   * Records that the command has exited. Returns the delay before the restart, or empty if the restart limit is reached.
+   * Records that the command has exited. Returns the delay before the restart, or empty if the
+   * restart limit is reached.
    */
   OptionalLong nextDelayNanos(long nowNanos) {
     while (!restarts.isEmpty() && nowNanos - restarts.peekFirst() > windowNanos) {
@@ -42,11 +48,10 @@ final class RestartPolicy {
     return OptionalLong.of(delayNanos);
   }
 
-  /**
-   * Records that this member has given up. Returns how long it must not be a candidate.
-   */
+  /** Records that this member has given up. Returns how long it must not be a candidate. */
   long backoffNanos(long nowNanos) {
-    boolean repeated = gaveUpAtNanos != Long.MIN_VALUE && nowNanos - gaveUpAtNanos <= windowNanos + backoffNanos;
+    boolean repeated =
+        gaveUpAtNanos != Long.MIN_VALUE && nowNanos - gaveUpAtNanos <= windowNanos + backoffNanos;
     backoffNanos = repeated ? Math.min(2 * backoffNanos, MAX_DELAY_NANOS) : INITIAL_DELAY_NANOS;
     gaveUpAtNanos = nowNanos;
     restarts.clear();

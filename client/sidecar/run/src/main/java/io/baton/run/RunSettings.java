@@ -9,9 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command that the supervisor runs, and the settings for starting and stopping it.
- * @param forking whether the command daemonizes, and so keeps running after its first process has exited
- * @param warm the settings for a command that runs in both roles, or null if the command runs only while the member is active
- * @param restarts how often a failed command is restarted within {@code restartWindow} before the member gives up its lease
+ *
+ * @param forking whether the command daemonizes, and so keeps running after its first process has
+ *     exited
+ * @param warm the settings for a command that runs in both roles, or null if the command runs only
+ *     while the member is active
+ * @param restarts how often a failed command is restarted within {@code restartWindow} before the
+ *     member gives up its lease
  * @param epochFile the file to which the lease variables are written, or null for none
  */
 public record RunSettings(
@@ -30,14 +34,18 @@ public record RunSettings(
   }
 
   /**
-   * The actions that switch the role of a command that runs in both roles. Each action is a signal ({@code SIGUSR1}), a URL that gets a POST, or a shell command line.
+   * The actions that switch the role of a command that runs in both roles. Each action is a signal
+   * ({@code SIGUSR1}), a URL that gets a POST, or a shell command line.
+   *
    * @param startTimeout how long a switch may keep failing after the command has started
    */
   public record Warm(String onActive, String onPassive, Duration startTimeout) {}
 
   /**
    * The settings for stopping the command.
-   * @param linger how long the command keeps running before the signal, so that load balancers can route away
+   *
+   * @param linger how long the command keeps running before the signal, so that load balancers can
+   *     route away
    * @param grace how long the command may take to stop, or null for the group's demote deadline
    */
   public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {

@@ -57,7 +57,8 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     this.log = log;
     // Notifications to systemd are the supervisor's task.
-    Inheritance inheritance = Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
+    Inheritance inheritance =
+        Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);

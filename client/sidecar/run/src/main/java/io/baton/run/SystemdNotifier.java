@@ -16,11 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends sd_notify messages to systemd: readiness, status text and watchdog keepalives. It uses Netty's native transport, because the JDK does not support Unix domain datagram sockets.
+ * Sends sd_notify messages to systemd: readiness, status text and watchdog keepalives. It uses
+ * Netty's native transport, because the JDK does not support Unix domain datagram sockets.
  */
 final class SystemdNotifier implements AutoCloseable {
   /**
-   * The environment variable that names systemd's socket. It is unset if systemd does not expect notifications.
+   * The environment variable that names systemd's socket. It is unset if systemd does not expect
+   * notifications.
    */
   static final String SOCKET_VARIABLE = "NOTIFY_SOCKET";
 
@@ -28,7 +30,8 @@ final class SystemdNotifier implements AutoCloseable {
   private final String problem;
 
   /**
-   * Connects to the socket that the environment names. If it names none, notifications are discarded.
+   * Connects to the socket that the environment names. If it names none, notifications are
+   * discarded.
    */
   SystemdNotifier(Map<String, String> environment) {
     String path = environment.getOrDefault(SOCKET_VARIABLE, "");
@@ -44,15 +47,14 @@ final class SystemdNotifier implements AutoCloseable {
   }
 
   /**
-   * Returns why the configured socket could not be opened, or an empty string if there was no error.
+   * Returns why the configured socket could not be opened, or an empty string if there was no
+   * error.
    */
   String problem() {
     return problem;
   }
 
-  /**
-   * Sends one or more sd_notify lines, such as {@code READY=1}, without blocking.
-   */
+  /** Sends one or more sd_notify lines, such as {@code READY=1}, without blocking. */
   void send(String state) {
     if (socket != null) {
       var unused =
@@ -67,9 +69,7 @@ final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  /**
-   * Wraps the Netty channel, so that Netty's classes are loaded only if there is a socket.
-   */
+  /** Wraps the Netty channel, so that Netty's classes are loaded only if there is a socket. */
   private static final class Socket {
     private final MultiThreadIoEventLoopGroup eventLoop =
         new MultiThreadIoEventLoopGroup(

@@ -42,11 +42,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * A certificate authority (CA) stored in a directory as {@code ca.crt} and {@code ca.key}. Generated keys use the P-256 curve.
+ * A certificate authority (CA) stored in a directory as {@code ca.crt} and {@code ca.key}.
+ * Generated keys use the P-256 curve.
  */
 public final class Authority {
   /**
-   * How far certificates are backdated. Leases do not depend on the wall clock, so a machine's clock can be days behind without being noticed.
+   * How far certificates are backdated. Leases do not depend on the wall clock, so a machine's
+   * clock can be days behind without being noticed.
    */
   private static final Duration BACKDATED = Duration.ofDays(7);
 
@@ -64,7 +66,8 @@ public final class Authority {
   }
 
   /**
-   * Loads the CA from a directory. Any additional certificates in its {@code ca.crt} are passed on as trusted with each issued certificate.
+   * Loads the CA from a directory. Any additional certificates in its {@code ca.crt} are passed on
+   * as trusted with each issued certificate.
    */
   public static Authority in(Path directory) throws IOException, GeneralSecurityException {
     return new Authority(directory);
@@ -72,6 +75,7 @@ public final class Authority {
 
   /**
    * Creates a new CA in a directory.
+   *
    * @throws FileAlreadyExistsException if the directory already contains one
    */
   public static Authority create(Path directory, Instant until)
@@ -80,7 +84,8 @@ public final class Authority {
       throw new FileAlreadyExistsException(directory.toString());
     }
     KeyPair keyPair = keyPair();
-    X500Name name = distinguishedName("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+    X500Name name =
+        distinguishedName("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
     X509v3CertificateBuilder certificateBuilder =
         certificateBuilder(name, name, keyPair, until)
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
@@ -92,8 +97,11 @@ public final class Authority {
   }
 
   /**
-   * Issues a certificate and writes {@code tls.key}, {@code tls.crt} and {@code ca.crt}, replacing existing files.
-   * @param hosts the host names and IP addresses that the certificate is valid for, or an empty list for a client-only certificate
+   * Issues a certificate and writes {@code tls.key}, {@code tls.crt} and {@code ca.crt}, replacing
+   * existing files.
+   *
+   * @param hosts the host names and IP addresses that the certificate is valid for, or an empty
+   *     list for a client-only certificate
    * @return the expiry time of the certificate, which is never later than that of the CA
    */
   public Instant issue(String name, List<String> hosts, Instant until, Path targetDirectory)
@@ -127,14 +135,16 @@ public final class Authority {
     }
     String issued = sign(certificateBuilder, key);
     PrivateFile.write(
-        targetDirectory.resolve("tls.key"), Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
+        targetDirectory.resolve("tls.key"),
+        Pem.block("PRIVATE KEY", keyPair.getPrivate().getEncoded()));
     PrivateFile.write(targetDirectory.resolve("tls.crt"), issued);
     PrivateFile.write(targetDirectory.resolve("ca.crt"), trustedPem);
     return expiry;
   }
 
   /**
-   * Returns the hosts of the existing certificate in a directory, or an empty list if there is no certificate with the given name.
+   * Returns the hosts of the existing certificate in a directory, or an empty list if there is no
+   * certificate with the given name.
    */
   public static List<String> hostsIn(Path directory, String name)
       throws IOException, GeneralSecurityException {
@@ -190,11 +200,14 @@ public final class Authority {
 
   private static String sign(X509v3CertificateBuilder certificateBuilder, PrivateKey signingKey)
       throws IOException, GeneralSecurityException {
-    String algorithm = signingKey.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+    String algorithm =
+        signingKey.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
     try {
       return Pem.block(
           "CERTIFICATE",
-          certificateBuilder.build(new JcaContentSignerBuilder(algorithm).build(signingKey)).getEncoded());
+          certificateBuilder
+              .build(new JcaContentSignerBuilder(algorithm).build(signingKey))
+              .getEncoded());
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);
     }

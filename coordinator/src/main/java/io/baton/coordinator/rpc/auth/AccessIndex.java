@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * Lookup data that is derived from the accounts once per change, instead of once per call.
+ *
  * @param version an identifier that is unique across all indexes on all coordinators
  */
 public record AccessIndex(

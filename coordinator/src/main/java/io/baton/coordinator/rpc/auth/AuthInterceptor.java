@@ -31,19 +31,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Intercepts every call on the API port. It authenticates the caller, enforces the per-client limits, and wraps the call in an {@link AuthorizedCall}. A client certificate is verified once per connection, as in a TLS handshake. Thread-safe.
+ * Intercepts every call on the API port. It authenticates the caller, enforces the per-client
+ * limits, and wraps the call in an {@link AuthorizedCall}. A client certificate is verified once
+ * per connection, as in a TLS handshake. Thread-safe.
  */
 public final class AuthInterceptor extends ServerTransportFilter implements ServerInterceptor {
-  private static final Attributes.Key<ConnectionState> CONNECTION_STATE = Attributes.Key.create("baton-visit");
+  private static final Attributes.Key<ConnectionState> CONNECTION_STATE =
+      Attributes.Key.create("baton-visit");
   private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
 
   /**
-   * The limit on open calls for an unauthenticated client when authentication is required. Such a client can only be a health probe.
+   * The limit on open calls for an unauthenticated client when authentication is required. Such a
+   * client can only be a health probe.
    */
   private static final int MAX_PROBE_CALLS = 32;
 
   /**
-   * How long a failed certificate verification is cached. Verifying a chain is expensive, but a rejected chain may become valid when the CA certificates are reloaded.
+   * How long a failed certificate verification is cached. Verifying a chain is expensive, but a
+   * rejected chain may become valid when the CA certificates are reloaded.
    */
   private static final long FAILURE_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -57,9 +62,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
 
   private record VerificationFailure(ErrorDetail why, long atNanos) {}
 
-  /**
-   * The authentication and quota state of one connection.
-   */
+  /** The authentication and quota state of one connection. */
   private static final class ConnectionState {
     final Caller anonymous;
     volatile @Nullable Caller certified;
@@ -75,6 +78,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
 
   /**
    * Creates the interceptor.
+   *
    * @param access supplies the current accounts; may be called at any time, on any thread
    */
   public AuthInterceptor(
@@ -86,23 +90,20 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     this.quotas = new ClientQuotas(limits, System::nanoTime);
   }
 
-  /**
-   * Creates an interceptor for a coordinator without TLS or accounts.
-   */
+  /** Creates an interceptor for a coordinator without TLS or accounts. */
   public static AuthInterceptor open() {
     return new AuthInterceptor(
         TrustSettings.NONE, ClientLimits.DEFAULT, () -> AccessControl.NONE, AuditLog.open());
   }
 
-  /**
-   * Returns the caller of the gRPC method that is running on the current thread.
-   */
+  /** Returns the caller of the gRPC method that is running on the current thread. */
   public static Caller caller() {
     return Objects.requireNonNull(CALLER.get());
   }
 
   /**
-   * Counts a new connection against the limit of its address. An exception from this method closes the connection.
+   * Counts a new connection against the limit of its address. An exception from this method closes
+   * the connection.
    */
   @Override
   public Attributes transportReady(Attributes attributes) {
@@ -134,7 +135,9 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
       Optional<ErrorDetail> quotaError =
           quotas.beginCall(
               client,
-              caller.isAuthenticated() || !trust.requiresAuthentication() ? limits.streams() : MAX_PROBE_CALLS);
+              caller.isAuthenticated() || !trust.requiresAuthentication()
+                  ? limits.streams()
+                  : MAX_PROBE_CALLS);
       if (quotaError.isPresent()) {
         throw reject(caller, method, quotaError.get());
       }
@@ -150,7 +153,10 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   }
 
   /**
-   * Authenticates the caller, and rejects it if it may not call the method with any request. This happens before the first message, so that an unauthorized client cannot hold a call open by sending nothing. Rejected calls have a separate rate limit, so they do not use up the quota of a health probe at the same address.
+   * Authenticates the caller, and rejects it if it may not call the method with any request. This
+   * happens before the first message, so that an unauthorized client cannot hold a call open by
+   * sending nothing. Rejected calls have a separate rate limit, so they do not use up the quota of
+   * a health probe at the same address.
    */
   private Caller admit(Attributes connection, Metadata headers, String method) {
     ConnectionState state = Objects.requireNonNull(connection.get(CONNECTION_STATE));
@@ -167,7 +173,8 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     }
   }
 
-  private Caller authenticate(ConnectionState state, Attributes connection, Metadata headers, String method) {
+  private Caller authenticate(
+      ConnectionState state, Attributes connection, Metadata headers, String method) {
     if (!state.permit.isWithinLimit()) {
       throw reject(state.anonymous, method, quotas.tooManyConnections());
     }
@@ -226,9 +233,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return new Caller(name, hash, false, state.anonymous.address());
   }
 
-  /**
-   * Returns the index of the current accounts.
-   */
+  /** Returns the index of the current accounts. */
   @SuppressWarnings("ReferenceEquality")
   public // every change creates a new instance, and equals() may compare thousands of accounts
   AccessIndex index() {
@@ -242,36 +247,42 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   }
 
   /**
-   * Returns whether a client with a certificate for the given name may learn this coordinator's identity.
+   * Returns whether a client with a certificate for the given name may learn this coordinator's
+   * identity.
    */
   public boolean canSeeIdentity(String name) {
-    return Permissions.canSeeIdentity(access(), new Caller(name, "", trust.isCoordinator(name), ""));
+    return Permissions.canSeeIdentity(
+        access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
-  /**
-   * Returns whether a client with a certificate for the given name may read all groups.
-   */
+  /** Returns whether a client with a certificate for the given name may read all groups. */
   public boolean canView(String name) {
     return Permissions.canView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
   /**
-   * Records that this coordinator has caught up with a leader at least once, so its accounts are reasonably recent.
+   * Records that this coordinator has caught up with a leader at least once, so its accounts are
+   * reasonably recent.
    */
   public void caughtUp() {
     if (!caughtUp && access().enforced() && !trust.requiresAuthentication()) {
       LoggerFactory.getLogger(AuthInterceptor.class)
           .warn(
-              "Access control is enabled, but this coordinator accepts unauthenticated peer connections; configure its certificate and set tls.mode to require");
+              "Access control is enabled, but this coordinator accepts unauthenticated peer"
+                  + " connections; configure its certificate and set tls.mode to require");
     }
     caughtUp = true;
   }
 
   /**
-   * Returns whether the caller cannot be authorized yet, because access control may be enabled in log entries that this coordinator has not applied.
+   * Returns whether the caller cannot be authorized yet, because access control may be enabled in
+   * log entries that this coordinator has not applied.
    */
   public boolean mayHaveStaleAccounts(Caller caller) {
-    return trust.requiresAuthentication() && !caughtUp && !caller.coordinator() && !access().enforced();
+    return trust.requiresAuthentication()
+        && !caughtUp
+        && !caller.coordinator()
+        && !access().enforced();
   }
 
   public static StatusRuntimeException notCaughtUp() {
@@ -279,11 +290,14 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
         GrpcErrors.detail(
             ErrorCode.ERROR_CODE_NOT_LEADER,
             "",
-            "this coordinator has not caught up with the current accounts and did not execute the request; try another coordinator"));
+            "this coordinator has not caught up with the current accounts and did not execute the"
+                + " request; try another coordinator"));
   }
 
   /**
-   * Returns the error for a call that the accounts do not allow. An agent that is denied stops serving its peers, so a coordinator that may only have the accounts of its last snapshot returns a retryable error to agents instead.
+   * Returns the error for a call that the accounts do not allow. An agent that is denied stops
+   * serving its peers, so a coordinator that may only have the accounts of its last snapshot
+   * returns a retryable error to agents instead.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
     return !caughtUp && caller.isAuthenticated() && Permissions.isAgentMethod(method)
@@ -291,17 +305,17 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
         : reject(caller, method, why);
   }
 
-  /**
-   * Writes a rejected action to the audit log, and returns the error for the caller.
-   */
+  /** Writes a rejected action to the audit log, and returns the error for the caller. */
   StatusRuntimeException reject(Caller caller, String action, ErrorDetail why) {
     StatusRuntimeException error = GrpcErrors.of(why);
-    audit.refused(caller.displayName(), caller.address(), action, String.valueOf(error.getMessage()));
+    audit.refused(
+        caller.displayName(), caller.address(), action, String.valueOf(error.getMessage()));
     return error;
   }
 
   /**
-   * Writes an allowed action of an authenticated caller to the audit log. Used for actions that the history omits, or records without the authenticated name.
+   * Writes an allowed action of an authenticated caller to the audit log. Used for actions that the
+   * history omits, or records without the authenticated name.
    */
   public void auditAllowed(Caller caller, String action) {
     if (caller.isAuthenticated()) {

@@ -15,7 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server call that stays open only while its caller is authorized. Authorization is checked against the first request message. After the accounts change, it is checked again at the next message in either direction. To the service, a denied call looks cancelled. <p>The mutable state is guarded by this object's monitor.
+ * A server call that stays open only while its caller is authorized. Authorization is checked
+ * against the first request message. After the accounts change, it is checked again at the next
+ * message in either direction. To the service, a denied call looks cancelled.
+ *
+ * <p>The mutable state is guarded by this object's monitor.
  */
 final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   private static final int MAX_CLAIMED_NAME_CHARS = 128;
@@ -35,6 +39,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
   /**
    * Wraps the service's listener so that it receives only authorized messages.
+   *
    * @param onEnd runs exactly once, when the call completes or is cancelled
    */
   ServerCall.Listener<Q> wrapListener(ServerCall.Listener<Q> service, Runnable onEnd) {
@@ -82,14 +87,17 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     return checkAuthorized();
   }
 
-  @SuppressWarnings("ReferenceEquality") // every change creates a new instance, and equals() may compare thousands of accounts
+  @SuppressWarnings(
+      "ReferenceEquality") // every change creates a new instance, and equals() may compare
+                           // thousands of accounts
   private boolean checkAuthorized() {
     AccessControl now = auth.access();
     if (now != checkedAccess && firstRequest != null && !denied) {
       checkedAccess = now;
       String method = getMethodDescriptor().getFullMethodName();
       Optional<ErrorDetail> why =
-          Permissions.checkCall(now, auth.trust().requiresAuthentication(), caller, method, firstRequest);
+          Permissions.checkCall(
+              now, auth.trust().requiresAuthentication(), caller, method, firstRequest);
       if (why.isPresent()) {
         denied = true;
         GrpcErrors.close(this, auth.denied(caller, method, why.get()));
@@ -99,7 +107,8 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   }
 
   /**
-   * Prefixes the request's actor name with the authenticated name if TLS is configured, so that the history never relies on a client's own claim alone.
+   * Prefixes the request's actor name with the authenticated name if TLS is configured, so that the
+   * history never relies on a client's own claim alone.
    */
   @SuppressWarnings("unchecked") // a message's builder builds the same type
   private Q withAuthenticatedActor(Q request) {
@@ -110,10 +119,15 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     if (field == null || !(message.getField(field) instanceof Actor claimedActor)) {
       return request;
     }
-    String claimedName = claimedActor.getName().substring(0, Math.min(MAX_CLAIMED_NAME_CHARS, claimedActor.getName().length()));
+    String claimedName =
+        claimedActor
+            .getName()
+            .substring(0, Math.min(MAX_CLAIMED_NAME_CHARS, claimedActor.getName().length()));
     String name =
-        (caller.isAuthenticated() ? caller.displayName() : "unproven") + (claimedName.isEmpty() ? "" : " as " + claimedName);
-    return (Q) message.toBuilder().setField(field, claimedActor.toBuilder().setName(name).build()).build();
+        (caller.isAuthenticated() ? caller.displayName() : "unproven")
+            + (claimedName.isEmpty() ? "" : " as " + claimedName);
+    return (Q)
+        message.toBuilder().setField(field, claimedActor.toBuilder().setName(name).build()).build();
   }
 
   @Override
@@ -124,7 +138,8 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   }
 
   /**
-   * Sends a message if the caller is still authorized. The single response of a unary call is always sent, because it may confirm the very change that removed the caller's permissions.
+   * Sends a message if the caller is still authorized. The single response of a unary call is
+   * always sent, because it may confirm the very change that removed the caller's permissions.
    */
   @Override
   public synchronized void sendMessage(A message) {

@@ -6,8 +6,10 @@ import java.util.Optional;
 
 /**
  * The identity of a client, as far as it has been authenticated.
+ *
  * @param name the authenticated name, or an empty string if the client is not authenticated
- * @param tokenHash the hash of the token that the client presented, or an empty string if it did not authenticate with a token
+ * @param tokenHash the hash of the token that the client presented, or an empty string if it did
+ *     not authenticate with a token
  * @param coordinator whether the client presented a coordinator's certificate
  */
 public record Caller(String name, String tokenHash, boolean coordinator, String address) {
@@ -20,7 +22,8 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
   }
 
   /**
-   * Returns the caller's account. The result is empty if there is none, or if the caller's token no longer belongs to that account.
+   * Returns the caller's account. The result is empty if there is none, or if the caller's token no
+   * longer belongs to that account.
    */
   public Optional<Account> account(AccessControl access) {
     return isAuthenticated()
@@ -30,9 +33,7 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
         : Optional.empty();
   }
 
-  /**
-   * Returns the caller's name as it appears in the history and the audit log.
-   */
+  /** Returns the caller's name as it appears in the history and the audit log. */
   public String displayName() {
     return isAuthenticated() ? name + (tokenHash.isEmpty() ? " (certificate)" : " (token)") : "";
   }

@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks each client's connections, open calls and call rate against the configured limits. An idle client uses no memory. Thread-safe.
+ * Tracks each client's connections, open calls and call rate against the configured limits. An idle
+ * client uses no memory. Thread-safe.
  */
 public final class ClientQuotas {
   /**
-   * The number of connections per address that are accepted beyond the limit, only so that their calls can fail with a clear error.
+   * The number of connections per address that are accepted beyond the limit, only so that their
+   * calls can fail with a clear error.
    */
   static final int MAX_EXCESS_CONNECTIONS = 16;
 
@@ -33,9 +35,7 @@ public final class ClientQuotas {
     this.windowStartNanos = ticker.nanos();
   }
 
-  /**
-   * One connection's share of the quota of its address.
-   */
+  /** One connection's share of the quota of its address. */
   final class ConnectionPermit {
     private final String address;
     private volatile boolean withinLimit;
@@ -47,7 +47,8 @@ public final class ClientQuotas {
     }
 
     /**
-     * Returns whether the connection is within the limit. An excess connection is promoted here if another connection has closed in the meantime.
+     * Returns whether the connection is within the limit. An excess connection is promoted here if
+     * another connection has closed in the meantime.
      */
     boolean isWithinLimit() {
       return withinLimit || tryPromote();
@@ -86,9 +87,7 @@ public final class ClientQuotas {
         limitReached("connections", limits.connections(), "connections per address"));
   }
 
-  /**
-   * Counts a call against the rate limit only. Returns the error if the limit is exceeded.
-   */
+  /** Counts a call against the rate limit only. Returns the error if the limit is exceeded. */
   synchronized Optional<ErrorDetail> count(String client) {
     long now = ticker.nanos();
     if (now - windowStartNanos >= TimeUnit.SECONDS.toNanos(1)) {
@@ -102,7 +101,8 @@ public final class ClientQuotas {
   }
 
   /**
-   * Counts a call against the rate limit and the limit on open calls. Returns the error if either is exceeded.
+   * Counts a call against the rate limit and the limit on open calls. Returns the error if either
+   * is exceeded.
    */
   synchronized Optional<ErrorDetail> beginCall(String client, int maxStreams) {
     Optional<ErrorDetail> rateError = count(client);
@@ -132,7 +132,8 @@ public final class ClientQuotas {
   }
 
   /**
-   * Returns the rejection for an exceeded limit. The rejection's field is the limit's configuration key.
+   * Returns the rejection for an exceeded limit. The rejection's field is the limit's configuration
+   * key.
    */
   public static Outcome.Rejected limitReached(String limit, int max, String unit) {
     return new Outcome.Rejected(

@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The authorization rules of the gRPC API. A method that is not listed here requires the admin role. All methods are pure functions.
+ * The authorization rules of the gRPC API. A method that is not listed here requires the admin
+ * role. All methods are pure functions.
  */
 public final class Permissions {
   private static final String PEERS = "baton.internal.v1.Peer/";
@@ -66,15 +67,14 @@ public final class Permissions {
     return Map.copyOf(needed);
   }
 
-  /**
-   * Returns whether the method is one that only agents call.
-   */
+  /** Returns whether the method is one that only agents call. */
   static boolean isAgentMethod(String method) {
     return REQUIRED_ROLES.get(method) == Account.Role.AGENT;
   }
 
   /**
-   * Returns whether the method needs no authentication. This applies to health checks, because probes have no credentials.
+   * Returns whether the method needs no authentication. This applies to health checks, because
+   * probes have no credentials.
    */
   static boolean isPublic(String method) {
     return method.equals("grpc.health.v1.Health/Check");
@@ -82,10 +82,15 @@ public final class Permissions {
 
   /**
    * Checks whether the caller may call the method with the given first request message.
+   *
    * @return the error, or empty if the call is allowed
    */
   public static Optional<ErrorDetail> checkCall(
-      AccessControl access, boolean authenticationRequired, Caller caller, String method, Object request) {
+      AccessControl access,
+      boolean authenticationRequired,
+      Caller caller,
+      String method,
+      Object request) {
     Optional<ErrorDetail> callerError = checkCaller(access, authenticationRequired, caller, method);
     return callerError.isPresent() || isPublic(method) || caller.coordinator() || !access.enforced()
         ? callerError
@@ -94,6 +99,7 @@ public final class Permissions {
 
   /**
    * Runs the checks that do not depend on the request message.
+   *
    * @return the error, or empty if the decision depends on the caller's role
    */
   static Optional<ErrorDetail> checkCaller(
@@ -108,7 +114,8 @@ public final class Permissions {
           : Optional.empty();
     }
     if (peerMethod) {
-      return denied(caller.name() + " is not a coordinator: the name does not match tls.coordinator-names");
+      return denied(
+          caller.name() + " is not a coordinator: the name does not match tls.coordinator-names");
     }
     Optional<Account> account = caller.account(access);
     if (account.isEmpty() && !caller.tokenHash().isEmpty()) {
@@ -122,17 +129,13 @@ public final class Permissions {
         : Optional.empty();
   }
 
-  /**
-   * Returns whether the caller may learn this coordinator's identity.
-   */
+  /** Returns whether the caller may learn this coordinator's identity. */
   static boolean canSeeIdentity(AccessControl access, Caller caller) {
     return checkCall(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
         .isEmpty();
   }
 
-  /**
-   * Returns whether the caller may read all groups.
-   */
+  /** Returns whether the caller may read all groups. */
   static boolean canView(AccessControl access, Caller caller) {
     return checkCall(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
   }
@@ -151,11 +154,16 @@ public final class Permissions {
             || account.role().includes(needed)
         ? Optional.empty()
         : denied(
-            caller.name() + " has the role " + account.role().label() + ", but this request requires the role " + needed.label());
+            caller.name()
+                + " has the role "
+                + account.role().label()
+                + ", but this request requires the role "
+                + needed.label());
   }
 
   /**
    * Checks whether the caller may act as the given member.
+   *
    * @return the error, or empty if it may
    */
   static Optional<ErrorDetail> checkMember(
@@ -174,14 +182,22 @@ public final class Permissions {
                 account.mayActAs(caller.name(), member)
                     ? Optional.empty()
                     : denied(
-                        caller.name() + " may not act as member " + member + ", only as " + (account.members().isEmpty() ? caller.name() : account.members())));
+                        caller.name()
+                            + " may not act as member "
+                            + member
+                            + ", only as "
+                            + (account.members().isEmpty() ? caller.name() : account.members())));
   }
 
   private static Optional<ErrorDetail> checkGroup(Caller caller, Account account, String group) {
     return account.covers(group)
         ? Optional.empty()
         : denied(
-            caller.name() + " is not authorized for group " + group + ", only for " + String.join(", ", account.groups()));
+            caller.name()
+                + " is not authorized for group "
+                + group
+                + ", only for "
+                + String.join(", ", account.groups()));
   }
 
   static ErrorDetail missingCredentials() {

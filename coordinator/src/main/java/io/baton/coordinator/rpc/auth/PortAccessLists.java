@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds the access list that an agent needs to authorize callers on its own ports. The list reveals as little as possible about other accounts. All methods are pure functions.
+ * Builds the access list that an agent needs to authorize callers on its own ports. The list
+ * reveals as little as possible about other accounts. All methods are pure functions.
  */
 public final class PortAccessLists {
   private static final Comparator<Account> PRECEDENCE =
@@ -18,7 +19,9 @@ public final class PortAccessLists {
   private PortAccessLists() {}
 
   /**
-   * Returns the access list for an agent. The first entry that matches a name applies, with the same precedence as in {@link AccessControl#of}.
+   * Returns the access list for an agent. The first entry that matches a name applies, with the
+   * same precedence as in {@link AccessControl#of}.
+   *
    * @param groups the group name patterns of the agent's account
    */
   public static List<Account> of(
@@ -64,7 +67,8 @@ public final class PortAccessLists {
   }
 
   /**
-   * Returns whether some name might match both arguments. False positives are possible, false negatives are not.
+   * Returns whether some name might match both arguments. False positives are possible, false
+   * negatives are not.
    */
   private static boolean mayOverlap(String pattern, String other) {
     if (isPattern(pattern) && isPattern(other)) {

@@ -20,7 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes the requests on one agent's session stream, so that an agent can act only as the members that its account allows. It also enforces the limits on sessions and members. Owned by the core thread.
+ * Authorizes the requests on one agent's session stream, so that an agent can act only as the
+ * members that its account allows. It also enforces the limits on sessions and members. Owned by
+ * the core thread.
  */
 public final class SessionAuthorizer {
   private final CoordinatorApi api;
@@ -38,6 +40,7 @@ public final class SessionAuthorizer {
 
   /**
    * Checks whether the caller may open the stream.
+   *
    * @return the error, or empty if it may
    */
   public Optional<StatusRuntimeException> checkOpen(OpenRequest open) {
@@ -54,7 +57,9 @@ public final class SessionAuthorizer {
   }
 
   /**
-   * Checks whether the caller may act for every membership of the session, under the current accounts.
+   * Checks whether the caller may act for every membership of the session, under the current
+   * accounts.
+   *
    * @return the error, or empty if it may
    */
   @SuppressWarnings("ReferenceEquality")
@@ -80,12 +85,14 @@ public final class SessionAuthorizer {
         : session.memberships().entrySet().stream()
             .flatMap(
                 each ->
-                    Permissions.checkMember(access, caller, each.getKey(), each.getValue()).stream())
+                    Permissions.checkMember(access, caller, each.getKey(), each.getValue())
+                        .stream())
             .findFirst();
   }
 
   /**
    * Checks whether the caller may join the group.
+   *
    * @return the rejection, or null if it may
    */
   public Outcome.@Nullable Rejected checkJoin(FromAgent.Join join) {
@@ -108,7 +115,8 @@ public final class SessionAuthorizer {
   }
 
   /**
-   * Writes an allowed join to the audit log. Repeated attempts are skipped, since an agent retries while it waits for its group to be created or for its predecessor's session to end.
+   * Writes an allowed join to the audit log. Repeated attempts are skipped, since an agent retries
+   * while it waits for its group to be created or for its predecessor's session to end.
    */
   private void audit(String action, String group) {
     if (!action.equals(lastAudited)
@@ -126,9 +134,12 @@ public final class SessionAuthorizer {
   }
 
   /**
-   * Checks whether the agent has seen a later revision than the cluster has reached, and if so records that the cluster's data was rolled back. The agent's report affects only the groups of its own account.
+   * Checks whether the agent has seen a later revision than the cluster has reached, and if so
+   * records that the cluster's data was rolled back. The agent's report affects only the groups of
+   * its own account.
    */
-  public void checkForRollback(OpenRequest open, long seenRevision, ResponseHandler<Boolean> onRolledBack) {
+  public void checkForRollback(
+      OpenRequest open, long seenRevision, ResponseHandler<Boolean> onRolledBack) {
     AccessControl access = auth.access();
     List<String> groups =
         access.enforced()

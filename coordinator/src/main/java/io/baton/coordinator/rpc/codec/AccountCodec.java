@@ -6,9 +6,7 @@ import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.ChangeAccessRequest;
 import java.util.regex.Pattern;
 
-/**
- * Converts accounts and access changes between their protobuf and internal forms.
- */
+/** Converts accounts and access changes between their protobuf and internal forms. */
 public final class AccountCodec {
   private static final Pattern NAME = Pattern.compile("[!-~]([ -~]{0,251}[!-~])?");
   private static final Pattern ID_PATTERN = Pattern.compile("[a-z0-9._*-]{1,63}");
@@ -40,14 +38,22 @@ public final class AccountCodec {
     require(
         agent == (wire.getGroupsCount() > 0),
         "groups",
-        agent ? "the role agent requires at least one group; use '*' for all groups" : "can be set only for the role agent");
+        agent
+            ? "the role agent requires at least one group; use '*' for all groups"
+            : "can be set only for the role agent");
     require(
-        wire.getGroupsCount() <= MAX_GROUPS, "groups", "must not have more than " + MAX_GROUPS + " entries");
+        wire.getGroupsCount() <= MAX_GROUPS,
+        "groups",
+        "must not have more than " + MAX_GROUPS + " entries");
     require(
-        wire.getGroupsList().stream().allMatch(ID_PATTERN.asMatchPredicate()), "groups", "each entry " + idRule);
+        wire.getGroupsList().stream().allMatch(ID_PATTERN.asMatchPredicate()),
+        "groups",
+        "each entry " + idRule);
     require(agent || wire.getMembers().isEmpty(), "members", "can be set only for the role agent");
     require(
-        wire.getMembers().isEmpty() || ID_PATTERN.matcher(wire.getMembers()).matches(), "members", idRule);
+        wire.getMembers().isEmpty() || ID_PATTERN.matcher(wire.getMembers()).matches(),
+        "members",
+        idRule);
     require(
         HASH.matcher(wire.getTokenHash()).matches(),
         "token_hash",
@@ -85,7 +91,9 @@ public final class AccountCodec {
         .addAllGroups(account.groups())
         .setMembers(account.members())
         .setTokenHash(
-            account.tokenHash().substring(0, Math.min(SHOWN_HASH_DIGITS, account.tokenHash().length())))
+            account
+                .tokenHash()
+                .substring(0, Math.min(SHOWN_HASH_DIGITS, account.tokenHash().length())))
         .build();
   }
 }

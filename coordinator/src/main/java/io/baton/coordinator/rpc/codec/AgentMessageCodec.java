@@ -24,24 +24,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decodes the messages that agents send. A malformed message throws {@link InvalidRequestException}, which ends the stream. A join with invalid values is decoded and rejected later, because the stream also carries the agent's other, valid memberships.
+ * Decodes the messages that agents send. A malformed message throws {@link
+ * InvalidRequestException}, which ends the stream. A join with invalid values is decoded and
+ * rejected later, because the stream also carries the agent's other, valid memberships.
  */
 public final class AgentMessageCodec {
-  /**
-   * The protocol version of this coordinator. Only one version exists so far.
-   */
+  /** The protocol version of this coordinator. Only one version exists so far. */
   public static final int PROTOCOL = 1;
 
-  /**
-   * The maximum number of entries in each list of a report.
-   */
+  /** The maximum number of entries in each list of a report. */
   static final int MAX_REPORTED = StateLimits.MAX_SLOTS;
 
   private AgentMessageCodec() {}
 
-  /**
-   * Decodes the first message of a stream.
-   */
+  /** Decodes the first message of a stream. */
   public static OpenRequest open(AgentMessage message) {
     if (!message.hasOpen()) {
       throw InvalidRequestException.field("open", "must be the first message of a stream");
@@ -51,7 +47,13 @@ public final class AgentMessageCodec {
         || Integer.compareUnsigned(open.getProtocolMax(), PROTOCOL) < 0) {
       throw InvalidRequestException.field(
           "open.protocol_min",
-          "this coordinator supports protocol version " + PROTOCOL + ", but the agent supports versions " + Integer.toUnsignedString(open.getProtocolMin()) + " to " + Integer.toUnsignedString(open.getProtocolMax()) + "; upgrade the older of the two");
+          "this coordinator supports protocol version "
+              + PROTOCOL
+              + ", but the agent supports versions "
+              + Integer.toUnsignedString(open.getProtocolMin())
+              + " to "
+              + Integer.toUnsignedString(open.getProtocolMax())
+              + "; upgrade the older of the two");
     }
     return new OpenRequest(
         FieldValidation.requiredText("open.agent_id", open.getAgentId()),
@@ -60,9 +62,7 @@ public final class AgentMessageCodec {
         FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS));
   }
 
-  /**
-   * Decodes any message after the first.
-   */
+  /** Decodes any message after the first. */
   public static FromAgent decode(AgentMessage message) {
     return switch (message.getMessageCase()) {
       case KEEP_ALIVE -> keepAlive(message.getKeepAlive());
@@ -74,7 +74,8 @@ public final class AgentMessageCodec {
       case CLOSE -> new FromAgent.Close();
       case OPEN -> throw InvalidRequestException.field("open", "must be sent only once per stream");
       case MESSAGE_NOT_SET ->
-          throw InvalidRequestException.field("message", "is missing, or belongs to a newer protocol version");
+          throw InvalidRequestException.field(
+              "message", "is missing, or belongs to a newer protocol version");
     };
   }
 
@@ -101,7 +102,8 @@ public final class AgentMessageCodec {
   private static ReplicationProgress progress(io.baton.proto.v1.Progress wire) {
     int permille = wire.hasResyncPermille() ? wire.getResyncPermille() : -1;
     if (permille < -1 || permille > 1_000) {
-      throw InvalidRequestException.field("keep_alive.progress.resync_permille", "must not exceed 1000");
+      throw InvalidRequestException.field(
+          "keep_alive.progress.resync_permille", "must not exceed 1000");
     }
     return new ReplicationProgress(
         FieldValidation.number("keep_alive.progress.position", wire.getPosition()), permille);
@@ -125,9 +127,7 @@ public final class AgentMessageCodec {
         message.getHandlesReleaseRequests());
   }
 
-  /**
-   * Decodes a member's location. An unset weight defaults to 1.
-   */
+  /** Decodes a member's location. An unset weight defaults to 1. */
   private static MemberLocation site(io.baton.proto.v1.Site site) {
     int weight = site.getWeight() == 0 ? 1 : site.getWeight();
     return new MemberLocation(site.getHost(), site.getZone(), weight, site.getPeerAddress());
@@ -206,11 +206,14 @@ public final class AgentMessageCodec {
         FieldValidation.number(field + ".epoch", lapse.getEpoch()),
         failed ? Cause.SERVICE_FAILED : cause,
         truncate(
-            lapse.getDetail().isEmpty() && !failed ? defaultDetail(lapse.getCause()) : lapse.getDetail()));
+            lapse.getDetail().isEmpty() && !failed
+                ? defaultDetail(lapse.getCause())
+                : lapse.getDetail()));
   }
 
   /**
-   * Returns the default detail text for a lapse. It preserves distinctions that the state machine's {@link Cause} does not make.
+   * Returns the default detail text for a lapse. It preserves distinctions that the state machine's
+   * {@link Cause} does not make.
    */
   private static String defaultDetail(LapseCause cause) {
     return switch (cause) {
@@ -222,7 +225,8 @@ public final class AgentMessageCodec {
   }
 
   /**
-   * Truncates a long detail text instead of rejecting it, so that a long exception message cannot prevent a lapse from being recorded.
+   * Truncates a long detail text instead of rejecting it, so that a long exception message cannot
+   * prevent a lapse from being recorded.
    */
   private static String truncate(String detail) {
     return detail.length() <= FieldValidation.MAX_REASON_CHARS

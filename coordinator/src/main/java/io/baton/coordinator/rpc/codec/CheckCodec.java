@@ -10,9 +10,7 @@ import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.TcpCheck;
 import java.util.List;
 
-/**
- * Converts the health checks of a group spec between their protobuf and internal forms.
- */
+/** Converts the health checks of a group spec between their protobuf and internal forms. */
 final class CheckCodec {
   private static final String FIELD = "spec.checks.";
 
@@ -47,9 +45,7 @@ final class CheckCodec {
     return wire.build();
   }
 
-  /**
-   * Decodes the checks. An interval, timeout, rise or fall of 0 takes its default value.
-   */
+  /** Decodes the checks. An interval, timeout, rise or fall of 0 takes its default value. */
   static List<GroupCheck> decode(CheckList checks) {
     return checks.getChecksList().stream().map(CheckCodec::decode).toList();
   }

@@ -11,14 +11,13 @@ import io.baton.proto.v1.ClaimPhase;
 import io.baton.proto.v1.ClaimState;
 import io.baton.proto.v1.Release;
 
-/**
- * Converts the lock messages of a session stream between their protobuf and internal forms.
- */
+/** Converts the lock messages of a session stream between their protobuf and internal forms. */
 final class ClaimCodec {
   private ClaimCodec() {}
 
   /**
-   * Decodes an acquire request. Only the length of the lock name is checked here. An otherwise invalid name is rejected later, without ending the stream.
+   * Decodes an acquire request. Only the length of the lock name is checked here. An otherwise
+   * invalid name is rejected later, without ending the stream.
    */
   static FromAgent decode(Acquire message) {
     return new FromAgent.Acquire(

@@ -28,12 +28,11 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 
 /**
- * Encodes the messages that a coordinator sends to agents. Must be used on the core thread, because encoding a leader hint reads the state.
+ * Encodes the messages that a coordinator sends to agents. Must be used on the core thread, because
+ * encoding a leader hint reads the state.
  */
 public final class CoordinatorMessageCodec {
-  /**
-   * The maximum size of a group view: half of the largest message that an agent accepts.
-   */
+  /** The maximum size of a group view: half of the largest message that an agent accepts. */
   static final int MAX_VIEW_BYTES = 8 << 20;
 
   private final LeaderHintResolver hints;
@@ -42,7 +41,8 @@ public final class CoordinatorMessageCodec {
   private GroupView lastView = GroupView.getDefaultInstance();
 
   /**
-   * Creates a codec for a cluster that is not a development cluster. All streams of a coordinator share one instance.
+   * Creates a codec for a cluster that is not a development cluster. All streams of a coordinator
+   * share one instance.
    */
   public CoordinatorMessageCodec(CoordinatorApi api) {
     this(api, false);
@@ -50,6 +50,7 @@ public final class CoordinatorMessageCodec {
 
   /**
    * Creates a codec.
+   *
    * @param devCluster see {@link CoordinatorIdentity#devCluster}
    */
   public CoordinatorMessageCodec(CoordinatorApi api, boolean devCluster) {
@@ -57,9 +58,7 @@ public final class CoordinatorMessageCodec {
     this.devCluster = devCluster;
   }
 
-  /**
-   * Encodes a message for a session stream.
-   */
+  /** Encodes a message for a session stream. */
   public CoordinatorMessage encode(ToAgent message) {
     CoordinatorMessage.Builder wire = CoordinatorMessage.newBuilder();
     if (message instanceof ToAgent.Welcome welcome) {
@@ -86,16 +85,12 @@ public final class CoordinatorMessageCodec {
     return wire.build();
   }
 
-  /**
-   * Encodes a hint for a leader watch.
-   */
+  /** Encodes a hint for a leader watch. */
   public io.baton.proto.v1.LeaderHint encode(LeaderHint hint) {
     return hints.encode(hint);
   }
 
-  /**
-   * Encodes the error with which a stream is closed.
-   */
+  /** Encodes the error with which a stream is closed. */
   public StatusRuntimeException encode(RequestFailure why) {
     ErrorDetail detail = hints.encode(why);
     if (devCluster && why instanceof RequestFailure.WrongCluster wrongCluster) {
@@ -214,7 +209,8 @@ public final class CoordinatorMessageCodec {
   }
 
   /**
-   * Encodes the rejection of a join. The state machine uses bare field names, whereas the gRPC API prefixes them with {@code join.}.
+   * Encodes the rejection of a join. The state machine uses bare field names, whereas the gRPC API
+   * prefixes them with {@code join.}.
    */
   private static ErrorDetail refusedJoin(Outcome.Rejected refused) {
     boolean isJoinField = Join.getDescriptor().findFieldByName(refused.field()) != null;
@@ -223,7 +219,8 @@ public final class CoordinatorMessageCodec {
   }
 
   /**
-   * Encodes a group view. The same view is sent to all members in a row and differs only in the session, so the last encoding is reused.
+   * Encodes a group view. The same view is sent to all members in a row and differs only in the
+   * session, so the last encoding is reused.
    */
   @SuppressWarnings("ReferenceEquality") // copies of the same view share the list instance
   private GroupView groupView(ToAgent.GroupView view) {
@@ -239,7 +236,8 @@ public final class CoordinatorMessageCodec {
   }
 
   /**
-   * Encodes a view within the size limit. If the view is too large, the metadata is omitted first, and then the addresses as well.
+   * Encodes a view within the size limit. If the view is too large, the metadata is omitted first,
+   * and then the addresses as well.
    */
   private static GroupView encodeWithinLimit(ToAgent.GroupView view) {
     GroupView complete = groupView(view, true, true);

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Caches the protobuf form of recent events, so that each event is encoded once for all watches. A small cache is enough, because watches that keep up deliver the same few events at the same time. Owned by the core thread.
+ * Caches the protobuf form of recent events, so that each event is encoded once for all watches. A
+ * small cache is enough, because watches that keep up deliver the same few events at the same time.
+ * Owned by the core thread.
  */
 public final class EncodedEventCache {
   private static final int CAPACITY = 256;
 
-  /**
-   * The most recently encoded events, keyed by revision.
-   */
+  /** The most recently encoded events, keyed by revision. */
   private final Map<Long, Event> byRevision =
       new LinkedHashMap<>() {
         @Override

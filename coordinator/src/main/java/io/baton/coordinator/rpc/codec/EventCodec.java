@@ -9,9 +9,7 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.StopKind;
 
-/**
- * Converts history events to their protobuf form.
- */
+/** Converts history events to their protobuf form. */
 public final class EventCodec {
   private EventCodec() {}
 

@@ -7,14 +7,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the human-readable description of a history event. The description omits the actor, which is a separate field of the event. <p>The CLI shortens descriptions by removing {@code " of group NAME"} and by replacing {@code "group NAME slot "} with {@code "slot "}. Every description must still read correctly after that.
+ * Builds the human-readable description of a history event. The description omits the actor, which
+ * is a separate field of the event.
+ *
+ * <p>The CLI shortens descriptions by removing {@code " of group NAME"} and by replacing {@code
+ * "group NAME slot "} with {@code "slot "}. Every description must still read correctly after that.
  */
 public final class EventText {
   private EventText() {}
 
-  /**
-   * Returns the description of the event.
-   */
+  /** Returns the description of the event. */
   public static String of(HistoryEvent event) {
     String member = event.member();
     String group = event.group();
@@ -25,7 +27,14 @@ public final class EventText {
       case COORDINATOR_RETIRED ->
           "Coordinator " + detail(event, "coordinator") + " was removed" + ".";
       case LEADER_SUSPECTED_ITSELF ->
-          "Coordinator leader " + detail(event, "coordinator") + " lost contact with " + detail(event, "lost") + " of " + detail(event, "renewed") + " sessions at once. The fault may be its own, so it is transferring leadership before any of them expire.";
+          "Coordinator leader "
+              + detail(event, "coordinator")
+              + " lost contact with "
+              + detail(event, "lost")
+              + " of "
+              + detail(event, "renewed")
+              + " sessions at once. The fault may be its own, so it is transferring leadership"
+              + " before any of them expire.";
       case GROUP_CREATED -> "Group " + group + " was created with a TTL of " + ttl(event) + ".";
       case GROUP_CHANGED ->
           "The spec of group " + group + " was changed; its TTL is " + ttl(event) + ".";
@@ -36,58 +45,125 @@ public final class EventText {
           "Agent " + detail(event, "agent") + " opened session " + event.session() + ".";
       case SESSION_SUPERSEDED ->
           "Session " + event.session() + " was superseded because its agent restarted.";
-      case SESSION_ENDED -> "Session " + event.session() + " ended" + (event.cause() == Cause.LEFT ? " because its agent closed it" : causeClause(event.cause())) + ".";
+      case SESSION_ENDED ->
+          "Session "
+              + event.session()
+              + " ended"
+              + (event.cause() == Cause.LEFT
+                  ? " because its agent closed it"
+                  : causeClause(event.cause()))
+              + ".";
       case MEMBER_JOINED ->
-          "Member " + member + " joined group " + group + " with readiness " + detail(event, "readiness") + ".";
+          "Member "
+              + member
+              + " joined group "
+              + group
+              + " with readiness "
+              + detail(event, "readiness")
+              + ".";
       case MEMBER_GONE ->
           "Member " + member + " of group " + group + " is gone" + causeClause(event.cause()) + ".";
       case READINESS_CHANGED ->
           "Member " + member + " of group " + group + " is now " + detail(event, "readiness") + ".";
       case LEASE_GRANTED ->
-          member + " was granted " + lease(event) + previousHolderClause(event) + causeClause(event.cause()) + ".";
+          member
+              + " was granted "
+              + lease(event)
+              + previousHolderClause(event)
+              + causeClause(event.cause())
+              + ".";
       case LEASE_STARTED -> member + " is active for " + slot(event) + "." + handover(event);
       case LEASE_RELEASE_REQUESTED -> ReleaseText.begun(event);
       case LEASE_RELEASE_ABORTED -> ReleaseText.aborted(event);
       case LEASE_REVOKED ->
           event.details().containsKey("trigger")
               ? ReleaseText.revoked(event)
-              : member + " was ordered to give up " + slot(event) + causeClause(event.cause()) + ".";
+              : member
+                  + " was ordered to give up "
+                  + slot(event)
+                  + causeClause(event.cause())
+                  + ".";
       case LEASE_ENDED ->
-          member + " no longer holds " + lease(event) + causeClause(event.cause()) + "." + ReleaseText.stop(event);
+          member
+              + " no longer holds "
+              + lease(event)
+              + causeClause(event.cause())
+              + "."
+              + ReleaseText.stop(event);
       case GROUP_PAUSED -> "Group " + group + " was paused" + durationClause(event) + ".";
       case GROUP_RESUMED -> "Group " + group + " was resumed" + causeClause(event.cause()) + ".";
       case CLUSTER_PAUSED -> "The cluster was paused" + durationClause(event) + ".";
       case CLUSTER_RESUMED -> "The cluster was resumed" + causeClause(event.cause()) + ".";
       case GROUP_FLAPPING ->
-          "Group " + group + " is flapping: it has used up its flap budget with " + detail(event, "failovers") + " failovers. An operator must acknowledge them before automatic failover continues.";
+          "Group "
+              + group
+              + " is flapping: it has used up its flap budget with "
+              + detail(event, "failovers")
+              + " failovers. An operator must acknowledge them before automatic failover"
+              + " continues.";
       case GROUP_ACKNOWLEDGED -> "The failovers of group " + group + " were acknowledged.";
       case MEMBER_DRAINED -> "Member " + member + " of group " + group + " was marked as drained.";
       case MEMBER_UNDRAINED -> "Member " + member + " of group " + group + " is no longer drained.";
       case HOST_DRAINED -> "Host " + detail(event, "host") + " was marked as drained.";
       case HOST_UNDRAINED -> "Host " + detail(event, "host") + " is no longer drained.";
       case SWITCHOVER_PLANNED ->
-          "A switchover of " + slot(event) + " from " + member + targetClause(event) + " is pending. It waits up to " + DurationText.of(Long.parseLong(detail(event, "millis"))) + (detail(event, "target").isEmpty() ? " for another member" : " for the target") + " to become eligible.";
+          "A switchover of "
+              + slot(event)
+              + " from "
+              + member
+              + targetClause(event)
+              + " is pending. It waits up to "
+              + DurationText.of(Long.parseLong(detail(event, "millis")))
+              + (detail(event, "target").isEmpty() ? " for another member" : " for the target")
+              + " to become eligible.";
       case SWITCHOVER_DROPPED ->
-          "The pending switchover of " + slot(event) + " was cancelled" + causeClause(event.cause()) + ".";
-      case FAILOVER_APPROVED -> "An operator requested a failover of " + slot(event) + targetClause(event) + ".";
+          "The pending switchover of "
+              + slot(event)
+              + " was cancelled"
+              + causeClause(event.cause())
+              + ".";
+      case FAILOVER_APPROVED ->
+          "An operator requested a failover of " + slot(event) + targetClause(event) + ".";
       case FAILOVER_WITHHELD ->
-          detail(event, "previous") + " would have been replaced on " + slot(event) + causeClause(event.cause()) + ", but the group's failover policy leaves that decision to an operator." + candidateSentence(event);
+          detail(event, "previous")
+              + " would have been replaced on "
+              + slot(event)
+              + causeClause(event.cause())
+              + ", but the group's failover policy leaves that decision to an operator."
+              + candidateSentence(event);
       case WAIT_PASSED ->
-          "The " + detail(event, "wait") + " timer" + (group.isEmpty() ? "" : " of group " + group) + " expired after " + DurationText.of(Long.parseLong(detail(event, "millis"))) + ".";
+          "The "
+              + detail(event, "wait")
+              + " timer"
+              + (group.isEmpty() ? "" : " of group " + group)
+              + " expired after "
+              + DurationText.of(Long.parseLong(detail(event, "millis")))
+              + ".";
       case PEERS_OFFERED ->
-          member + " was sent a new peer list for hold-if-peers-agree (" + peers(event) + "). The list takes effect once the member acknowledges it.";
-      case PEERS_ACKNOWLEDGED -> member + " acknowledged its peer list for hold-if-peers-agree (" + peers(event) + ").";
+          member
+              + " was sent a new peer list for hold-if-peers-agree ("
+              + peers(event)
+              + "). The list takes effect once the member acknowledges it.";
+      case PEERS_ACKNOWLEDGED ->
+          member + " acknowledged its peer list for hold-if-peers-agree (" + peers(event) + ").";
       case PEER_SUCCEEDED ->
-          "Peer " + member + " of group " + group + " restarted; its new process replaces the old one in the peer list.";
+          "Peer "
+              + member
+              + " of group "
+              + group
+              + " restarted; its new process replaces the old one in the peer list.";
       case AGREEMENT_ENDED ->
-          member + " of group " + group + " is confirmed to be passive" + causeClause(event.cause()) + ".";
+          member
+              + " of group "
+              + group
+              + " is confirmed to be passive"
+              + causeClause(event.cause())
+              + ".";
       default -> fromTemplate(event);
     };
   }
 
-  /**
-   * Fills the description template of the event's type with the event's values.
-   */
+  /** Fills the description template of the event's type with the event's values. */
   private static String fromTemplate(HistoryEvent event) {
     String sentence =
         event
@@ -172,7 +248,8 @@ public final class EventText {
       case FREE_SLOT -> " because the slot was free";
       case JOINED -> " because it joined";
       case CLUSTER_FORMED -> " because the cluster was bootstrapped";
-      case SELF_SUSPICION -> " because the coordinator leader lost contact with most of its sessions";
+      case SELF_SUSPICION ->
+          " because the coordinator leader lost contact with most of its sessions";
       case DISCONNECTED -> " because its connection was lost for longer than disconnect-grace";
       case UNHEALTHY -> " because it was unhealthy";
       case DRAINED -> " because it was drained";

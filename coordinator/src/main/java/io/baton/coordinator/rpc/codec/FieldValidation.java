@@ -8,17 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Validates the fields of gRPC requests. Each method returns the valid value, or throws an {@link InvalidRequestException} that names the field.
+ * Validates the fields of gRPC requests. Each method returns the valid value, or throws an {@link
+ * InvalidRequestException} that names the field.
  */
 public final class FieldValidation {
-  /**
-   * The maximum number of items on a page.
-   */
+  /** The maximum number of items on a page. */
   public static final int MAX_PAGE = 1_000;
 
-  /**
-   * The maximum length of free text, such as a reason or the detail of a lapse.
-   */
+  /** The maximum length of free text, such as a reason or the detail of a lapse. */
   static final int MAX_REASON_CHARS = 512;
 
   private static final Pattern ADDRESS =
@@ -26,9 +23,7 @@ public final class FieldValidation {
 
   private FieldValidation() {}
 
-  /**
-   * Validates the name of a group, member or coordinator.
-   */
+  /** Validates the name of a group, member or coordinator. */
   public static String name(String field, String value) {
     Outcome.Rejected rejected = InputValidation.name(field, value);
     if (rejected != null) {
@@ -37,16 +32,12 @@ public final class FieldValidation {
     return value;
   }
 
-  /**
-   * Validates a name that may be empty.
-   */
+  /** Validates a name that may be empty. */
   public static String nameOrEmpty(String field, String value) {
     return value.isEmpty() ? value : name(field, value);
   }
 
-  /**
-   * Validates that a uint64 fits into a signed long. Baton uses no larger values.
-   */
+  /** Validates that a uint64 fits into a signed long. Baton uses no larger values. */
   public static long number(String field, long value) {
     if (value < 0) {
       throw InvalidRequestException.field(field, Long.toUnsignedString(value) + " is too large");
@@ -54,9 +45,7 @@ public final class FieldValidation {
     return value;
   }
 
-  /**
-   * Validates that a uint32 fits into a signed int.
-   */
+  /** Validates that a uint32 fits into a signed int. */
   public static int number(String field, int value) {
     if (value < 0) {
       throw InvalidRequestException.field(field, Integer.toUnsignedString(value) + " is too large");
@@ -64,9 +53,7 @@ public final class FieldValidation {
     return value;
   }
 
-  /**
-   * Validates that a uint64 is not 0 and fits into a signed long.
-   */
+  /** Validates that a uint64 is not 0 and fits into a signed long. */
   static long positive(String field, long value) {
     if (value == 0) {
       throw InvalidRequestException.field(field, "is missing");
@@ -74,9 +61,7 @@ public final class FieldValidation {
     return number(field, value);
   }
 
-  /**
-   * Validates the length of a text, which may be empty.
-   */
+  /** Validates the length of a text, which may be empty. */
   public static String text(String field, String value, int maxChars) {
     if (value.length() > maxChars) {
       throw InvalidRequestException.field(
@@ -86,7 +71,8 @@ public final class FieldValidation {
   }
 
   /**
-   * Validates that a text is not empty and has at most {@link StateLimits#MAX_TEXT_CHARS} characters.
+   * Validates that a text is not empty and has at most {@link StateLimits#MAX_TEXT_CHARS}
+   * characters.
    */
   static String requiredText(String field, String value) {
     if (value.isEmpty()) {
@@ -96,13 +82,15 @@ public final class FieldValidation {
   }
 
   /**
-   * Validates a {@code host:port} address. The host is a name, an IPv4 address, or an IPv6 address in brackets.
+   * Validates a {@code host:port} address. The host is a name, an IPv4 address, or an IPv6 address
+   * in brackets.
    */
   static String address(String field, String value) {
     requiredText(field, value);
     Matcher parts = ADDRESS.matcher(value);
     if (!parts.matches() || !isPort(parts.group(1))) {
-      throw InvalidRequestException.field(field, "'" + value + "' is not a valid host:port address");
+      throw InvalidRequestException.field(
+          field, "'" + value + "' is not a valid host:port address");
     }
     return value;
   }
@@ -112,16 +100,12 @@ public final class FieldValidation {
     return port >= 1 && port <= 65_535;
   }
 
-  /**
-   * Validates a {@code host:port} address that may be empty.
-   */
+  /** Validates a {@code host:port} address that may be empty. */
   static String addressOrEmpty(String field, String value) {
     return value.isEmpty() ? value : address(field, value);
   }
 
-  /**
-   * Validates a page size and returns it. A size of 0 selects {@link #MAX_PAGE}.
-   */
+  /** Validates a page size and returns it. A size of 0 selects {@link #MAX_PAGE}. */
   public static int limit(String field, int limit) {
     if (limit < 0 || limit > MAX_PAGE) {
       throw InvalidRequestException.field(
@@ -130,9 +114,7 @@ public final class FieldValidation {
     return limit == 0 ? MAX_PAGE : limit;
   }
 
-  /**
-   * Validates the length of the page token, and returns the validated page size.
-   */
+  /** Validates the length of the page token, and returns the validated page size. */
   public static int limit(Page page) {
     text("page.token", page.getToken(), 2 * StateLimits.MAX_TEXT_CHARS);
     return limit("page.limit", page.getLimit());

@@ -12,14 +12,13 @@ import io.baton.proto.v1.GroupSnapshot;
 import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
 
-/**
- * Converts the updates of a group watch to their protobuf form.
- */
+/** Converts the updates of a group watch to their protobuf form. */
 public final class GroupViewCodec {
   private GroupViewCodec() {}
 
   public static WatchGroupResponse encode(GroupViewUpdate update) {
-    WatchGroupResponse.Builder wire = WatchGroupResponse.newBuilder().setRevision(update.revision());
+    WatchGroupResponse.Builder wire =
+        WatchGroupResponse.newBuilder().setRevision(update.revision());
     if (update instanceof GroupViewUpdate.Snapshot snapshot) {
       wire.setMore(snapshot.more()).setSnapshot(snapshot(snapshot));
     } else if (update instanceof GroupViewUpdate.Update changes) {

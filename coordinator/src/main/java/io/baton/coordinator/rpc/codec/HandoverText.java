@@ -7,17 +7,23 @@ import io.baton.coordinator.state.model.StopRecord;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/**
- * Builds the human-readable summary of a handover: its cause and the time of each phase.
- */
+/** Builds the human-readable summary of a handover: its cause and the time of each phase. */
 final class HandoverText {
   private HandoverText() {}
 
   /**
-   * Returns the summary. For example: {@code Failover from db-1 (session expired, no renewal for 5.012 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms, granted +0 ms, active +340 ms.}
+   * Returns the summary. For example: {@code Failover from db-1 (session expired, no renewal for
+   * 5.012 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms, granted +0 ms, active +340 ms.}
    */
   static String of(HandoverRecord record) {
-    return kind(record) + " from " + record.from() + " (" + circumstances(record) + "). Timeline: " + phases(record) + ".";
+    return kind(record)
+        + " from "
+        + record.from()
+        + " ("
+        + circumstances(record)
+        + "). Timeline: "
+        + phases(record)
+        + ".";
   }
 
   private static String kind(HandoverRecord record) {
@@ -39,7 +45,8 @@ final class HandoverText {
     Actor operator = record.orderedBy();
     if (operator != null) {
       String reason = operator.reason();
-      circumstances.add("requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
+      circumstances.add(
+          "requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
     }
     if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
       circumstances.add("lease ended: " + causeName(record.ended()));
@@ -69,7 +76,8 @@ final class HandoverText {
   }
 
   /**
-   * Formats the time of a phase relative to the detection. The offset can be negative if leadership moved to a coordinator whose clock is behind.
+   * Formats the time of a phase relative to the detection. The offset can be negative if leadership
+   * moved to a coordinator whose clock is behind.
    */
   private static String phase(HandoverRecord record, String name, long atMillis) {
     long offsetMillis = atMillis - record.detectedMillis();

@@ -1,7 +1,8 @@
 package io.baton.coordinator.rpc.codec;
 
 /**
- * Thrown by the codecs if a request is invalid. The endpoints convert it to a gRPC error that names the offending field.
+ * Thrown by the codecs if a request is invalid. The endpoints convert it to a gRPC error that names
+ * the offending field.
  */
 public final class InvalidRequestException extends RuntimeException {
   private final String field;
@@ -13,6 +14,7 @@ public final class InvalidRequestException extends RuntimeException {
 
   /**
    * Creates an exception for an invalid field.
+   *
    * @param field the field's path in the protobuf message
    */
   public static InvalidRequestException field(String field, String message) {

@@ -12,7 +12,9 @@ import io.baton.proto.v1.LeaderAddress;
 import java.util.List;
 
 /**
- * Encodes leader hints, and adds two things from the state. The cluster id is needed because terms of different clusters cannot be compared. The addresses of all coordinators let agents discover replacements. Must be used on the core thread.
+ * Encodes leader hints, and adds two things from the state. The cluster id is needed because terms
+ * of different clusters cannot be compared. The addresses of all coordinators let agents discover
+ * replacements. Must be used on the core thread.
  */
 final class LeaderHintResolver {
   private final CoordinatorApi api;
@@ -34,7 +36,8 @@ final class LeaderHintResolver {
   }
 
   /**
-   * Encodes the reason why a stream was rejected. If the error names the leader, the cluster id is added.
+   * Encodes the reason why a stream was rejected. If the error names the leader, the cluster id is
+   * added.
    */
   ErrorDetail encode(RequestFailure why) {
     ErrorDetail detail = GrpcErrors.detail(why);

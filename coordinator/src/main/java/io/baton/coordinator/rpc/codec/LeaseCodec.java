@@ -11,9 +11,7 @@ import io.baton.coordinator.state.policy.HostDrainOrder;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
-/**
- * Encodes leases for the admin API. An instance serves one query, on the core thread.
- */
+/** Encodes leases for the admin API. An instance serves one query, on the core thread. */
 public final class LeaseCodec {
   private final StateView view;
   private final HostDrainOrder hostDrains;
@@ -67,7 +65,8 @@ public final class LeaseCodec {
     }
     PendingDelay deadline =
         view.state()
-            .pendingDelay(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+            .pendingDelay(
+                PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
     if (deadline != null) {
       OnDemoteDeadline policy =
           release.isRequest() ? OnDemoteDeadline.of(group.info().spec()) : OnDemoteDeadline.FORCE;

@@ -38,7 +38,8 @@ final class MemberWarnings {
   }
 
   /**
-   * Returns the warnings that would apply if the named group had this spec. A group without members has none.
+   * Returns the warnings that would apply if the named group had this spec. A group without members
+   * has none.
    */
   static List<String> of(ClusterState state, String name, GroupSpec spec) {
     Group group = state.group(name);
@@ -95,7 +96,8 @@ final class MemberWarnings {
   }
 
   /**
-   * Warns if no preferred member is known to the group. A preferred member that has failed still counts as known, because it is expected to return.
+   * Warns if no preferred member is known to the group. A preferred member that has failed still
+   * counts as known, because it is expected to return.
    */
   private Optional<String> preferences() {
     Set<String> named = spec.preference().members().keySet();
@@ -125,7 +127,8 @@ final class MemberWarnings {
   }
 
   /**
-   * Warns if the graceful release settings cannot take effect. The default demote-deadline also exceeds the default TTL, but causes no warning because the user did not choose it.
+   * Warns if the graceful release settings cannot take effect. The default demote-deadline also
+   * exceeds the default TTL, but causes no warning because the user did not choose it.
    */
   private Optional<String> releases() {
     boolean aborts = OnDemoteDeadline.of(spec) == OnDemoteDeadline.ABORT;

@@ -6,7 +6,8 @@ import io.baton.proto.v1.MemberPreference;
 import java.util.TreeMap;
 
 /**
- * Converts a group's failover policy and placement preference between their protobuf and internal forms.
+ * Converts a group's failover policy and placement preference between their protobuf and internal
+ * forms.
  */
 final class PolicyCodec {
   private static final String FAILOVER = "spec.failover.";
@@ -27,9 +28,7 @@ final class PolicyCodec {
         .build();
   }
 
-  /**
-   * Decodes a failover policy. An unset field keeps its current value.
-   */
+  /** Decodes a failover policy. An unset field keeps its current value. */
   static FailoverPolicy decode(io.baton.proto.v1.FailoverPolicy policy, FailoverPolicy current) {
     return new FailoverPolicy(
         WireEnums.kind(FAILOVER + "kind", policy.getKind(), current.kind()),

@@ -7,9 +7,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Locale;
 import java.util.Objects;
 
-/**
- * Builds the human-readable descriptions of graceful release events.
- */
+/** Builds the human-readable descriptions of graceful release events. */
 final class ReleaseText {
   private ReleaseText() {}
 
@@ -17,10 +15,16 @@ final class ReleaseText {
     Cause cause = Objects.requireNonNull(event.cause());
     String slot = EventText.slot(event);
     if (cause == Cause.HANDOVER_ABORTED) {
-      return event.member() + " had already begun to stop its work on " + slot + " when the handover was aborted. It will get a new epoch once it has stopped.";
+      return event.member()
+          + " had already begun to stop its work on "
+          + slot
+          + " when the handover was aborted. It will get a new epoch once it has stopped.";
     }
     return GracefulRelease.isVoluntary(cause)
-        ? event.member() + " is finishing its work on " + slot + (cause == Cause.LEFT ? " before it leaves the group." : " before it resigns.")
+        ? event.member()
+            + " is finishing its work on "
+            + slot
+            + (cause == Cause.LEFT ? " before it leaves the group." : " before it resigns.")
         : event.member()
             + " was asked to finish its work and release "
             + slot
@@ -47,9 +51,7 @@ final class ReleaseText {
         + ".";
   }
 
-  /**
-   * Describes a revocation that ends a graceful release.
-   */
+  /** Describes a revocation that ends a graceful release. */
   static String revoked(HistoryEvent event) {
     Cause trigger = Cause.valueOf(detail(event, "trigger"));
     String slot = EventText.slot(event);
@@ -71,7 +73,8 @@ final class ReleaseText {
   }
 
   /**
-   * Returns a sentence on how the holder stopped, to append to the description of an ended lease. Returns an empty string if the kind of stop is not known.
+   * Returns a sentence on how the holder stopped, to append to the description of an ended lease.
+   * Returns an empty string if the kind of stop is not known.
    */
   static String stop(HistoryEvent event) {
     String kind = detail(event, "stop");

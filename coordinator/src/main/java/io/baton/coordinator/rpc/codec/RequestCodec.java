@@ -24,9 +24,7 @@ import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.UUID;
 
-/**
- * Validates admin requests and converts them to commands.
- */
+/** Validates admin requests and converts them to commands. */
 public final class RequestCodec {
   private RequestCodec() {}
 
@@ -37,7 +35,8 @@ public final class RequestCodec {
   }
 
   /**
-   * Decodes a group update. Fields that the request leaves unset keep their values from the current spec.
+   * Decodes a group update. Fields that the request leaves unset keep their values from the current
+   * spec.
    */
   public static CommandRequest update(
       UpdateGroupRequest request, GroupSpec current, long ifRevision) {
@@ -131,7 +130,8 @@ public final class RequestCodec {
           new HandoverSelector.OfHost(
               FieldValidation.requiredText("selector.host", selector.getHost()));
       case LEASES_NOT_SET ->
-          throw InvalidRequestException.field("selector", "is missing; specify a slot, a member or a host");
+          throw InvalidRequestException.field(
+              "selector", "is missing; specify a slot, a member or a host");
     };
   }
 
@@ -139,7 +139,8 @@ public final class RequestCodec {
     String group = FieldValidation.nameOrEmpty("group", request.getGroup());
     long millis = FieldValidation.number("millis", request.getMillis());
     if (request.getResume() && millis != 0) {
-      throw InvalidRequestException.field("millis", "can be set only when pausing, not when resuming");
+      throw InvalidRequestException.field(
+          "millis", "can be set only when pausing, not when resuming");
     }
     return request(
         request.getId(),
@@ -157,7 +158,8 @@ public final class RequestCodec {
   }
 
   /**
-   * Decodes the coordinator to add. Its directory id is left empty, because the leader fetches it from that coordinator.
+   * Decodes the coordinator to add. Its directory id is left empty, because the leader fetches it
+   * from that coordinator.
    */
   public static CoordinatorInfo coordinator(AddCoordinatorRequest request) {
     return new CoordinatorInfo(
@@ -180,9 +182,7 @@ public final class RequestCodec {
     return new CommandRequest(id(id), actor(actor), command);
   }
 
-  /**
-   * Decodes a request id, which identifies a command across its retries.
-   */
+  /** Decodes a request id, which identifies a command across its retries. */
   public static RequestId id(io.baton.proto.v1.RequestId id) {
     String client = uuid("id.client", id.getClient());
     long sequence = FieldValidation.positive("id.sequence", id.getSequence());

@@ -8,12 +8,11 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * Converts each {@link GroupSetting} to and from the protobuf field of the same name.
- */
+/** Converts each {@link GroupSetting} to and from the protobuf field of the same name. */
 final class SettingFields {
   /**
-   * The field descriptors, cached because a lookup by name costs more than reading or setting the field.
+   * The field descriptors, cached because a lookup by name costs more than reading or setting the
+   * field.
    */
   private static final Map<GroupSetting, FieldDescriptor> FIELDS = fields();
 
@@ -35,9 +34,7 @@ final class SettingFields {
     }
   }
 
-  /**
-   * Decodes the settings. An unset field keeps its current value.
-   */
+  /** Decodes the settings. An unset field keeps its current value. */
   static Map<GroupSetting, Long> decode(io.baton.proto.v1.GroupSpec wire, GroupSpec current) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     settings.putAll(current.settings());
@@ -57,7 +54,8 @@ final class SettingFields {
   private static long value(String name, Object value) {
     if (value instanceof EnumValueDescriptor enumValue) {
       if (enumValue.getIndex() < 0) {
-        throw InvalidRequestException.field(name, "has a value that this coordinator version does not support");
+        throw InvalidRequestException.field(
+            name, "has a value that this coordinator version does not support");
       }
       return enumValue.getNumber();
     }

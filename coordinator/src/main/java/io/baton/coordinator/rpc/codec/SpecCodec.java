@@ -10,7 +10,9 @@ import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.CheckList;
 
 /**
- * Converts a group spec between its protobuf and internal forms. Stored fields from a newer version are preserved and returned to clients. {@link GroupSpec#unknownFields} holds their serialized form, with one char per byte.
+ * Converts a group spec between its protobuf and internal forms. Stored fields from a newer version
+ * are preserved and returned to clients. {@link GroupSpec#unknownFields} holds their serialized
+ * form, with one char per byte.
  */
 public final class SpecCodec {
   private SpecCodec() {}
@@ -37,13 +39,17 @@ public final class SpecCodec {
   }
 
   /**
-   * Decodes a spec. Fields that are unset, including unknown fields, keep their values from the current spec.
+   * Decodes a spec. Fields that are unset, including unknown fields, keep their values from the
+   * current spec.
    */
   public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec current) {
     if (spec.getSerializedSize() > StateLimits.MAX_SPEC_BYTES) {
       throw InvalidRequestException.field(
           "spec",
-          "has " + spec.getSerializedSize() + " bytes; the maximum is " + StateLimits.MAX_SPEC_BYTES);
+          "has "
+              + spec.getSerializedSize()
+              + " bytes; the maximum is "
+              + StateLimits.MAX_SPEC_BYTES);
     }
     rejectUnknownFields(spec, current);
     GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), current.mode());
@@ -87,7 +93,8 @@ public final class SpecCodec {
   }
 
   /**
-   * Rejects fields that this version does not recognize, since they would have no effect. A field that an earlier version has stored is accepted if its value is unchanged.
+   * Rejects fields that this version does not recognize, since they would have no effect. A field
+   * that an earlier version has stored is accepted if its value is unchanged.
    */
   private static void rejectUnknownFields(io.baton.proto.v1.GroupSpec spec, GroupSpec current) {
     UnknownFieldSet stored = unknownFields(current);
@@ -98,7 +105,10 @@ public final class SpecCodec {
               if (!value.equals(stored.getField(number))) {
                 throw InvalidRequestException.field(
                     "spec",
-                    "contains field number " + number + ", which this coordinator version does not support; upgrade the coordinators first");
+                    "contains field number "
+                        + number
+                        + ", which this coordinator version does not support; upgrade the"
+                        + " coordinators first");
               }
             });
   }
@@ -113,7 +123,9 @@ public final class SpecCodec {
   }
 
   /**
-   * Returns the stored unknown fields that this version does not recognize either. An earlier version may have stored a field as unknown that this version defines. Such a field has no effect, so it is not returned.
+   * Returns the stored unknown fields that this version does not recognize either. An earlier
+   * version may have stored a field as unknown that this version defines. Such a field has no
+   * effect, so it is not returned.
    */
   private static UnknownFieldSet stillUnknown(GroupSpec spec) {
     if (spec.unknownFields().isEmpty()) {
@@ -133,7 +145,8 @@ public final class SpecCodec {
     try {
       return UnknownFieldSet.parseFrom(spec.unknownFields().getBytes(ISO_8859_1));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("the stored unknown fields of a group spec are not valid protobuf", e);
+      throw new IllegalStateException(
+          "the stored unknown fields of a group spec are not valid protobuf", e);
     }
   }
 }

@@ -6,14 +6,13 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds warnings about settings in a group spec that weaken Baton's guarantees. Pure.
- */
+/** Builds warnings about settings in a group spec that weaken Baton's guarantees. Pure. */
 public final class SpecWarnings {
   private SpecWarnings() {}
 
   /**
-   * Returns the warnings about the spec itself, followed by the {@link MemberWarnings} for the group.
+   * Returns the warnings about the spec itself, followed by the {@link MemberWarnings} for the
+   * group.
    */
   public static List<String> of(
       ClusterState state, String group, GroupSpec spec, long safeTtlMillis) {
@@ -21,16 +20,22 @@ public final class SpecWarnings {
     List<String> warnings = new ArrayList<>();
     if (spec.ttlMillis() < safeTtlMillis) {
       warnings.add(
-          "leases may expire when the coordinator leader changes: TTL " + DurationText.of(spec.ttlMillis()) + " is below the safe TTL of " + DurationText.of(safeTtlMillis));
+          "leases may expire when the coordinator leader changes: TTL "
+              + DurationText.of(spec.ttlMillis())
+              + " is below the safe TTL of "
+              + DurationText.of(safeTtlMillis));
     }
     if (failover.disconnectGraceMillis() > 0
         && failover.disconnectGraceMillis() < spec.ttlMillis()) {
       warnings.add(
-          "two members may briefly be active at once: a disconnected holder loses its lease after " + DurationText.of(failover.disconnectGraceMillis()) + " but may keep working until its TTL expires; only a fence stops the old holder");
+          "two members may briefly be active at once: a disconnected holder loses its lease after "
+              + DurationText.of(failover.disconnectGraceMillis())
+              + " but may keep working until its TTL expires; only a fence stops the old holder");
     }
     if (failover.onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED) {
       warnings.add(
-          "two members may be working at once: with hold-if-fenced, the active member keeps working when no coordinator responds; only a fence stops the old holder");
+          "two members may be working at once: with hold-if-fenced, the active member keeps working"
+              + " when no coordinator responds; only a fence stops the old holder");
     }
     warnings.addAll(MemberWarnings.of(state, group, spec));
     return warnings;

@@ -26,7 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Encodes the current state of groups and members for the admin API. An instance serves one query, on the core thread.
+ * Encodes the current state of groups and members for the admin API. An instance serves one query,
+ * on the core thread.
  */
 public final class StateCodec {
   private final StateView view;
@@ -119,9 +120,7 @@ public final class StateCodec {
         group.members().values().stream().filter(m -> excluding.apply(m).isEmpty()).count();
   }
 
-  /**
-   * Returns a function that encodes the group's members, both present and gone.
-   */
+  /** Returns a function that encodes the group's members, both present and gone. */
   public Function<Member, io.baton.proto.v1.Member> members(Group group) {
     Function<Member, Optional<FailoverRule>> excluding =
         PlacementExplanation.exclusionRules(view.state(), group);
@@ -189,7 +188,8 @@ public final class StateCodec {
   }
 
   /**
-   * Returns the leases of the member's current session. A lease belongs to a session, so a restarted member does not hold its predecessor's leases.
+   * Returns the leases of the member's current session. A lease belongs to a session, so a
+   * restarted member does not hold its predecessor's leases.
    */
   private List<Lease> leasesOf(Group group, Member member) {
     Session session = view.state().session(member.session());

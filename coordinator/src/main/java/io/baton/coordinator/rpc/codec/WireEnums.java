@@ -12,7 +12,8 @@ import io.baton.proto.v1.LapseCause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts enums between their protobuf and internal forms. Every switch is exhaustive, so a new constant causes a compile error until it is mapped.
+ * Converts enums between their protobuf and internal forms. Every switch is exhaustive, so a new
+ * constant causes a compile error until it is mapped.
  */
 final class WireEnums {
   private WireEnums() {}
@@ -92,9 +93,7 @@ final class WireEnums {
     };
   }
 
-  /**
-   * Decodes a group mode. An unspecified value keeps the current one.
-   */
+  /** Decodes a group mode. An unspecified value keeps the current one. */
   static GroupMode mode(String field, io.baton.proto.v1.Mode mode, GroupMode current) {
     return switch (mode) {
       case MODE_ACTIVE_PASSIVE -> GroupMode.ACTIVE_PASSIVE;
@@ -114,9 +113,7 @@ final class WireEnums {
     };
   }
 
-  /**
-   * Decodes a failover kind. An unspecified value keeps the current one.
-   */
+  /** Decodes a failover kind. An unspecified value keeps the current one. */
   static FailoverPolicy.Kind kind(String field, FailoverKind kind, FailoverPolicy.Kind current) {
     return switch (kind) {
       case FAILOVER_KIND_AUTOMATIC -> FailoverPolicy.Kind.AUTOMATIC;
@@ -134,9 +131,7 @@ final class WireEnums {
     };
   }
 
-  /**
-   * Decodes a failback policy. An unspecified value keeps the current one.
-   */
+  /** Decodes a failback policy. An unspecified value keeps the current one. */
   static FailoverPolicy.Failback failback(
       String field, Failback failback, FailoverPolicy.Failback current) {
     return switch (failback) {
@@ -156,7 +151,8 @@ final class WireEnums {
   }
 
   /**
-   * Decodes the policy for the loss of all coordinators. An unspecified value keeps the current one.
+   * Decodes the policy for the loss of all coordinators. An unspecified value keeps the current
+   * one.
    */
   static FailoverPolicy.CoordinatorLoss loss(
       String field, CoordinatorLoss loss, FailoverPolicy.CoordinatorLoss current) {
@@ -178,6 +174,7 @@ final class WireEnums {
   }
 
   private static InvalidRequestException unknown(String field) {
-    return InvalidRequestException.field(field, "has a value that this coordinator version does not support");
+    return InvalidRequestException.field(
+        field, "has a value that this coordinator version does not support");
   }
 }

@@ -25,23 +25,18 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/**
- * Builds the responses to cluster-wide queries: hello, status and the list of coordinators.
- */
+/** Builds the responses to cluster-wide queries: hello, status and the list of coordinators. */
 public final class ClusterQueries {
   /**
-   * Advertises that this coordinator can replace a whole group spec, and validate one without storing it.
+   * Advertises that this coordinator can replace a whole group spec, and validate one without
+   * storing it.
    */
   private static final String WHOLE_SPECS = "whole-specs";
 
-  /**
-   * Advertises that this coordinator accepts many groups in one request.
-   */
+  /** Advertises that this coordinator accepts many groups in one request. */
   private static final String APPLY_GROUPS = "apply-groups";
 
-  /**
-   * A peer that has not responded to the leader for this long is reported as unreachable.
-   */
+  /** A peer that has not responded to the leader for this long is reported as unreachable. */
   static final long UNREACHABLE_MILLIS = 2_000;
 
   private final CoordinatorIdentity identity;
@@ -154,7 +149,8 @@ public final class ClusterQueries {
   }
 
   /**
-   * Returns the coordinators that are registered in the state or are part of the Raft configuration. The two sets are normally equal.
+   * Returns the coordinators that are registered in the state or are part of the Raft
+   * configuration. The two sets are normally equal.
    */
   public List<Coordinator> coordinators(StateView view) {
     LogStatus log = view.log();

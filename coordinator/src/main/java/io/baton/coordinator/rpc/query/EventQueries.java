@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Lists history events. A query scans at most one page of the history, so a page that is filtered by group may be short or empty and still have a next page. A page is also cut short to stay below gRPC's default message limit of 4 MB.
+ * Lists history events. A query scans at most one page of the history, so a page that is filtered
+ * by group may be short or empty and still have a next page. A page is also cut short to stay below
+ * gRPC's default message limit of 4 MB.
  */
 public final class EventQueries {
   private static final int MAX_PAGE_BYTES = 2 << 20;
@@ -28,7 +30,8 @@ public final class EventQueries {
   }
 
   /**
-   * Lists events in ascending order. At or below the compacted revision, only the retained history is available.
+   * Lists events in ascending order. At or below the compacted revision, only the retained history
+   * is available.
    */
   private static ListEventsResponse oldestFirst(
       StateView view, String group, long from, int limit) {
@@ -59,11 +62,13 @@ public final class EventQueries {
             : view.store().retainedBackFrom(group, from, FieldValidation.MAX_PAGE);
     long last = fillPage(scanned, group, limit, page);
     long next = last == 0 ? Math.min(from - 1, compacted) : last - 1;
-    return page.setNextRevision(next > compacted ? next : newestRetainedRevision(view, group, next)).build();
+    return page.setNextRevision(next > compacted ? next : newestRetainedRevision(view, group, next))
+        .build();
   }
 
   /**
-   * Returns the revision of the newest retained event at or below the given revision, or 0 if there is none.
+   * Returns the revision of the newest retained event at or below the given revision, or 0 if there
+   * is none.
    */
   private static long newestRetainedRevision(StateView view, String group, long revision) {
     return revision <= 0
@@ -88,6 +93,7 @@ public final class EventQueries {
 
   /**
    * Adds the matching events to the page, until it is full.
+   *
    * @return the revision of the last event that was scanned, or 0 if there was none
    */
   static long fillPage(

@@ -24,19 +24,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains which member would be granted a slot now, or was granted it at a past revision, and why the other members were not chosen.
+ * Explains which member would be granted a slot now, or was granted it at a past revision, and why
+ * the other members were not chosen.
  */
 public final class ExplainQuery {
   private ExplainQuery() {}
 
-  /**
-   * The result of the query: either a response or a rejection.
-   */
+  /** The result of the query: either a response or a rejection. */
   public record Result(@Nullable ExplainResponse response, Outcome.@Nullable Rejected rejection) {
     private static Result of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
-      return found
-          .map(r -> new Result(r, null))
-          .orElseGet(() -> new Result(null, none.get()));
+      return found.map(r -> new Result(r, null)).orElseGet(() -> new Result(null, none.get()));
     }
 
     public void send(StreamObserver<ExplainResponse> out) {
@@ -54,7 +51,9 @@ public final class ExplainQuery {
     long atRevision = FieldValidation.number("at_revision", request.getAtRevision());
     return atRevision == 0
         ? view -> Result.of(explainCurrent(view, group, slot), () -> noSlot(view, group, slot))
-        : view -> Result.of(explainPast(view, group, atRevision), () -> noDecision(view, group, atRevision));
+        : view ->
+            Result.of(
+                explainPast(view, group, atRevision), () -> noDecision(view, group, atRevision));
   }
 
   private static Outcome.Rejected noSlot(StateView view, String groupName, int slot) {
@@ -65,12 +64,14 @@ public final class ExplainQuery {
     String others = ranges(group.slots().keySet());
     return notFound(
         "slot",
-        "group " + groupName + " has no slot " + slot + (others.isEmpty() ? "; it has no slots at all" : "; its slots are " + others));
+        "group "
+            + groupName
+            + " has no slot "
+            + slot
+            + (others.isEmpty() ? "; it has no slots at all" : "; its slots are " + others));
   }
 
-  /**
-   * Formats slot numbers as ranges, such as {@code 0-3, 5}.
-   */
+  /** Formats slot numbers as ranges, such as {@code 0-3, 5}. */
   private static String ranges(Set<Integer> slots) {
     StringBuilder text = new StringBuilder();
     for (int slot : slots) {
@@ -89,12 +90,18 @@ public final class ExplainQuery {
       return notFound(
           "at_revision",
           view.state().historyRetentions().isEmpty()
-              ? "revision %d has been compacted; the history starts after revision %d".formatted(atRevision, compacted)
-              : "revision %d has been compacted; up to revision %d, the history retains only which member was active and why, and only for a limited time".formatted(atRevision, compacted));
+              ? "revision %d has been compacted; the history starts after revision %d"
+                  .formatted(atRevision, compacted)
+              : "revision %d has been compacted; up to revision %d, the history retains only which member was active and why, and only for a limited time"
+                  .formatted(atRevision, compacted));
     }
     return notFound(
         "at_revision",
-        "the history has no placement decision for group " + group + " at revision " + atRevision + "; use the revision of an event that lists candidates");
+        "the history has no placement decision for group "
+            + group
+            + " at revision "
+            + atRevision
+            + "; use the revision of an event that lists candidates");
   }
 
   private static Outcome.Rejected notFound(String field, String message) {
@@ -131,7 +138,8 @@ public final class ExplainQuery {
         .map(lease -> new LeaseCodec(view).encode(group, lease));
   }
 
-  private static Optional<ExplainResponse> explainPast(StateView view, String group, long revision) {
+  private static Optional<ExplainResponse> explainPast(
+      StateView view, String group, long revision) {
     boolean compacted = revision <= view.state().cluster().compactedRevision();
     List<HistoryEvent> found =
         compacted

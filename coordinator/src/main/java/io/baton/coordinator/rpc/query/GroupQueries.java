@@ -47,9 +47,7 @@ public final class GroupQueries {
     return page.build();
   }
 
-  /**
-   * Returns a query for one group. Its result is empty if the group does not exist.
-   */
+  /** Returns a query for one group. Its result is empty if the group does not exist. */
   public Function<StateView, Optional<GetGroupResponse>> get(GetGroupRequest request) {
     String name = FieldValidation.name("name", request.getName());
     return view ->
@@ -62,16 +60,15 @@ public final class GroupQueries {
                         .build());
   }
 
-  /**
-   * Returns the encoded group, or empty if it does not exist.
-   */
+  /** Returns the encoded group, or empty if it does not exist. */
   public Optional<io.baton.proto.v1.Group> find(StateView view, String name) {
     return Optional.ofNullable(view.state().group(name))
         .map(new StateCodec(view, safeTtlMillis)::encode);
   }
 
   /**
-   * Returns the name, spec and warnings that a group would have with the given valid spec, without storing it.
+   * Returns the name, spec and warnings that a group would have with the given valid spec, without
+   * storing it.
    */
   public io.baton.proto.v1.Group preview(StateView view, String name, GroupSpec spec) {
     return io.baton.proto.v1.Group.newBuilder()

@@ -11,13 +11,12 @@ import io.baton.proto.v1.ListLeasesResponse;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Lists leases, ordered by group and slot.
- */
+/** Lists leases, ordered by group and slot. */
 public final class LeaseQueries {
 
   /**
-   * Returns a query for one page of leases. Its result is empty if the requested group does not exist.
+   * Returns a query for one page of leases. Its result is empty if the requested group does not
+   * exist.
    */
   public Function<StateView, Optional<ListLeasesResponse>> list(ListLeasesRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());

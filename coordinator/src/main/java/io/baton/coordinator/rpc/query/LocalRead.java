@@ -7,7 +7,8 @@ import io.baton.coordinator.service.StateView;
 import java.util.function.Function;
 
 /**
- * Runs a query synchronously against the locally applied state. It relies on {@link CoordinatorApi#read} responding immediately to a read that is not linearizable.
+ * Runs a query synchronously against the locally applied state. It relies on {@link
+ * CoordinatorApi#read} responding immediately to a read that is not linearizable.
  */
 public final class LocalRead<T> implements ResponseHandler<T> {
   private T value;
@@ -17,7 +18,8 @@ public final class LocalRead<T> implements ResponseHandler<T> {
   }
 
   /**
-   * Returns the query's result, or the fallback value if the read fails. Must be called on the core thread.
+   * Returns the query's result, or the fallback value if the read fails. Must be called on the core
+   * thread.
    */
   public static <T> T of(CoordinatorApi api, Function<StateView, T> query, T fallback) {
     LocalRead<T> read = new LocalRead<>(fallback);

@@ -16,14 +16,13 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Lists lock claims, ordered by group, lock name and epoch.
- */
+/** Lists lock claims, ordered by group, lock name and epoch. */
 public final class LockQueries {
   private LockQueries() {}
 
   /**
-   * A page token that identifies the last claim of the previous page. The lock name comes last because it may contain slashes.
+   * A page token that identifies the last claim of the previous page. The lock name comes last
+   * because it may contain slashes.
    */
   private record ClaimPageToken(String group, long epoch, String name) {
     private static final Pattern TOKEN = Pattern.compile("(?s)([^/]+)/([0-9]{1,19})/(.+)");
@@ -34,7 +33,8 @@ public final class LockQueries {
       }
       Matcher parts = TOKEN.matcher(token);
       if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
-        throw InvalidRequestException.field("page.token", "is not a valid page token; use the 'next' value of the previous page");
+        throw InvalidRequestException.field(
+            "page.token", "is not a valid page token; use the 'next' value of the previous page");
       }
       return new ClaimPageToken(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
     }
@@ -49,7 +49,8 @@ public final class LockQueries {
   }
 
   /**
-   * Returns a query for one page of claims. Its result is empty if the requested group does not exist.
+   * Returns a query for one page of claims. Its result is empty if the requested group does not
+   * exist.
    */
   public static Function<StateView, Optional<ListLocksResponse>> list(ListLocksRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
@@ -61,7 +62,8 @@ public final class LockQueries {
             : Optional.empty();
   }
 
-  private static ListLocksResponse list(StateView view, String only, ClaimPageToken after, int limit) {
+  private static ListLocksResponse list(
+      StateView view, String only, ClaimPageToken after, int limit) {
     ClusterState state = view.state();
     ListLocksResponse.Builder page = ListLocksResponse.newBuilder().setRevision(state.revision());
     for (Group each : GroupRange.of(view, only, after.group())) {

@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/**
- * Lists present and gone members, ordered by group and id.
- */
+/** Lists present and gone members, ordered by group and id. */
 public final class MemberQueries {
   private final long safeTtlMillis;
 
@@ -24,7 +22,8 @@ public final class MemberQueries {
   }
 
   /**
-   * Returns a query for one page of members. Its result is empty if the requested group does not exist.
+   * Returns a query for one page of members. Its result is empty if the requested group does not
+   * exist.
    */
   public Function<StateView, Optional<ListMembersResponse>> list(ListMembersRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
@@ -56,7 +55,8 @@ public final class MemberQueries {
   }
 
   /**
-   * Merges the present and gone members after the given id, in id order. At most {@code atMost} of each kind are copied.
+   * Merges the present and gone members after the given id, in id order. At most {@code atMost} of
+   * each kind are copied.
    */
   private static Collection<Member> membersAfter(Group group, String afterId, int atMost) {
     TreeMap<String, Member> merged = new TreeMap<>();

@@ -4,7 +4,9 @@ import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.state.spec.StateLimits;
 
 /**
- * A page token that identifies the last item of the previous page by its group and its key within that group. Both are empty for the first page. The two parts are separated by a slash, which names cannot contain.
+ * A page token that identifies the last item of the previous page by its group and its key within
+ * that group. Both are empty for the first page. The two parts are separated by a slash, which
+ * names cannot contain.
  */
 record PageToken(String group, String key) {
   private static final String FIELD = "page.token";
@@ -16,25 +18,23 @@ record PageToken(String group, String key) {
     boolean valid =
         token.isEmpty() || (StateLimits.isName(group) && (slash < 0 || StateLimits.isName(key)));
     if (!valid) {
-      throw InvalidRequestException.field(FIELD, "is not a valid page token; use the 'next' value of the previous page");
+      throw InvalidRequestException.field(
+          FIELD, "is not a valid page token; use the 'next' value of the previous page");
     }
     return new PageToken(group, key);
   }
 
-  /**
-   * Returns the key as a slot number, or -1 if the key is empty. Used for lists of leases.
-   */
+  /** Returns the key as a slot number, or -1 if the key is empty. Used for lists of leases. */
   int slot() {
     try {
       return key.isEmpty() ? -1 : Integer.parseInt(key);
     } catch (NumberFormatException e) {
-      throw InvalidRequestException.field(FIELD, "is not a valid page token; use the 'next' value of the previous page");
+      throw InvalidRequestException.field(
+          FIELD, "is not a valid page token; use the 'next' value of the previous page");
     }
   }
 
-  /**
-   * Returns the first group to scan for the next page, inclusive.
-   */
+  /** Returns the first group to scan for the next page, inclusive. */
   String fromGroup() {
     return group;
   }

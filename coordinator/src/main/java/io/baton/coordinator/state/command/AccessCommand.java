@@ -3,13 +3,9 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/**
- * An admin command that changes access control.
- */
+/** An admin command that changes access control. */
 public sealed interface AccessCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -23,7 +19,8 @@ public sealed interface AccessCommand extends Command {
   }
 
   /**
-   * Creates or replaces the account with the same name. The existing token is kept unless the new account has one.
+   * Creates or replaces the account with the same name. The existing token is kept unless the new
+   * account has one.
    */
   record GrantAccess(Account account) implements AccessCommand {
     @Override
@@ -32,9 +29,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /**
-   * Removes an account and its token.
-   */
+  /** Removes an account and its token. */
   record RevokeAccess(String name) implements AccessCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -42,9 +37,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /**
-   * Enables or disables access control.
-   */
+  /** Enables or disables access control. */
   record EnforceAccess(boolean enforced) implements AccessCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -52,9 +45,7 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R grant(GrantAccess command);
 

@@ -10,13 +10,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A command sent by an agent.
- */
+/** A command sent by an agent. */
 public sealed interface AgentCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -32,9 +28,7 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /**
-   * Closes a session. The session must not hold a lease or claim a lock.
-   */
+  /** Closes a session. The session must not hold a lease or claim a lock. */
   record CloseSession(long session) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -44,12 +38,16 @@ public sealed interface AgentCommand extends Command {
 
   /**
    * Adds the session to a group as a member. A join also counts as a renewal.
+   *
    * @param directory the id of the member's state directory, or empty if it has none
-   * @param deadIncarnations the incarnations that must be dead, because the joining process holds the lock on that directory
+   * @param deadIncarnations the incarnations that must be dead, because the joining process holds
+   *     the lock on that directory
    * @param sharesOut whether the agent can hold several slots of a group
    * @param runsChecks whether the agent runs the health checks in the group's spec
-   * @param stoppedEpoch the epoch up to which all work of this process has stopped, or 0 if not reported
-   * @param handlesReleaseRequests whether the agent handles release requests; available from feature level 3
+   * @param stoppedEpoch the epoch up to which all work of this process has stopped, or 0 if not
+   *     reported
+   * @param handlesReleaseRequests whether the agent handles release requests; available from
+   *     feature level 3
    */
   record Join(
       long session,
@@ -72,9 +70,7 @@ public sealed interface AgentCommand extends Command {
       metadata = Map.copyOf(metadata);
     }
 
-    /**
-     * Creates the join of an agent that does not handle release requests.
-     */
+    /** Creates the join of an agent that does not handle release requests. */
     public Join(
         long session,
         String group,
@@ -112,7 +108,11 @@ public sealed interface AgentCommand extends Command {
     }
 
     /**
-     * Returns whether this join proves that the registered member's process is dead, so that the new process need not wait for it to fall silent (protocol rule 18). The proof is valid only if the join lists the registered incarnation as dead and comes from the same directory that the incarnation registered. An incarnation cannot prove its own death, because the directory's file also lists the current owner of the lock.
+     * Returns whether this join proves that the registered member's process is dead, so that the
+     * new process need not wait for it to fall silent (protocol rule 18). The proof is valid only
+     * if the join lists the registered incarnation as dead and comes from the same directory that
+     * the incarnation registered. An incarnation cannot prove its own death, because the
+     * directory's file also lists the current owner of the lock.
      */
     public boolean provesDeathOf(Member registered) {
       return provesDeathOf(registered.directory(), registered.incarnation());
@@ -131,9 +131,7 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /**
-   * Ends a membership. The member must not hold a lease or claim a lock.
-   */
+  /** Ends a membership. The member must not hold a lease or claim a lock. */
   record Leave(long session, String group, long joinRevision) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -143,6 +141,7 @@ public sealed interface AgentCommand extends Command {
 
   /**
    * Reports whether a member is ready to be a candidate.
+   *
    * @param detail a human-readable reason if the member is not ready
    */
   record SetReadiness(
@@ -154,9 +153,7 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /**
-   * Announces that the member is about to leave for a restart, and will join again.
-   */
+  /** Announces that the member is about to leave for a restart, and will join again. */
   record Returns(long session, String group, long joinRevision) implements AgentCommand {
     @Override
     public int neededLevel() {
@@ -169,9 +166,7 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /**
-   * Reports that the holder's {@code onActive} has returned.
-   */
+  /** Reports that the holder's {@code onActive} has returned. */
   record Started(long session, String group, int slot, long epoch) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -180,7 +175,8 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Reports that the holder stopped being active on its own, or failed to start. The agent repeats the report until the lease is revoked (protocol rule 14).
+   * Reports that the holder stopped being active on its own, or failed to start. The agent repeats
+   * the report until the lease is revoked (protocol rule 14).
    */
   record Lapsed(long session, String group, int slot, long epoch, Cause cause, String detail)
       implements AgentCommand {
@@ -196,14 +192,14 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Reports that the holder has permanently stopped all work under this epoch, so that the slot can move immediately (protocol rule 16).
+   * Reports that the holder has permanently stopped all work under this epoch, so that the slot can
+   * move immediately (protocol rule 16).
+   *
    * @param stop how the work ended, or null if not reported; available from feature level 3
    */
   record Stopped(long session, String group, int slot, long epoch, @Nullable StopRecord stop)
       implements AgentCommand {
-    /**
-     * Creates a report that does not classify the stop as clean or forced.
-     */
+    /** Creates a report that does not classify the stop as clean or forced. */
     public Stopped(long session, String group, int slot, long epoch) {
       this(session, group, slot, epoch, null);
     }
@@ -220,7 +216,8 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Confirms that the active member now queries every peer on the list that was offered at the given revision.
+   * Confirms that the active member now queries every peer on the list that was offered at the
+   * given revision.
    */
   record AcknowledgePeers(long session, String group, long epoch, long revision)
       implements AgentCommand {
@@ -263,9 +260,7 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R openSession(OpenSession command);
 

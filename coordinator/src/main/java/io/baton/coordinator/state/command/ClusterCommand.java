@@ -5,13 +5,9 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 
-/**
- * A command that changes the cluster itself.
- */
+/** A command that changes the cluster itself. */
 public sealed interface ClusterCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -20,8 +16,12 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * Bootstraps a cluster with its id and its coordinators. This is the first command of a new cluster.
-   * @param firstRevision a revision higher than any that an earlier cluster can have reached, so that a database that has seen the old epochs accepts the new ones; 0 if no earlier cluster is known. Available from feature level 2
+   * Bootstraps a cluster with its id and its coordinators. This is the first command of a new
+   * cluster.
+   *
+   * @param firstRevision a revision higher than any that an earlier cluster can have reached, so
+   *     that a database that has seen the old epochs accepts the new ones; 0 if no earlier cluster
+   *     is known. Available from feature level 2
    */
   record Found(
       String clusterId,
@@ -34,9 +34,7 @@ public sealed interface ClusterCommand extends Command {
       coordinators = List.copyOf(coordinators);
     }
 
-    /**
-     * Creates the command for a cluster whose revisions start at 1.
-     */
+    /** Creates the command for a cluster whose revisions start at 1. */
     public Found(
         String clusterId,
         long maxTtlMillis,
@@ -56,9 +54,7 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /**
-   * Registers a coordinator and its data directory before it becomes a voter.
-   */
+  /** Registers a coordinator and its data directory before it becomes a voter. */
   record RegisterCoordinator(CoordinatorInfo coordinator) implements ClusterCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -66,9 +62,7 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /**
-   * Marks a coordinator that is no longer a voter as retired. Its id cannot be reused.
-   */
+  /** Marks a coordinator that is no longer a voter as retired. Its id cannot be reused. */
   record RetireCoordinator(String id) implements ClusterCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -77,7 +71,10 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * Raises the feature level by which all coordinators write the log and decide commands. The leader proposes this command only after every voter has reported that it supports the level. A coordinator that does not support the level stops at this command.
+   * Raises the feature level by which all coordinators write the log and decide commands. The
+   * leader proposes this command only after every voter has reported that it supports the level. A
+   * coordinator that does not support the level stops at this command.
+   *
    * @param version the first Baton version that supports the level
    */
   record RaiseLevel(int level, String version) implements ClusterCommand {
@@ -88,7 +85,8 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * Starts a cluster from a backup, as its first command. See {@link StateRestorer}, which implements protocol rule 20.
+   * Starts a cluster from a backup, as its first command. See {@link StateRestorer}, which
+   * implements protocol rule 20.
    */
   record Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators)
       implements ClusterCommand {
@@ -108,7 +106,10 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * Reports that a client or peer has seen a revision that the cluster had not reached. The cluster's data has therefore been rolled back, and its next epochs may have been granted before.
+   * Reports that a client or peer has seen a revision that the cluster had not reached. The
+   * cluster's data has therefore been rolled back, and its next epochs may have been granted
+   * before.
+   *
    * @param groups name patterns of the groups for which the reporter is trusted
    */
   record Witness(long revision, List<String> groups) implements ClusterCommand {
@@ -127,9 +128,7 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R found(Found command);
 

@@ -3,7 +3,8 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
 /**
- * An input to the state machine, carried in a {@link Round}. Commands are grouped into families by sender or subject.
+ * An input to the state machine, carried in a {@link Round}. Commands are grouped into families by
+ * sender or subject.
  */
 public sealed interface Command
     permits ClusterCommand,
@@ -13,21 +14,18 @@ public sealed interface Command
         LeaderCommand,
         AccessCommand,
         LockCommand {
-  /**
-   * Calls the method for this command on the handler of its family.
-   */
+  /** Calls the method for this command on the handler of its family. */
   <R> R accept(Handlers<R> handlers);
 
   /**
-   * Returns the lowest feature level that supports this command and all of its fields. The command is not written to the log until the cluster has reached that level.
+   * Returns the lowest feature level that supports this command and all of its fields. The command
+   * is not written to the log until the cluster has reached that level.
    */
   default int neededLevel() {
     return FeatureLevel.FIRST;
   }
 
-  /**
-   * One handler for each command family.
-   */
+  /** One handler for each command family. */
   record Handlers<R>(
       ClusterCommand.Handler<R> cluster,
       GroupCommand.Handler<R> groups,

@@ -2,13 +2,9 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/**
- * A command that creates, updates or deletes a group.
- */
+/** A command that creates, updates or deletes a group. */
 public sealed interface GroupCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -16,9 +12,7 @@ public sealed interface GroupCommand extends Command {
     return accept(handlers.groups());
   }
 
-  /**
-   * Creates a group.
-   */
+  /** Creates a group. */
   record CreateGroup(String group, GroupSpec spec) implements GroupCommand {
     @Override
     public int neededLevel() {
@@ -33,6 +27,7 @@ public sealed interface GroupCommand extends Command {
 
   /**
    * Replaces a group's spec.
+   *
    * @param ifRevision the expected current spec revision, or 0 to update unconditionally
    */
   record UpdateGroup(String group, GroupSpec spec, long ifRevision) implements GroupCommand {
@@ -48,7 +43,8 @@ public sealed interface GroupCommand extends Command {
   }
 
   /**
-   * Ends a group's memberships and revokes its leases. The name can be reused once all of the leases have ended.
+   * Ends a group's memberships and revokes its leases. The name can be reused once all of the
+   * leases have ended.
    */
   record DeleteGroup(String group, long ifRevision) implements GroupCommand {
     @Override
@@ -57,9 +53,7 @@ public sealed interface GroupCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R createGroup(CreateGroup command);
 

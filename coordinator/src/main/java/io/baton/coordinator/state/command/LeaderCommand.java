@@ -3,13 +3,9 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/**
- * A command that one of the leader's own tasks proposes, usually because a deadline has passed.
- */
+/** A command that one of the leader's own tasks proposes, usually because a deadline has passed. */
 public sealed interface LeaderCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -18,7 +14,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Records that the leader lost most of its sessions at once. The leader assumes that it is at fault itself, and transfers leadership after this command (protocol rule 10).
+   * Records that the leader lost most of its sessions at once. The leader assumes that it is at
+   * fault itself, and transfers leadership after this command (protocol rule 10).
    */
   record SuspectSelf(String coordinator, long term, int lost, int renewed)
       implements LeaderCommand {
@@ -29,7 +26,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Reports that the old TTL has elapsed since a group's TTL was lowered. Until then nothing in the group expires, because an agent may still use the old TTL (protocol rule 8).
+   * Reports that the old TTL has elapsed since a group's TTL was lowered. Until then nothing in the
+   * group expires, because an agent may still use the old TTL (protocol rule 8).
    */
   record Settle(String group, long specRevision) implements LeaderCommand {
     @Override
@@ -39,8 +37,11 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Expires a session in a group after it has been silent for the group's TTL. Rejected if the session has been renewed or the spec has changed in the meantime (protocol rule 7).
-   * @param silentMillis how long the session was silent by the leader's lease clock, for display only; 0 if not reported
+   * Expires a session in a group after it has been silent for the group's TTL. Rejected if the
+   * session has been renewed or the spec has changed in the meantime (protocol rule 7).
+   *
+   * @param silentMillis how long the session was silent by the leader's lease clock, for display
+   *     only; 0 if not reported
    */
   record Expire(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
@@ -60,7 +61,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Expires a session that has no memberships or leases and has been silent for the cluster's default TTL.
+   * Expires a session that has no memberships or leases and has been silent for the cluster's
+   * default TTL.
    */
   record ExpireSession(long session, long renewalNumber) implements LeaderCommand {
     @Override
@@ -70,7 +72,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Supersedes a silent session, so that a new incarnation can take its place. Rejected if the session has been renewed in the meantime (protocol rule 18).
+   * Supersedes a silent session, so that a new incarnation can take its place. Rejected if the
+   * session has been renewed in the meantime (protocol rule 18).
    */
   record Takeover(long session, long renewalNumber) implements LeaderCommand {
     @Override
@@ -79,9 +82,7 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /**
-   * Ends a revoked lease whose holder did not report a stop within the TTL (protocol rule 16).
-   */
+  /** Ends a revoked lease whose holder did not report a stop within the TTL (protocol rule 16). */
   record ForceFree(String group, int slot, long epoch, long revokedRevision, long specRevision)
       implements LeaderCommand {
     @Override
@@ -91,8 +92,12 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Expires a session in a group because its connection broke and it did not reconnect within the group's {@code disconnect-grace} (protocol rule 19). Rejected if the session has been renewed or the spec has changed in the meantime.
-   * @param silentMillis how long the session was silent by the leader's lease clock, for display only; 0 if not reported
+   * Expires a session in a group because its connection broke and it did not reconnect within the
+   * group's {@code disconnect-grace} (protocol rule 19). Rejected if the session has been renewed
+   * or the spec has changed in the meantime.
+   *
+   * @param silentMillis how long the session was silent by the leader's lease clock, for display
+   *     only; 0 if not reported
    */
   record Disconnected(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
@@ -112,7 +117,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Reports that a {@link PendingDelay} has elapsed. Rejected if the delay has been ended or replaced in the meantime.
+   * Reports that a {@link PendingDelay} has elapsed. Rejected if the delay has been ended or
+   * replaced in the meantime.
    */
   record WaitOver(String group, PendingDelay.Kind kind, long number, long revision)
       implements LeaderCommand {
@@ -123,7 +129,8 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * Discards the oldest page of a retained history because it has expired. Rejected if that page is no longer the oldest.
+   * Discards the oldest page of a retained history because it has expired. Rejected if that page is
+   * no longer the oldest.
    */
   record Forget(String group, long pageRevision) implements LeaderCommand {
     @Override
@@ -154,9 +161,7 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R suspectSelf(SuspectSelf command);
 

@@ -2,13 +2,9 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/**
- * A command that changes a lock. Lock commands create no history events and no revisions.
- */
+/** A command that changes a lock. Lock commands create no history events and no revisions. */
 public sealed interface LockCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -22,8 +18,11 @@ public sealed interface LockCommand extends Command {
   }
 
   /**
-   * Requests a lock of the member's group. Repeating the request with the same claim number has no effect.
-   * @param waits whether to join the queue if the lock is held; if false, the request is rejected instead
+   * Requests a lock of the member's group. Repeating the request with the same claim number has no
+   * effect.
+   *
+   * @param waits whether to join the queue if the lock is held; if false, the request is rejected
+   *     instead
    */
   record Acquire(
       long session,
@@ -43,7 +42,9 @@ public sealed interface LockCommand extends Command {
 
   /**
    * Releases a claim. The agent has permanently stopped all work under it.
-   * @param restMillis the remaining minimum hold time, during which a claim that was held keeps its place in the queue
+   *
+   * @param restMillis the remaining minimum hold time, during which a claim that was held keeps its
+   *     place in the queue
    */
   record Release(long session, String group, long number, long restMillis) implements LockCommand {
     @Override
@@ -52,9 +53,7 @@ public sealed interface LockCommand extends Command {
     }
   }
 
-  /**
-   * Reports that the minimum hold time of a claim has elapsed. Proposed by the leader.
-   */
+  /** Reports that the minimum hold time of a claim has elapsed. Proposed by the leader. */
   record Rested(long epoch) implements LockCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -62,9 +61,7 @@ public sealed interface LockCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R acquire(Acquire command);
 

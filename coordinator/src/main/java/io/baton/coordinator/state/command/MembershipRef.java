@@ -1,8 +1,6 @@
 package io.baton.coordinator.state.command;
 
-/**
- * Identifies a session's membership in a group.
- */
+/** Identifies a session's membership in a group. */
 public record MembershipRef(long session, String group) implements Comparable<MembershipRef> {
   @Override
   public int compareTo(MembershipRef other) {

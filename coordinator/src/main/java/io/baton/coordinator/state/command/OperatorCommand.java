@@ -3,13 +3,9 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/**
- * A command issued by an operator.
- */
+/** A command issued by an operator. */
 public sealed interface OperatorCommand extends Command {
-  /**
-   * Calls the method of {@code handler} for this command.
-   */
+  /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -19,15 +15,19 @@ public sealed interface OperatorCommand extends Command {
 
   /**
    * Moves a lease between two healthy members.
+   *
    * @param from the expected holder, or empty for any holder
    * @param to the next holder, or empty for the best candidate
-   * @param waitMillis how long to wait for {@code to} to become a candidate, or 0 if it must be one already
-   * @param force whether to revoke the lease instead of requesting a release; available from feature level 3
+   * @param waitMillis how long to wait for {@code to} to become a candidate, or 0 if it must be one
+   *     already
+   * @param force whether to revoke the lease instead of requesting a release; available from
+   *     feature level 3
    */
   record Switchover(String group, int slot, String from, String to, long waitMillis, boolean force)
       implements OperatorCommand {
     /**
-     * Creates a switchover that waits for the holder, if the cluster and the holder's agent support that.
+     * Creates a switchover that waits for the holder, if the cluster and the holder's agent support
+     * that.
      */
     public Switchover(String group, int slot, String from, String to, long waitMillis) {
       this(group, slot, from, to, waitMillis, false);
@@ -46,8 +46,10 @@ public sealed interface OperatorCommand extends Command {
 
   /**
    * Fails over a slot that is waiting for an operator, or whose holder is unhealthy.
+   *
    * @param to the next holder, or empty for the best candidate
-   * @param holderIsDead whether the operator asserts that the last holder has stopped, although it could still be running under a {@link PeerAgreement}
+   * @param holderIsDead whether the operator asserts that the last holder has stopped, although it
+   *     could still be running under a {@link PeerAgreement}
    */
   record Failover(String group, int slot, String to, boolean holderIsDead)
       implements OperatorCommand {
@@ -59,6 +61,7 @@ public sealed interface OperatorCommand extends Command {
 
   /**
    * Revokes a lease, even if no other member can take over.
+   *
    * @param from the expected holder, or empty for any holder
    */
   record Revoke(String group, int slot, String from) implements OperatorCommand {
@@ -68,9 +71,7 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /**
-   * Drains or undrains a member. A drained member gives up its leases and gets no new ones.
-   */
+  /** Drains or undrains a member. A drained member gives up its leases and gets no new ones. */
   record DrainMember(String group, String member, boolean drained) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -78,9 +79,7 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /**
-   * Drains or undrains all members on a host. Their leases move one group at a time.
-   */
+  /** Drains or undrains all members on a host. Their leases move one group at a time. */
   record DrainHost(String host, boolean drained) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -90,6 +89,7 @@ public sealed interface OperatorCommand extends Command {
 
   /**
    * Pauses automatic failover and other automatic moves.
+   *
    * @param group the group to pause, or empty for all groups
    * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
@@ -100,9 +100,7 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /**
-   * Ends the pause of a group, or the pause of the cluster if {@code group} is empty.
-   */
+  /** Ends the pause of a group, or the pause of the cluster if {@code group} is empty. */
   record Resume(String group) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -111,7 +109,8 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /**
-   * Acknowledges that a group has exhausted its flap budget or that its data was rolled back, so that the group can continue.
+   * Acknowledges that a group has exhausted its flap budget or that its data was rolled back, so
+   * that the group can continue.
    */
   record Acknowledge(String group) implements OperatorCommand {
     @Override
@@ -146,9 +145,7 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /**
-   * A visitor with one method per command, so that the compiler reports an unhandled command.
-   */
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R switchover(Switchover command);
 

@@ -4,7 +4,9 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 
 /**
- * One Raft log entry, which batches all renewals and commands that were waiting to be proposed (protocol rule 1). The renewals are applied first, and then the commands in order.
+ * One Raft log entry, which batches all renewals and commands that were waiting to be proposed
+ * (protocol rule 1). The renewals are applied first, and then the commands in order.
+ *
  * @param atMillis the proposer's wall-clock time, which is never used to expire a lease
  * @param level the cluster's feature level when the round was proposed
  */
@@ -15,9 +17,7 @@ public record Round(
     requests = List.copyOf(requests);
   }
 
-  /**
-   * Creates a round at feature level 1.
-   */
+  /** Creates a round at feature level 1. */
   public Round(RoundId id, long atMillis, List<Renewal> renewals, List<CommandRequest> requests) {
     this(id, atMillis, renewals, requests, FeatureLevel.FIRST);
   }

@@ -9,10 +9,12 @@ import java.util.Set;
 
 /**
  * The result of applying a round.
+ *
  * @param renewals one result for each renewal of the round, in order
  * @param outcomes one outcome for each request of the round, in order
  * @param lasting the subset of {@code events} that belongs to the retained history
- * @param touched the new value of each changed entity, or empty if the entity was removed. A new renewal number does not count as a change
+ * @param touched the new value of each changed entity, or empty if the entity was removed. A new
+ *     renewal number does not count as a change
  * @param orders the memberships that ended or whose assignments changed
  * @param views the groups whose active members changed
  * @param claims the lock claims that were granted or ended without a request from their agents

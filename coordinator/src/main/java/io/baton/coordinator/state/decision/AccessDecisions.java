@@ -8,9 +8,7 @@ import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.spec.StateLimits;
 
-/**
- * Decides {@link AccessCommand}s. Reads the state but does not change it.
- */
+/** Decides {@link AccessCommand}s. Reads the state but does not change it. */
 public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -27,12 +25,17 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
       return Decision.reject(
           Outcome.Code.LIMIT,
           "accounts",
-          "the limit of " + StateLimits.MAX_ACCOUNTS + " accounts is reached; use a pattern such as 'web-*' to cover many names with one account");
+          "the limit of "
+              + StateLimits.MAX_ACCOUNTS
+              + " accounts is reached; use a pattern such as 'web-*' to cover many names with one"
+              + " account");
     }
     if (!wanted.tokenHash().isEmpty()
         && access.ofToken(wanted.tokenHash()).filter(other -> !other.equals(before)).isPresent()) {
       return Decision.reject(
-          Outcome.Code.ALREADY_EXISTS, "grant.token_hash", "another account already uses this token");
+          Outcome.Code.ALREADY_EXISTS,
+          "grant.token_hash",
+          "another account already uses this token");
     }
     Account next =
         before != null && wanted.tokenHash().isEmpty()
@@ -62,7 +65,11 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
                 Decision.reject(
                     Outcome.Code.PRECONDITION,
                     "revoke",
-                    "removing the account would give " + command.name() + " the permissions of " + next.name() + "; set its role to none instead, or grant it those permissions first"))
+                    "removing the account would give "
+                        + command.name()
+                        + " the permissions of "
+                        + next.name()
+                        + "; set its role to none instead, or grant it those permissions first"))
         .orElseGet(() -> Decision.accept(new ClusterEvent.AccessRevoked(command.name())));
   }
 

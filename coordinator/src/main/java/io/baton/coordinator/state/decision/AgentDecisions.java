@@ -24,9 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides {@link AgentCommand}s. Reads the state but does not change it.
- */
+/** Decides {@link AgentCommand}s. Reads the state but does not change it. */
 public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   private final ClusterState state;
   private final AgreementDecisions agreements;
@@ -59,13 +57,17 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     if (!session.holdsNothing()) {
       return Decision.reject(
-          Code.PRECONDITION, "session", "session " + command.session() + " still holds or waits for a lock");
+          Code.PRECONDITION,
+          "session",
+          "session " + command.session() + " still holds or waits for a lock");
     }
-    return Decision.accept(Outcome.Done.DONE, LeaseTerminations.endSession(state, session, Cause.LEFT));
+    return Decision.accept(
+        Outcome.Done.DONE, LeaseTerminations.endSession(state, session, Cause.LEFT));
   }
 
   /**
-   * Admits a member. A restarted member replaces its previous incarnation immediately only if it proves that the previous incarnation is dead (protocol rule 18).
+   * Admits a member. A restarted member replaces its previous incarnation immediately only if it
+   * proves that the previous incarnation is dead (protocol rule 18).
    */
   @Override
   public Decision join(AgentCommand.Join command) {
@@ -85,7 +87,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.reject(
           Code.PRECONDITION,
           "shares_out",
-          "group " + command.group() + " is sharded, but this member's agent or listener does not support sharded groups");
+          "group "
+              + command.group()
+              + " is sharded, but this member's agent or listener does not support sharded groups");
     }
     Decision rejoin = rejoin(command, session, group);
     if (rejoin != null) {
@@ -119,7 +123,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Returns the initial readiness. A member that has to run the group's health checks starts as {@code SYNCING}, because it learns of the checks only by joining.
+   * Returns the initial readiness. A member that has to run the group's health checks starts as
+   * {@code SYNCING}, because it learns of the checks only by joining.
    */
   private static Readiness readiness(AgentCommand.Join command, Group group) {
     return waitsForChecks(command, group) ? Readiness.SYNCING : command.readiness();
@@ -132,7 +137,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Decides a join by a session that is already a member of the group. Returns the existing membership, or a rejection if the member id or the incarnation differs. Returns null if the session is not a member.
+   * Decides a join by a session that is already a member of the group. Returns the existing
+   * membership, or a rejection if the member id or the incarnation differs. Returns null if the
+   * session is not a member.
    */
   private static @Nullable Decision rejoin(
       AgentCommand.Join command, Session session, Group group) {
@@ -151,7 +158,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.reject(
           Code.ALREADY_EXISTS,
           "incarnation",
-          "this session joined as incarnation " + member.incarnation() + "; a new process must open a new session");
+          "this session joined as incarnation "
+              + member.incarnation()
+              + "; a new process must open a new session");
     }
     List<Event> events =
         member.readiness() == command.readiness() || waitsForChecks(command, group)
@@ -166,7 +175,11 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return Decision.reject(
         Code.ALREADY_EXISTS,
         "member",
-        "member " + command.member() + " of group " + command.group() + " is alive in another process; two processes must not share a member id");
+        "member "
+            + command.member()
+            + " of group "
+            + command.group()
+            + " is alive in another process; two processes must not share a member id");
   }
 
   @Override
@@ -182,7 +195,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     if (session != null && !session.claimsIn(command.group()).isEmpty()) {
       return Decision.reject(
-          Code.PRECONDITION, "group", "the member still holds or waits for a lock in group " + command.group());
+          Code.PRECONDITION,
+          "group",
+          "the member still holds or waits for a lock in group " + command.group());
     }
     return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
   }
@@ -221,7 +236,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Returns the part of a readiness detail before the first colon. The rest contains measurements that change too often to justify an event for each change.
+   * Returns the part of a readiness detail before the first colon. The rest contains measurements
+   * that change too often to justify an event for each change.
    */
   private static String subject(String detail) {
     int colon = detail.indexOf(':');
@@ -235,7 +251,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   static Decision noMembership(String group) {
     return Decision.reject(
-        Code.NOT_FOUND, "join_revision", "the session has no membership with this join revision in group " + group);
+        Code.NOT_FOUND,
+        "join_revision",
+        "the session has no membership with this join revision in group " + group);
   }
 
   // ------------------------------------------------------------------ leases
@@ -254,7 +272,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Revokes the lease of a holder that stopped being active on its own (protocol rule 14). The lease ends once the holder has stopped.
+   * Revokes the lease of a holder that stopped being active on its own (protocol rule 14). The
+   * lease ends once the holder has stopped.
    */
   @Override
   public Decision lapsed(AgentCommand.Lapsed command) {
@@ -268,7 +287,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Ends the lease so that the slot can move, but only if session, slot and epoch all match (protocol rule 16).
+   * Ends the lease so that the slot can move, but only if session, slot and epoch all match
+   * (protocol rule 16).
    */
   @Override
   public Decision stopped(AgentCommand.Stopped command) {

@@ -20,7 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which peers an active member may rely on, and when its {@link PeerAgreement} ends. Reads the state but does not change it.
+ * Decides which peers an active member may rely on, and when its {@link PeerAgreement} ends. Reads
+ * the state but does not change it.
  */
 final class AgreementDecisions {
   private final ClusterState state;
@@ -30,7 +31,8 @@ final class AgreementDecisions {
   }
 
   /**
-   * Decides the acknowledgement of a peer list. It is rejected if the lease has been revoked or has ended, or if a newer list has been offered.
+   * Decides the acknowledgement of a peer list. It is rejected if the lease has been revoked or has
+   * ended, or if a newer list has been offered.
    */
   Decision acknowledge(AgentCommand.AcknowledgePeers command) {
     PeerAgreement agreement = state.agreement(command.group());
@@ -50,7 +52,8 @@ final class AgreementDecisions {
   }
 
   /**
-   * Returns an event that offers a new peer list to the group's active member, or null if no new list is needed.
+   * Returns an event that offers a new peer list to the group's active member, or null if no new
+   * list is needed.
    */
   static @Nullable Event offer(GroupRules rules) {
     Slot slot = rules.group().slots().get(0);
@@ -67,11 +70,13 @@ final class AgreementDecisions {
     List<Peer> offered = agreement == null ? List.of() : agreement.offered().peers();
     return desiredPeers.equals(offered)
         ? null
-        : new AgreementEvent.PeersOffered(lease.group(), lease.epoch(), Peer.of(holder), desiredPeers);
+        : new AgreementEvent.PeersOffered(
+            lease.group(), lease.epoch(), Peer.of(holder), desiredPeers);
   }
 
   /**
-   * Returns the peers to offer, which are the other members that have a peer address. The list is empty if the holder has no peer address, or if the group does not use hold-if-peers-agree.
+   * Returns the peers to offer, which are the other members that have a peer address. The list is
+   * empty if the holder has no peer address, or if the group does not use hold-if-peers-agree.
    */
   private static List<Peer> desiredPeers(GroupRules rules, Member holder) {
     boolean mayQueryPeers =
@@ -88,7 +93,8 @@ final class AgreementDecisions {
   }
 
   /**
-   * Returns the events for a join that proves that the agreement's holder has stopped or died, or that one of its peers has died.
+   * Returns the events for a join that proves that the agreement's holder has stopped or died, or
+   * that one of its peers has died.
    */
   List<Event> joined(AgentCommand.Join join) {
     PeerAgreement agreement = state.agreement(join.group());
@@ -114,7 +120,8 @@ final class AgreementDecisions {
   }
 
   /**
-   * Returns the event that ends the agreement if its holder reports a stop after its lease has ended. Returns null otherwise.
+   * Returns the event that ends the agreement if its holder reports a stop after its lease has
+   * ended. Returns null otherwise.
    */
   @Nullable Event stopped(AgentCommand.Stopped command) {
     PeerAgreement agreement = state.agreement(command.group());
@@ -135,7 +142,9 @@ final class AgreementDecisions {
   }
 
   /**
-   * Returns the cause for which the join ends the agreement, or null if it does not. The holder rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an earlier join carries an earlier epoch, and so does not end the agreement.
+   * Returns the cause for which the join ends the agreement, or null if it does not. The holder
+   * rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an
+   * earlier join carries an earlier epoch, and so does not end the agreement.
    */
   private static @Nullable Cause endCause(PeerAgreement agreement, AgentCommand.Join join) {
     Peer holder = agreement.holder();

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides {@link ClusterCommand}s. Reads the state but does not change it.
- */
+/** Decides {@link ClusterCommand}s. Reads the state but does not change it. */
 public final class ClusterDecisions implements ClusterCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -29,7 +27,9 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision found(ClusterCommand.Found command) {
     if (!state.cluster().id().isEmpty()) {
       return Decision.reject(
-          Code.ALREADY_EXISTS, "cluster_id", "the cluster has already been bootstrapped with id " + state.cluster().id());
+          Code.ALREADY_EXISTS,
+          "cluster_id",
+          "the cluster has already been bootstrapped with id " + state.cluster().id());
     }
     List<Event> events = new ArrayList<>();
     events.add(
@@ -58,7 +58,8 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   }
 
   /**
-   * Marks the groups that match the reporter's patterns as rolled back. The empty name stands for groups that are created later, and matches only if the reporter is trusted for all groups.
+   * Marks the groups that match the reporter's patterns as rolled back. The empty name stands for
+   * groups that are created later, and matches only if the reporter is trusted for all groups.
    */
   @Override
   public Decision witness(ClusterCommand.Witness command) {
@@ -97,21 +98,26 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
       return Decision.reject(
           Code.ALREADY_EXISTS,
           "id",
-          "coordinator id " + wanted.id() + " has already been used with another data directory; choose a new id");
+          "coordinator id "
+              + wanted.id()
+              + " has already been used with another data directory; choose a new id");
     }
     return known.equals(wanted)
         ? Decision.noChange()
         : Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
   }
 
-  private static Outcome.@Nullable Rejected addressConflict(CoordinatorInfo wanted, CoordinatorInfo other) {
+  private static Outcome.@Nullable Rejected addressConflict(
+      CoordinatorInfo wanted, CoordinatorInfo other) {
     boolean api = wanted.apiAddress().equals(other.apiAddress());
     boolean raft = wanted.raftAddress().equals(other.raftAddress());
     return api || raft
         ? new Outcome.Rejected(
             Code.PRECONDITION,
             raft ? "raft_address" : "api_address",
-            "the address is already used by coordinator " + other.id() + "; remove that coordinator first")
+            "the address is already used by coordinator "
+                + other.id()
+                + "; remove that coordinator first")
         : null;
   }
 
@@ -119,7 +125,8 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
     CoordinatorInfo known = state.coordinators().get(command.id());
     if (known == null) {
-      return Decision.reject(Code.NOT_FOUND, "id", "coordinator " + command.id() + " does not exist");
+      return Decision.reject(
+          Code.NOT_FOUND, "id", "coordinator " + command.id() + " does not exist");
     }
     return known.retired()
         ? Decision.noChange()

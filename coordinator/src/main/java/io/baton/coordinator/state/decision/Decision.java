@@ -9,9 +9,7 @@ import java.util.List;
  * The decision on a command: either the events to apply and the result to return, or a rejection.
  */
 public sealed interface Decision {
-  /**
-   * Accepts a command. The lock events are applied before the other events.
-   */
+  /** Accepts a command. The lock events are applied before the other events. */
   record Accept(List<LockEvent> locks, List<Event> events, Outcome.Result result)
       implements Decision {}
 
@@ -33,9 +31,7 @@ public sealed interface Decision {
     return new Accept(List.of(), List.of(events), Outcome.Done.DONE);
   }
 
-  /**
-   * Accepts a command that has nothing to change.
-   */
+  /** Accepts a command that has nothing to change. */
   static Decision noChange() {
     return accept();
   }
@@ -45,7 +41,8 @@ public sealed interface Decision {
   }
 
   /**
-   * Rejects a command that a later renewal or another change has made obsolete, such as a session expiry proposed by the leader.
+   * Rejects a command that a later renewal or another change has made obsolete, such as a session
+   * expiry proposed by the leader.
    */
   static Decision obsolete(String message) {
     return reject(Outcome.Code.CONFLICT, "", message);

@@ -20,7 +20,12 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the events that follow automatically from the state after a command. Free slots are granted, leases are moved as the policy requires, a deleted group without leases is removed, and a superseded session without leases is ended. <p>These decisions are level-triggered: they are derived from the state alone and are never stored, so none can be left half done (protocol rule 17).
+ * Computes the events that follow automatically from the state after a command. Free slots are
+ * granted, leases are moved as the policy requires, a deleted group without leases is removed, and
+ * a superseded session without leases is ended.
+ *
+ * <p>These decisions are level-triggered: they are derived from the state alone and are never
+ * stored, so none can be left half done (protocol rule 17).
  */
 public final class FollowUpDecisions {
   private final ClusterState state;
@@ -29,15 +34,15 @@ public final class FollowUpDecisions {
     this.state = state;
   }
 
-  /**
-   * Returns the next follow-up events of a group. Applying them can lead to further events.
-   */
+  /** Returns the next follow-up events of a group. Applying them can lead to further events. */
   public List<Event> of(String groupName) {
     return of(groupName, "");
   }
 
   /**
-   * Returns the next events that host drains cause in the given groups. Call this only when there are no other follow-up events. Returns the events of one group at most, the first by name, because applying them changes whose turn it is.
+   * Returns the next events that host drains cause in the given groups. Call this only when there
+   * are no other follow-up events. Returns the events of one group at most, the first by name,
+   * because applying them changes whose turn it is.
    */
   public List<Event> ofHostDrains(SortedSet<String> groupNames) {
     if (state.hostDrains().isEmpty()) {

@@ -17,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides {@link GroupCommand}s. Reads the state but does not change it.
- */
+/** Decides {@link GroupCommand}s. Reads the state but does not change it. */
 public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -79,7 +77,8 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   }
 
   /**
-   * Ends all memberships immediately and revokes all leases. The name can be reused once all of the leases have ended.
+   * Ends all memberships immediately and revokes all leases. The name can be reused once all of the
+   * leases have ended.
    */
   @Override
   public Decision deleteGroup(GroupCommand.DeleteGroup command) {

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides an operator's request to force or abort pending handovers. Reads the state but does not change it.
+ * Decides an operator's request to force or abort pending handovers. Reads the state but does not
+ * change it.
  */
 final class HandoverDecisions {
   private final ClusterState state;
@@ -104,9 +105,7 @@ final class HandoverDecisions {
         .toList();
   }
 
-  /**
-   * Returns the leases that the selected members of a group hold.
-   */
+  /** Returns the leases that the selected members of a group hold. */
   static Stream<Lease> leasesOf(Group group, Predicate<Member> selected) {
     return group
         .leases()
@@ -114,7 +113,8 @@ final class HandoverDecisions {
   }
 
   /**
-   * Returns a rejection if the selector is invalid or names something that does not exist, and null otherwise.
+   * Returns a rejection if the selector is invalid or names something that does not exist, and null
+   * otherwise.
    */
   private @Nullable Decision selectorRejection(HandoverSelector selector) {
     if (selector instanceof HandoverSelector.OfSlot slot) {

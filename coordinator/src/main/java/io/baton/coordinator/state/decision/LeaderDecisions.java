@@ -19,7 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides {@link LeaderCommand}s by verifying that the condition that the leader detected still holds. Reads the state but does not change it.
+ * Decides {@link LeaderCommand}s by verifying that the condition that the leader detected still
+ * holds. Reads the state but does not change it.
  */
 public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   private final ClusterState state;
@@ -31,7 +32,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   @Override
   public Decision suspectSelf(LeaderCommand.SuspectSelf command) {
     return command.term() <= state.cluster().suspectedTerm()
-        ? Decision.obsolete("the leader of term " + command.term() + " has already reported a mass session loss")
+        ? Decision.obsolete(
+            "the leader of term " + command.term() + " has already reported a mass session loss")
         : Decision.accept(
             new ClusterEvent.LeaderSuspectedItself(
                 command.coordinator(), command.term(), command.lost(), command.renewed()));
@@ -46,7 +48,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Expires the session in the group, unless a later renewal or a newer spec precedes the command in the log (protocol rule 7).
+   * Expires the session in the group, unless a later renewal or a newer spec precedes the command
+   * in the log (protocol rule 7).
    */
   @Override
   public Decision expire(LeaderCommand.Expire command) {
@@ -60,7 +63,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Expires a disconnected session before its TTL has passed. A broken connection ends nothing unless the group sets {@code disconnect-grace} (protocol rule 19).
+   * Expires a disconnected session before its TTL has passed. A broken connection ends nothing
+   * unless the group sets {@code disconnect-grace} (protocol rule 19).
    */
   @Override
   public Decision disconnected(LeaderCommand.Disconnected command) {
@@ -114,7 +118,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Supersedes a silent session, so that a new incarnation can join (protocol rule 18). The session's leases are revoked, but do not end before its deadline.
+   * Supersedes a silent session, so that a new incarnation can join (protocol rule 18). The
+   * session's leases are revoked, but do not end before its deadline.
    */
   @Override
   public Decision takeover(LeaderCommand.Takeover command) {
@@ -141,7 +146,9 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Ends a revoked lease whose holder has not reported a stop (protocol rule 16). The command must match the lease's epoch and revocation. It is rejected if the spec, and so possibly the TTL, has changed (protocol rule 8).
+   * Ends a revoked lease whose holder has not reported a stop (protocol rule 16). The command must
+   * match the lease's epoch and revocation. It is rejected if the spec, and so possibly the TTL,
+   * has changed (protocol rule 8).
    */
   @Override
   public Decision forceFree(LeaderCommand.ForceFree command) {
@@ -160,7 +167,8 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   }
 
   /**
-   * Ends a pending delay, unless it has already ended or another delay has replaced it under the same key.
+   * Ends a pending delay, unless it has already ended or another delay has replaced it under the
+   * same key.
    */
   @Override
   public Decision waitOver(LeaderCommand.WaitOver command) {

@@ -18,7 +18,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the events that move, revoke or end leases, and the events that end a session with all of its leases and memberships.
+ * Builds the events that move, revoke or end leases, and the events that end a session with all of
+ * its leases and memberships.
  */
 public final class LeaseTerminations {
   private LeaseTerminations() {}
@@ -70,13 +71,17 @@ public final class LeaseTerminations {
   /** Revokes a lease that its holder has lost. A planned move that was under way continues. */
   static LeaseEvent.LeaseRevoked revokeLost(Lease lease, Cause cause, String detail) {
     GracefulRelease move = pendingMove(lease);
-    return move == null ? revoke(lease, cause, "", detail) : revokeContinuingRelease(lease, move, cause, detail);
+    return move == null
+        ? revoke(lease, cause, "", detail)
+        : revokeContinuingRelease(lease, move, cause, detail);
   }
 
   /**
-   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked first, because clients of earlier versions follow a planned move by its revocation event.
+   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked
+   * first, because clients of earlier versions follow a planned move by its revocation event.
    */
-  static List<Event> endWithoutReport(ClusterState state, Lease lease, Cause cause, long silentMillis) {
+  static List<Event> endWithoutReport(
+      ClusterState state, Lease lease, Cause cause, long silentMillis) {
     GracefulRelease move = pendingMove(lease);
     Event ended =
         ended(lease, cause, silentMillis, StopClassifier.unreported(state.cluster(), lease, cause));
@@ -95,9 +100,7 @@ public final class LeaseTerminations {
     return release == null || release.followsAbort() ? null : release;
   }
 
-  /**
-   * Returns the events that immediately end a session and all of its leases and memberships.
-   */
+  /** Returns the events that immediately end a session and all of its leases and memberships. */
   static List<Event> endSession(ClusterState state, Session session, Cause cause) {
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {

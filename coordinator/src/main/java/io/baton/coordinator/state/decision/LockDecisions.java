@@ -20,7 +20,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides {@link LockCommand}s. Reads the state but does not change it. <p>A lock is granted in request order: to the first claim, and to as many of the following claims as the permits of all of them allow. A lock has no deadline of its own. It is held under its member's deadline, and is ended by the same expiry commands as a lease.
+ * Decides {@link LockCommand}s. Reads the state but does not change it.
+ *
+ * <p>A lock is granted in request order: to the first claim, and to as many of the following claims
+ * as the permits of all of them allow. A lock has no deadline of its own. It is held under its
+ * member's deadline, and is ended by the same expiry commands as a lease.
  */
 public final class LockDecisions implements LockCommand.Handler<Decision> {
   private final ClusterState state;
@@ -79,11 +83,13 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   private static Decision limitExceeded(String scope, int limit) {
-    return Decision.reject(Code.LIMIT, "", scope + " can have at most " + limit + " lock claims at a time");
+    return Decision.reject(
+        Code.LIMIT, "", scope + " can have at most " + limit + " lock claims at a time");
   }
 
   /**
-   * Returns whether a new claim can be granted immediately. A new claim never overtakes a waiting one, because readers could otherwise starve a writer.
+   * Returns whether a new claim can be granted immediately. A new claim never overtakes a waiting
+   * one, because readers could otherwise starve a writer.
    */
   private static boolean hasRoom(Collection<LockClaimState> queue, int permits) {
     return queue.size() < permits
@@ -115,7 +121,8 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   /**
-   * Returns the events that grant a lock to the waiting claims that can now hold it. The result depends on the state alone (protocol rule 17).
+   * Returns the events that grant a lock to the waiting claims that can now hold it. The result
+   * depends on the state alone (protocol rule 17).
    */
   public static List<LockEvent> grants(ClusterState state, String group, String name) {
     List<LockEvent> grants = new ArrayList<>();
@@ -134,7 +141,9 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   /**
-   * Returns the events that end all of a session's claims in a group. Call this only if the agent can no longer consider them valid, because its session has expired (protocol rule 7) or its process is dead.
+   * Returns the events that end all of a session's claims in a group. Call this only if the agent
+   * can no longer consider them valid, because its session has expired (protocol rule 7) or its
+   * process is dead.
    */
   static List<LockEvent> endAll(ClusterState state, Session session, String group) {
     return state.claims(session, group).stream()

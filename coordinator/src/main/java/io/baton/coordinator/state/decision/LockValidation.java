@@ -5,9 +5,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.spec.StateLimits;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates the fields of lock commands.
- */
+/** Validates the fields of lock commands. */
 final class LockValidation {
   private LockValidation() {}
 
@@ -18,14 +16,19 @@ final class LockValidation {
         || name.chars().anyMatch(Character::isISOControl)) {
       return invalid(
           "name",
-          "must have 1 to " + StateLimits.MAX_LOCK_NAME_CHARS + " characters and no control characters");
+          "must have 1 to "
+              + StateLimits.MAX_LOCK_NAME_CHARS
+              + " characters and no control characters");
     }
-    return command.permits() < 1 ? invalid("permits", "must be at least 1") : validateMinHold(command.restMillis());
+    return command.permits() < 1
+        ? invalid("permits", "must be at least 1")
+        : validateMinHold(command.restMillis());
   }
 
   static Outcome.@Nullable Rejected validateMinHold(long millis) {
     return millis < 0 || millis > StateLimits.MAX_MIN_HOLD_MILLIS
-        ? invalid("rest_millis", millis + " is not between 0 and " + StateLimits.MAX_MIN_HOLD_MILLIS)
+        ? invalid(
+            "rest_millis", millis + " is not between 0 and " + StateLimits.MAX_MIN_HOLD_MILLIS)
         : null;
   }
 

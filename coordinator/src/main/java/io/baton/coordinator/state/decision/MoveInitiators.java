@@ -17,16 +17,21 @@ public final class MoveInitiators {
 
   /**
    * Returns the operator behind a move that begins now, or null if the move is automatic.
+   *
    * @param current the actor of the command that is being applied
    */
   public static @Nullable Actor of(
       ClusterState state, Lease lease, Cause cause, String target, Actor current) {
-    Actor earlier = earlierInitiator(state, state.requireGroup(lease.group()), lease, cause, target);
-    return earlier == null && (cause.isOperatorCommand() || cause == Cause.GROUP_DELETED) ? current : earlier;
+    Actor earlier =
+        earlierInitiator(state, state.requireGroup(lease.group()), lease, cause, target);
+    return earlier == null && (cause.isOperatorCommand() || cause == Cause.GROUP_DELETED)
+        ? current
+        : earlier;
   }
 
   /**
-   * Returns the operator whose earlier command (a planned switchover or a drain) this move carries out, or null if there is none.
+   * Returns the operator whose earlier command (a planned switchover or a drain) this move carries
+   * out, or null if there is none.
    */
   public static @Nullable Actor earlierInitiator(
       ClusterState state, Group group, Lease lease, Cause cause, String target) {

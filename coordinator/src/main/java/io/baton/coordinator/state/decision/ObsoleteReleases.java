@@ -19,9 +19,7 @@ import java.util.stream.Stream;
 public final class ObsoleteReleases {
   private ObsoleteReleases() {}
 
-  /**
-   * Returns the events that withdraw the requests whose reason no longer applies.
-   */
+  /** Returns the events that withdraw the requests whose reason no longer applies. */
   static List<Event> withoutReason(GroupRules rules) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : rules.releasingLeases()) {
@@ -40,7 +38,8 @@ public final class ObsoleteReleases {
   }
 
   /**
-   * Returns the withdrawals that keep a group active after its last candidate has gone. After these moves the holder could not get its slot back, as it can after a switchover or a failback.
+   * Returns the withdrawals that keep a group active after its last candidate has gone. After these
+   * moves the holder could not get its slot back, as it can after a switchover or a failback.
    */
   public static Stream<Event> withoutSuccessor(GroupRules rules) {
     return rules.releasingLeases().stream()

@@ -30,9 +30,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides {@link OperatorCommand}s. Reads the state but does not change it.
- */
+/** Decides {@link OperatorCommand}s. Reads the state but does not change it. */
 public final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -44,7 +42,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
 
   @Override
   public Decision switchover(OperatorCommand.Switchover command) {
-    if (state.group(command.group()) != null && StateRestorer.isRolledBack(state, command.group())) {
+    if (state.group(command.group()) != null
+        && StateRestorer.isRolledBack(state, command.group())) {
       return Decision.reject(Code.PRECONDITION, "group", FailoverRule.OLD_COPY.text());
     }
     Decision noSlot = noSlot(command.group(), command.slot());
@@ -64,12 +63,14 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     Lease lease = group.lease(command.slot());
     if (lease == null) {
-      return precondition("group", "group " + command.group() + " has no active member to switch from");
+      return precondition(
+          "group", "group " + command.group() + " has no active member to switch from");
     }
     if (command.slot() >= group.info().spec().slots()) {
       return precondition(
           "slot",
-          "slot %d will be removed once enough other slots are active, because the group's slot count is now %d".formatted(command.slot(), group.info().spec().slots()));
+          "slot %d will be removed once enough other slots are active, because the group's slot count is now %d"
+              .formatted(command.slot(), group.info().spec().slots()));
     }
     Decision wrongHolder = wrongHolder(lease, command.from());
     if (wrongHolder != null) {
@@ -132,7 +133,10 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return mode.isSharded() || mode.hasSlotPerMember()
         ? precondition(
             field,
-            "slots of a group in mode " + mode + " are assigned by member weight and health and cannot be moved manually; drain a member or change its weight")
+            "slots of a group in mode "
+                + mode
+                + " are assigned by member weight and health and cannot be moved manually; drain a"
+                + " member or change its weight")
         : null;
   }
 
@@ -178,7 +182,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   /**
-   * Returns whether every candidate for the slot is needed for another slot that is being handed over.
+   * Returns whether every candidate for the slot is needed for another slot that is being handed
+   * over.
    */
   private static boolean hasNoSpareCandidate(GroupRules rules, OperatorCommand.Switchover command) {
     return new Placement(rules).bestSpareCandidate(command.slot()) == null;
@@ -191,18 +196,23 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   /**
-   * Approves the failover of a slot that is waiting for an operator, or revokes the lease of an unhealthy holder.
+   * Approves the failover of a slot that is waiting for an operator, or revokes the lease of an
+   * unhealthy holder.
    */
   @Override
   public Decision failover(OperatorCommand.Failover command) {
     List<Event> holderDeadEvents = holderDeadEvents(command);
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
-      return holderDeadEvents.isEmpty() ? noSlot : Decision.accept(Outcome.Done.DONE, holderDeadEvents);
+      return holderDeadEvents.isEmpty()
+          ? noSlot
+          : Decision.accept(Outcome.Done.DONE, holderDeadEvents);
     }
     Group group = state.requireGroup(command.group());
     GroupRules rules =
-        holderDeadEvents.isEmpty() ? new GroupRules(state, group) : GroupRules.withoutAgreement(state, group);
+        holderDeadEvents.isEmpty()
+            ? new GroupRules(state, group)
+            : GroupRules.withoutAgreement(state, group);
     Decision wrongTarget = command.to().isEmpty() ? null : wrongTarget(rules, command.to());
     if (wrongTarget != null) {
       return wrongTarget;
@@ -210,7 +220,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     Slot slot = requireSlot(group, command.slot());
     Lease lease = slot.lease();
     if (lease == null) {
-      if (command.to().isEmpty() && new Placement(rules).chooseIgnoringBlocks(slot).chosen() == null) {
+      if (command.to().isEmpty()
+          && new Placement(rules).chooseIgnoringBlocks(slot).chosen() == null) {
         return noCandidate(group);
       }
       List<Event> events = new ArrayList<>(holderDeadEvents);
@@ -221,7 +232,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (holder != null && holder.readiness() != Readiness.UNHEALTHY) {
       return precondition(
           "group",
-          lease.member() + " is active and does not report itself as unhealthy; use switchover or revoke instead");
+          lease.member()
+              + " is active and does not report itself as unhealthy; use switchover or revoke"
+              + " instead");
     }
     if (command.to().isEmpty() && rules.members().countCandidates() == 0) {
       return noCandidate(group);
@@ -240,13 +253,17 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   /**
-   * Returns the event that ends the peer agreement if the operator asserts that its holder is dead, which the cluster cannot verify. This also works if the group or the slot no longer exists.
+   * Returns the event that ends the peer agreement if the operator asserts that its holder is dead,
+   * which the cluster cannot verify. This also works if the group or the slot no longer exists.
    */
   private List<Event> holderDeadEvents(OperatorCommand.Failover command) {
     PeerAgreement agreement = state.agreement(command.group());
     Group group = state.group(command.group());
     boolean open =
-        agreement != null && (group == null ? agreement.hasAcknowledgedPeers() : agreement.mayBeRunningWithoutLease(group));
+        agreement != null
+            && (group == null
+                ? agreement.hasAcknowledgedPeers()
+                : agreement.mayBeRunningWithoutLease(group));
     return command.holderIsDead() && agreement != null && open
         ? List.of(
             new AgreementEvent.AgreementEnded(
@@ -271,7 +288,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return noMember("to", rules.group().info().name(), to);
     }
     FailoverRule hardExclusion = rules.members().hardExclusionRule(target);
-    return hardExclusion == null ? null : precondition("to", to + " is not a candidate: " + hardExclusion.text());
+    return hardExclusion == null
+        ? null
+        : precondition("to", to + " is not a candidate: " + hardExclusion.text());
   }
 
   @Override
@@ -299,9 +318,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return handover(lease, to, List.of(event));
   }
 
-  /**
-   * Accepts the events of a handover. The last of them must be the event that begins it.
-   */
+  /** Accepts the events of a handover. The last of them must be the event that begins it. */
   private Decision handover(Lease lease, String to, List<Event> events) {
     long revision = state.revision() + events.size();
     return Decision.accept(
@@ -337,7 +354,8 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return noMember("member", command.group(), command.member());
     }
     return group.info().operating().drained().size() >= StateLimits.MAX_DRAINED
-        ? precondition("member", "the limit of " + StateLimits.MAX_DRAINED + " drained members is reached")
+        ? precondition(
+            "member", "the limit of " + StateLimits.MAX_DRAINED + " drained members is reached")
         : Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
   }
 
@@ -363,12 +381,14 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.accept(new ClusterEvent.HostUndrained(command.host()));
     }
     return state.hostDrains().size() >= StateLimits.MAX_DRAINED
-        ? precondition("host", "the limit of " + StateLimits.MAX_DRAINED + " drained hosts is reached")
+        ? precondition(
+            "host", "the limit of " + StateLimits.MAX_DRAINED + " drained hosts is reached")
         : Decision.accept(new ClusterEvent.HostDrained(command.host()));
   }
 
   /**
-   * Returns whether a selected member holds a lease that an aborted handover has pinned. If so, repeating the drain retries the handover.
+   * Returns whether a selected member holds a lease that an aborted handover has pinned. If so,
+   * repeating the drain retries the handover.
    */
   private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
     return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::isPinned);

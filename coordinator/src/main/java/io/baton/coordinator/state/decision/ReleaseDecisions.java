@@ -26,7 +26,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how a {@link GracefulRelease} proceeds when the holder reports on it, and when its deadline passes. Reads the state but does not change it.
+ * Decides how a {@link GracefulRelease} proceeds when the holder reports on it, and when its
+ * deadline passes. Reads the state but does not change it.
  */
 final class ReleaseDecisions {
   private final ClusterState state;
@@ -36,7 +37,8 @@ final class ReleaseDecisions {
   }
 
   /**
-   * Decides a holder's report that it is releasing its lease. A pending request takes precedence over the holder's own reason, because the request names the successor.
+   * Decides a holder's report that it is releasing its lease. A pending request takes precedence
+   * over the holder's own reason, because the request names the successor.
    */
   Decision releasing(Lease lease, AgentCommand.Releasing command) {
     if (!GracefulRelease.isVoluntary(command.cause())
@@ -53,7 +55,9 @@ final class ReleaseDecisions {
   }
 
   /**
-   * Ends a lease whose holder has stopped. A release is first turned into a revocation, because clients of earlier versions follow a move by that event. After an abort, the former holder gets a new epoch.
+   * Ends a lease whose holder has stopped. A release is first turned into a revocation, because
+   * clients of earlier versions follow a move by that event. After an abort, the former holder gets
+   * a new epoch.
    */
   List<Event> stopped(Lease lease, @Nullable StopRecord report) {
     List<Event> events = new ArrayList<>();
@@ -82,7 +86,9 @@ final class ReleaseDecisions {
   }
 
   /**
-   * Grants the slot back to its former holder after an abort. The former holder need not be a candidate: it may be drained, or fail its checks because it has just stopped. It is passed over only if it reports that it is not ready to start.
+   * Grants the slot back to its former holder after an abort. The former holder need not be a
+   * candidate: it may be drained, or fail its checks because it has just stopped. It is passed over
+   * only if it reports that it is not ready to start.
    */
   private Optional<Event> regain(Lease lease) {
     Member holder = state.requireGroup(lease.group()).holder(lease);

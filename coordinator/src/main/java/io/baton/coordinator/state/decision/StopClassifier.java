@@ -12,7 +12,8 @@ final class StopClassifier {
   private StopClassifier() {}
 
   /**
-   * Classifies a stop that the holder reported. Work that failed before the report did not finish cleanly.
+   * Classifies a stop that the holder reported. Work that failed before the report did not finish
+   * cleanly.
    */
   static @Nullable StopRecord reported(Lease lease, @Nullable StopRecord report) {
     Lease.Revocation revocation = lease.revocation();
@@ -27,7 +28,8 @@ final class StopClassifier {
   }
 
   /**
-   * Classifies a lease that ends without a report. This is a forced stop if the holder was expected to stop.
+   * Classifies a lease that ends without a report. This is a forced stop if the holder was expected
+   * to stop.
    */
   static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, Cause ending) {
     Cause leaving = lease.leavingCause();
@@ -41,7 +43,8 @@ final class StopClassifier {
   }
 
   /**
-   * Returns whether the cause means that the holder's work has already ended. That is true of every failure except {@code UNHEALTHY}, where the holder is still running and is instructed to stop.
+   * Returns whether the cause means that the holder's work has already ended. That is true of every
+   * failure except {@code UNHEALTHY}, where the holder is still running and is instructed to stop.
    */
   private static boolean isLoss(Cause cause) {
     return cause.isFailure() && cause != Cause.UNHEALTHY;

@@ -26,15 +26,14 @@ public enum AbortReason {
   }
 
   /**
-   * Returns whether the reason for the move still applies, so that the move would be requested again immediately unless the lease is pinned.
+   * Returns whether the reason for the move still applies, so that the move would be requested
+   * again immediately unless the lease is pinned.
    */
   public boolean pinsLease() {
     return this == DEADLINE || this == OPERATOR;
   }
 
-  /**
-   * Returns the name of this reason in events and metrics.
-   */
+  /** Returns the name of this reason in events and metrics. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -8,14 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster's access control settings and accounts. They form a single immutable entity, so that any thread can use them to authorize a call.
+ * The cluster's access control settings and accounts. They form a single immutable entity, so that
+ * any thread can use them to authorize a call.
+ *
  * @param enforced whether callers are restricted to what their accounts allow
  * @param accounts the accounts by name
  */
 public record AccessControl(boolean enforced, SortedMap<String, Account> accounts)
     implements Entity {
   /**
-   * The value for a cluster whose access control has never been configured. It is omitted from snapshots.
+   * The value for a cluster whose access control has never been configured. It is omitted from
+   * snapshots.
    */
   public static final AccessControl NONE = new AccessControl(false, new TreeMap<>());
 
@@ -31,7 +34,8 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
   }
 
   /**
-   * Returns the account with exactly this name or, failing that, the account with the longest matching pattern.
+   * Returns the account with exactly this name or, failing that, the account with the longest
+   * matching pattern.
    */
   public Optional<Account> of(String name) {
     return Optional.ofNullable(accounts.get(name))
@@ -42,9 +46,7 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
                     .max(Comparator.comparingInt(account -> account.name().length())));
   }
 
-  /**
-   * Returns the account whose token has the given hash.
-   */
+  /** Returns the account whose token has the given hash. */
   public Optional<Account> ofToken(String hash) {
     return accounts.values().stream()
         .filter(account -> account.tokenHash().equals(hash))

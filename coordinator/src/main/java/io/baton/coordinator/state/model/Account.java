@@ -6,10 +6,13 @@ import java.util.Locale;
 
 /**
  * The permissions of the callers that authenticate under a name.
+ *
  * @param name the name, or a {@link NamePattern} that matches several names
  * @param groups for an agent, the patterns of the groups that it may use
- * @param members for an agent, the pattern of the member ids that it may use; if empty, the member id must equal the authenticated name
- * @param tokenHash the hash of the token that authenticates the name, or empty if only a certificate is accepted
+ * @param members for an agent, the pattern of the member ids that it may use; if empty, the member
+ *     id must equal the authenticated name
+ * @param tokenHash the hash of the token that authenticates the name, or empty if only a
+ *     certificate is accepted
  */
 public record Account(
     String name, Role role, List<String> groups, String members, String tokenHash) {
@@ -18,7 +21,8 @@ public record Account(
   }
 
   /**
-   * The role of an account. {@code VIEWER}, {@code OPERATOR} and {@code ADMIN} are for people and tools, and each includes the previous one. {@code AGENT} is separate from them.
+   * The role of an account. {@code VIEWER}, {@code OPERATOR} and {@code ADMIN} are for people and
+   * tools, and each includes the previous one. {@code AGENT} is separate from them.
    */
   public enum Role {
     NONE,
@@ -27,33 +31,27 @@ public record Account(
     OPERATOR,
     ADMIN;
 
-    /**
-     * Returns whether this role has all permissions of {@code other}.
-     */
+    /** Returns whether this role has all permissions of {@code other}. */
     public boolean includes(Role other) {
       return other == AGENT ? this == AGENT : compareTo(other) >= 0;
     }
 
-    /**
-     * Returns the name of the role as users type it.
-     */
+    /** Returns the name of the role as users type it. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /**
-   * Returns whether the group matches one of this agent account's group patterns.
-   */
+  /** Returns whether the group matches one of this agent account's group patterns. */
   public boolean covers(String group) {
     return NamePattern.anyMatches(groups, group);
   }
 
-  /**
-   * Returns whether a caller with the given authenticated name may act as the member.
-   */
+  /** Returns whether a caller with the given authenticated name may act as the member. */
   public boolean mayActAs(String authenticatedName, String member) {
-    return members.isEmpty() ? member.equals(authenticatedName) : NamePattern.matches(members, member);
+    return members.isEmpty()
+        ? member.equals(authenticatedName)
+        : NamePattern.matches(members, member);
   }
 
   public boolean hasSamePermissions(Account other) {

@@ -1,108 +1,58 @@
 package io.baton.coordinator.state.model;
 
-/**
- * The reason for a state change.
- */
+/** The reason for a state change. */
 public enum Cause {
-  /**
-   * An operator or a client requested the change, and no more specific cause applies.
-   */
+  /** An operator or a client requested the change, and no more specific cause applies. */
   REQUESTED,
-  /**
-   * An operator moved the lease between two healthy members.
-   */
+  /** An operator moved the lease between two healthy members. */
   SWITCHOVER,
-  /**
-   * The session was not renewed within the TTL.
-   */
+  /** The session was not renewed within the TTL. */
   SESSION_EXPIRED(true),
-  /**
-   * The holder reported that it stopped being active on its own.
-   */
+  /** The holder reported that it stopped being active on its own. */
   LAPSED(true),
-  /**
-   * The holder failed to become active.
-   */
+  /** The holder failed to become active. */
   PROMOTION_FAILED(true),
-  /**
-   * The holder gave up the lease voluntarily.
-   */
+  /** The holder gave up the lease voluntarily. */
   RESIGNED,
-  /**
-   * The member left gracefully.
-   */
+  /** The member left gracefully. */
   LEFT,
   /** The group was deleted. */
   GROUP_DELETED,
-  /**
-   * A new incarnation replaced the member.
-   */
+  /** A new incarnation replaced the member. */
   SUPERSEDED(true),
-  /**
-   * A new incarnation replaced the member and proved that the old one is dead.
-   */
+  /** A new incarnation replaced the member and proved that the old one is dead. */
   PROVEN_DEAD(true),
-  /**
-   * The holder reported that it had stopped.
-   */
+  /** The holder reported that it had stopped. */
   STOPPED,
-  /**
-   * The holder did not report a stop within the TTL.
-   */
+  /** The holder did not report a stop within the TTL. */
   FORCED,
-  /**
-   * A slot was free and a candidate was available.
-   */
+  /** A slot was free and a candidate was available. */
   FREE_SLOT,
   /** A member joined. */
   JOINED,
-  /**
-   * The cluster was bootstrapped.
-   */
+  /** The cluster was bootstrapped. */
   CLUSTER_FORMED,
-  /**
-   * The leader lost most of its sessions at once, and assumes that it is at fault itself.
-   */
+  /** The leader lost most of its sessions at once, and assumes that it is at fault itself. */
   SELF_SUSPICION,
-  /**
-   * The holder's connection broke, and it did not reconnect within {@code disconnect-grace}.
-   */
+  /** The holder's connection broke, and it did not reconnect within {@code disconnect-grace}. */
   DISCONNECTED(true),
-  /**
-   * The holder's health checks failed, and a healthier member was available.
-   */
+  /** The holder's health checks failed, and a healthier member was available. */
   UNHEALTHY(true),
-  /**
-   * An operator drained the member or its host.
-   */
+  /** An operator drained the member or its host. */
   DRAINED,
-  /**
-   * An operator revoked the lease.
-   */
+  /** An operator revoked the lease. */
   REVOKED,
-  /**
-   * An operator requested a failover.
-   */
+  /** An operator requested a failover. */
   FAILOVER,
-  /**
-   * The lease moved back to a preferred member.
-   */
+  /** The lease moved back to a preferred member. */
   FAILBACK,
-  /**
-   * The slots were rebalanced.
-   */
+  /** The slots were rebalanced. */
   REBALANCED,
-  /**
-   * The group's spec changed.
-   */
+  /** The group's spec changed. */
   SPEC_CHANGED,
-  /**
-   * The group's flap budget was exhausted.
-   */
+  /** The group's flap budget was exhausted. */
   FLAPPING,
-  /**
-   * A deadline passed, such as that of a planned switchover or a pause.
-   */
+  /** A deadline passed, such as that of a planned switchover or a pause. */
   DEADLINE_PASSED,
   /** The holder reported that its service crashed or failed. Since feature level 3. */
   SERVICE_FAILED(true),
@@ -120,7 +70,8 @@ public enum Cause {
   }
 
   /**
-   * Returns whether this cause means that an operator or the policy took the lease from its holder. Such a handover is completed even if grants in the group have been blocked since.
+   * Returns whether this cause means that an operator or the policy took the lease from its holder.
+   * Such a handover is completed even if grants in the group have been blocked since.
    */
   public boolean isHandover() {
     return switch (this) {
@@ -138,22 +89,19 @@ public enum Cause {
     };
   }
 
-  /**
-   * Returns whether the holder failed or an operator requested a failover.
-   */
+  /** Returns whether the holder failed or an operator requested a failover. */
   public boolean isFailover() {
     return failure || this == FAILOVER;
   }
 
-  /**
-   * Returns whether an operator explicitly moved or revoked the lease.
-   */
+  /** Returns whether an operator explicitly moved or revoked the lease. */
   public boolean isOperatorCommand() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;
   }
 
   /**
-   * Returns whether this cause means that the lease was lost to a failure of its holder, rather than moved on purpose.
+   * Returns whether this cause means that the lease was lost to a failure of its holder, rather
+   * than moved on purpose.
    */
   public boolean isFailure() {
     return failure;

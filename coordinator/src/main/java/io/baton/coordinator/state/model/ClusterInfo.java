@@ -5,13 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster-wide part of the replicated state.
+ *
  * @param id the cluster id, or empty until the cluster is bootstrapped
  * @param revision the revision of the last change
  * @param compactedRevision the revision up to which, inclusive, events have been compacted away
  * @param answersFloor the lowest base revision for which a retry can still be recognized
  * @param featureLevel the level by which all coordinators write the log and decide commands
- * @param levelVersion the first Baton version that supports the feature level, for coordinators that do not; empty at level 1
- * @param suspectedTerm the term of the last leader that reported a mass session loss, or 0 if none has
+ * @param levelVersion the first Baton version that supports the feature level, for coordinators
+ *     that do not; empty at level 1
+ * @param suspectedTerm the term of the last leader that reported a mass session loss, or 0 if none
+ *     has
  * @param pause the cluster-wide pause, or null if the cluster is not paused
  * @param firstRevision the revision of the cluster's first change, where 0 means 1
  */
@@ -32,9 +35,7 @@ public record ClusterInfo(
   public static final ClusterInfo INITIAL =
       new ClusterInfo("", 0, 0, 0, 60_000, 5_000, FeatureLevel.FIRST, 0, null, "", 0);
 
-  /**
-   * Returns the value before the cluster is bootstrapped.
-   */
+  /** Returns the value before the cluster is bootstrapped. */
   public static ClusterInfo beforeBootstrap() {
     return INITIAL;
   }
@@ -44,9 +45,7 @@ public record ClusterInfo(
     return KEY;
   }
 
-  /**
-   * Returns whether the cluster's feature level supports graceful releases.
-   */
+  /** Returns whether the cluster's feature level supports graceful releases. */
   public boolean supportsGracefulReleases() {
     return featureLevel >= FeatureLevel.THIRD;
   }
@@ -81,9 +80,7 @@ public record ClusterInfo(
         firstRevision);
   }
 
-  /**
-   * Returns a copy with the given feature level and the first version that supports it.
-   */
+  /** Returns a copy with the given feature level and the first version that supports it. */
   public ClusterInfo withFeatureLevel(int level, String version) {
     return new ClusterInfo(
         id,
@@ -99,9 +96,7 @@ public record ClusterInfo(
         firstRevision);
   }
 
-  /**
-   * Returns a copy with the next revision, or with revision {@code atLeast} if that is higher.
-   */
+  /** Returns a copy with the next revision, or with revision {@code atLeast} if that is higher. */
   public ClusterInfo next(long atLeast) {
     return with(Math.max(revision + 1, atLeast), compactedRevision, answersFloor, suspectedTerm);
   }

@@ -2,6 +2,7 @@ package io.baton.coordinator.state.model;
 
 /**
  * A coordinator that is or was registered. Its id is never reused with another data directory.
+ *
  * @param directory the random id of its data directory
  * @param retired whether it has been removed from the voters
  */

@@ -1,7 +1,8 @@
 package io.baton.coordinator.state.model;
 
 /**
- * An immutable piece of the state with its own key. A snapshot of the state is the set of its entities, and storage writes the entities whose keys a round has touched.
+ * An immutable piece of the state with its own key. A snapshot of the state is the set of its
+ * entities, and storage writes the entities whose keys a round has touched.
  */
 public sealed interface Entity
     permits ClusterInfo,
@@ -18,14 +19,10 @@ public sealed interface Entity
         AccessControl,
         LockClaimState,
         LockEpoch {
-  /**
-   * Returns the key of this entity.
-   */
+  /** Returns the key of this entity. */
   Key key();
 
-  /**
-   * The type of an entity. The declaration order defines the canonical order in a snapshot.
-   */
+  /** The type of an entity. The declaration order defines the canonical order in a snapshot. */
   enum Kind {
     CLUSTER,
     COORDINATOR,
@@ -45,13 +42,15 @@ public sealed interface Entity
 
   /**
    * The key of an entity. Components that the kind does not use are empty or 0.
+   *
    * @param name the group, coordinator, host or client
    * @param part the member within a group, or the kind of a delay
    * @param number the slot, session, request sequence number, delay number or claim epoch
    */
   record Key(Kind kind, String name, String part, long number) implements Comparable<Key> {
     /**
-     * Written by hand, because the generated method of a record is slow until the C2 JIT has compiled it.
+     * Written by hand, because the generated method of a record is slow until the C2 JIT has
+     * compiled it.
      */
     @Override
     public int hashCode() {

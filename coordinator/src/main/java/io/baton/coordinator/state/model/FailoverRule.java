@@ -1,25 +1,28 @@
 package io.baton.coordinator.state.model;
 
 /**
- * The rules that decide which member gets a lease. Rules of the same kind are evaluated in declaration order. The first rule that matches decides, and is the one that an explanation reports. The table in docs/concepts/failover.md must match this enum.
+ * The rules that decide which member gets a lease. Rules of the same kind are evaluated in
+ * declaration order. The first rule that matches decides, and is the one that an explanation
+ * reports. The table in docs/concepts/failover.md must match this enum.
  */
 public enum FailoverRule {
   // ------------------------------------------------------------------ rules that exclude a member
   SYNCING(Kind.EXCLUDES, "it is still syncing its data, or it resigned recently"),
   NOT_ITS_TURN(
       Kind.EXCLUDES,
-      "it keeps its lease for now: its host is drained one group at a time, and another group is moving"),
+      "it keeps its lease for now: its host is drained one group at a time, and another group is"
+          + " moving"),
   DRAINED(Kind.EXCLUDES, "an operator drained it or its host"),
   NEVER(Kind.EXCLUDES, "its priority is negative"),
   HOLDS_A_LEASE(Kind.EXCLUDES, "it already holds a lease in this group"),
   NOT_IN_LIST(
-      Kind.EXCLUDES, "the previous holder may still be running, and this member is not on its peer list"),
+      Kind.EXCLUDES,
+      "the previous holder may still be running, and this member is not on its peer list"),
   UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or it failed recently"),
   LAGS(Kind.EXCLUDES, "its position lags by more than max-lag"),
 
   // ------------------------------------------------------------------ rules that block a grant
-  OLD_COPY(
-      Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
+  OLD_COPY(Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
   RESTORED(Kind.HOLDS_BACK, "the cluster was restored, and all earlier leases must expire first"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
@@ -28,23 +31,30 @@ public enum FailoverRule {
       "the group has exhausted its flap-budget, and an operator must acknowledge that"),
   PAUSED(
       Kind.HOLDS_BACK,
-      "the group or the cluster is paused: only the previous holder or an operator's choice gets the slot"),
+      "the group or the cluster is paused: only the previous holder or an operator's choice gets"
+          + " the slot"),
   MANUAL(
       Kind.HOLDS_BACK,
       "failover is manual: only the previous holder or an operator's choice gets the slot"),
   OBSERVE(
       Kind.HOLDS_BACK,
-      "failover is in observe mode: it acts as manual, and the history records what would have happened"),
-  RETURNING(Kind.HOLDS_BACK, "the previous holder announced a restart, so its slots are reserved for return-grace"),
-  GATHERING(Kind.HOLDS_BACK, "the group is new, and waits until gather has passed or another member joins"),
+      "failover is in observe mode: it acts as manual, and the history records what would have"
+          + " happened"),
+  RETURNING(
+      Kind.HOLDS_BACK,
+      "the previous holder announced a restart, so its slots are reserved for return-grace"),
+  GATHERING(
+      Kind.HOLDS_BACK,
+      "the group is new, and waits until gather has passed or another member joins"),
 
   // ------------------------------------------------------------------ rules that choose a member
   TARGET(
-      Kind.CHOOSES,
-      "an operator named it, or it was the best candidate when the handover began"),
-  FORMER_HOLDER(Kind.CHOOSES, "it was the previous holder, and only an operator may choose another member"),
+      Kind.CHOOSES, "an operator named it, or it was the best candidate when the handover began"),
+  FORMER_HOLDER(
+      Kind.CHOOSES, "it was the previous holder, and only an operator may choose another member"),
   LEAST_BAD(
-      Kind.CHOOSES, "no member is READY or about to be, and this one has not been tried since it started"),
+      Kind.CHOOSES,
+      "no member is READY or about to be, and this one has not been tried since it started"),
   SHARE(Kind.CHOOSES, "its weight entitles it to more slots than it holds"),
   ONLY_CANDIDATE(Kind.CHOOSES, "it is the only candidate"),
   MOST_CAUGHT_UP(Kind.CHOOSES, "it has the highest position"),
@@ -52,7 +62,8 @@ public enum FailoverRule {
   ZONE(Kind.CHOOSES, "its zone is preferred"),
   SPREAD(Kind.CHOOSES, "its host or zone has fewer of the group's active members"),
   WEIGHT(Kind.CHOOSES, "it has the highest weight"),
-  FEWEST_FAILURES(Kind.CHOOSES, "the other candidates have failed in this group, repeatedly or recently"),
+  FEWEST_FAILURES(
+      Kind.CHOOSES, "the other candidates have failed in this group, repeatedly or recently"),
   FEWEST_LEASES(Kind.CHOOSES, "it is active in fewer other groups"),
   LEAST_RECENT_YIELD(Kind.CHOOSES, "it gave up a lease less recently than the others, or never"),
   SMALLEST_ID(Kind.CHOOSES, "it has the smallest id among equal candidates"),
@@ -61,21 +72,13 @@ public enum FailoverRule {
   // ------------------------------------------------------------------ retired rules
   NOT_READY(Kind.EXCLUDES, "it was not READY (recorded by an older version that stored no reason)");
 
-  /**
-   * The question that a rule answers.
-   */
+  /** The question that a rule answers. */
   public enum Kind {
-    /**
-     * The rule excludes a member from the candidates.
-     */
+    /** The rule excludes a member from the candidates. */
     EXCLUDES,
-    /**
-     * The rule blocks the grant of a free slot.
-     */
+    /** The rule blocks the grant of a free slot. */
     HOLDS_BACK,
-    /**
-     * The rule chooses the candidate that gets the slot.
-     */
+    /** The rule chooses the candidate that gets the slot. */
     CHOOSES
   }
 
@@ -87,30 +90,22 @@ public enum FailoverRule {
     this.text = text;
   }
 
-  /**
-   * Returns the kind of this rule.
-   */
+  /** Returns the kind of this rule. */
   public Kind kind() {
     return kind;
   }
 
-  /**
-   * Returns a human-readable description of why this rule applies.
-   */
+  /** Returns a human-readable description of why this rule applies. */
   public String text() {
     return text;
   }
 
-  /**
-   * Returns whether this rule appears only in old history, and is no longer used in decisions.
-   */
+  /** Returns whether this rule appears only in old history, and is no longer used in decisions. */
   public boolean isRetired() {
     return this == NOT_READY;
   }
 
-  /**
-   * Returns whether this rule chooses the member that gets the lease.
-   */
+  /** Returns whether this rule chooses the member that gets the lease. */
   public boolean choosesMember() {
     return kind == Kind.CHOOSES;
   }

@@ -3,9 +3,13 @@ package io.baton.coordinator.state.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A graceful release in progress: the holder is finishing its work, and its lease stays valid and is renewed meanwhile. Nothing is granted because of a release; the slot is free only once the lease has ended. Available from feature level 3.
+ * A graceful release in progress: the holder is finishing its work, and its lease stays valid and
+ * is renewed meanwhile. Nothing is granted because of a release; the slot is free only once the
+ * lease has ended. Available from feature level 3.
+ *
  * @param atMillis the proposer's wall-clock time, for display only
- * @param cause the planned move that requested the release; {@code LEFT} or {@code RESIGNED} if the holder started it; {@code HANDOVER_ABORTED} if the holder is still stopping after an abort
+ * @param cause the planned move that requested the release; {@code LEFT} or {@code RESIGNED} if the
+ *     holder started it; {@code HANDOVER_ABORTED} if the holder is still stopping after an abort
  * @param target the intended successor, or empty for the best candidate
  * @param detail the holder's reason, if the holder started the release
  * @param orderedBy the operator who requested the release, or null if there is none
@@ -18,22 +22,22 @@ public record GracefulRelease(
     String detail,
     @Nullable Actor orderedBy) {
 
-  /**
-   * Returns whether the coordinator requested this release. Only a request can be withdrawn.
-   */
+  /** Returns whether the coordinator requested this release. Only a request can be withdrawn. */
   public boolean isRequest() {
     return !isVoluntary(cause) && !followsAbort();
   }
 
   /**
-   * Returns whether the holder is stopping only because it had begun to stop before the handover was aborted.
+   * Returns whether the holder is stopping only because it had begun to stop before the handover
+   * was aborted.
    */
   public boolean followsAbort() {
     return cause == Cause.HANDOVER_ABORTED;
   }
 
   /**
-   * Returns whether a release with this cause is the holder's own initiative, and so has no deadline.
+   * Returns whether a release with this cause is the holder's own initiative, and so has no
+   * deadline.
    */
   public static boolean isVoluntary(Cause cause) {
     return cause == Cause.LEFT || cause == Cause.RESIGNED;

@@ -6,7 +6,9 @@ import java.util.List;
 
 /**
  * The state of a group, excluding its slots and members.
- * @param deleting whether the group is being deleted: its memberships have ended, but its last leases have not
+ *
+ * @param deleting whether the group is being deleted: its memberships have ended, but its last
+ *     leases have not
  * @param operating the state that results from operator commands and failures
  * @param holds the TTL reductions whose old TTL an agent may still be using
  */
@@ -24,7 +26,8 @@ public record GroupInfo(
   }
 
   /**
-   * A TTL reduction at {@code specRevision}. Nothing in the group expires until {@code oldTtlMillis} have passed, because an agent may still use the old TTL (protocol rule 8).
+   * A TTL reduction at {@code specRevision}. Nothing in the group expires until {@code
+   * oldTtlMillis} have passed, because an agent may still use the old TTL (protocol rule 8).
    */
   public record Hold(long specRevision, long oldTtlMillis) {}
 
@@ -38,7 +41,9 @@ public record GroupInfo(
   }
 
   /**
-   * Returns a copy with a new spec. A TTL reduction adds a hold, which replaces all earlier holds with the same or a shorter old TTL because it outlasts them. The count of withheld failovers is reset if the failover kind changes.
+   * Returns a copy with a new spec. A TTL reduction adds a hold, which replaces all earlier holds
+   * with the same or a shorter old TTL because it outlasts them. The count of withheld failovers is
+   * reset if the failover kind changes.
    */
   public GroupInfo withSpec(GroupSpec next, long revision) {
     List<Hold> nextHolds = new ArrayList<>(holds);

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A state change as it is stored in the history and delivered to watches.
+ *
  * @param atMillis the proposer's wall-clock time, which is never used to order events
  * @param group the affected group, or empty if there is none
  * @param member the affected member, or empty if there is none
@@ -34,9 +35,7 @@ public record HistoryEvent(
     details = java.util.Collections.unmodifiableMap(new TreeMap<>(details));
   }
 
-  /**
-   * Creates an event that does not complete a handover.
-   */
+  /** Creates an event that does not complete a handover. */
   public HistoryEvent(
       long revision,
       long atMillis,
@@ -68,9 +67,7 @@ public record HistoryEvent(
         null);
   }
 
-  /**
-   * The type of an event. The names are part of the API and must never change.
-   */
+  /** The type of an event. The names are part of the API and must never change. */
   public enum Type {
     /** The cluster was bootstrapped. */
     CLUSTER_FOUNDED,
@@ -155,13 +152,16 @@ public record HistoryEvent(
         "Member {member} of group {group} is restarting; its slots are reserved for it."),
     /** The oldest events of the retained history expired and were discarded. */
     HISTORY_FORGOTTEN(
-        "The oldest retained events, starting at revision {from_revision}, have expired and were discarded."),
+        "The oldest retained events, starting at revision {from_revision}, have expired and were"
+            + " discarded."),
     /** The cluster was restored from a backup, and waits before it grants leases. */
     CLUSTER_RESTORED(
-        "The cluster was restored from revision {from_revision}; no leases are granted for {millis} ms."),
+        "The cluster was restored from revision {from_revision}; no leases are granted for {millis}"
+            + " ms."),
     /** The cluster detected that its data was rolled back, and blocked grants. */
     OLD_COPY_NOTICED(
-        "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back; groups in which grants are now blocked: {groups}."),
+        "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back;"
+            + " groups in which grants are now blocked: {groups}."),
     /** An account was granted a role. */
     ACCESS_GRANTED("Account {account} was granted the role {role}."),
     /** An account was removed. */
@@ -180,9 +180,7 @@ public record HistoryEvent(
     private final ViewPart viewPart;
     private final String sentence;
 
-    /**
-     * Creates a type that affects no group's members or slots.
-     */
+    /** Creates a type that affects no group's members or slots. */
     Type() {
       this(ViewPart.NOTHING);
     }
@@ -195,32 +193,28 @@ public record HistoryEvent(
       this(ViewPart.NOTHING, sentence);
     }
 
-    /**
-     * Creates a type with a sentence template, as used by types added from feature level 2 on.
-     */
+    /** Creates a type with a sentence template, as used by types added from feature level 2 on. */
     Type(ViewPart viewPart, String sentence) {
       this.viewPart = viewPart;
       this.sentence = sentence;
     }
 
     /**
-     * Returns the template of the human-readable description, or an empty string for types that are formatted by dedicated code. Placeholders are in braces, and are {@code group}, {@code member}, {@code slot} or the name of a detail.
+     * Returns the template of the human-readable description, or an empty string for types that are
+     * formatted by dedicated code. Placeholders are in braces, and are {@code group}, {@code
+     * member}, {@code slot} or the name of a detail.
      */
     public String sentence() {
       return sentence;
     }
 
-    /**
-     * Returns the part of a group's view that an event of this type can change.
-     */
+    /** Returns the part of a group's view that an event of this type can change. */
     public ViewPart viewPart() {
       return viewPart;
     }
   }
 
-  /**
-   * The part of a group's view, as its watchers see it, that an event can change.
-   */
+  /** The part of a group's view, as its watchers see it, that an event can change. */
   public enum ViewPart {
     OUTLINE,
     SLOT,

@@ -9,7 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the extent of a group's retained history, from feature level 2 on. The retained history records which member was active and why, and what operators did, and it survives the compaction of the cluster's recent events. <p>Events are counted in pages. The oldest page is discarded when there are too many pages or when it expires. The events themselves are not part of the state.
+ * Tracks the extent of a group's retained history, from feature level 2 on. The retained history
+ * records which member was active and why, and what operators did, and it survives the compaction
+ * of the cluster's recent events.
+ *
+ * <p>Events are counted in pages. The oldest page is discarded when there are too many pages or
+ * when it expires. The events themselves are not part of the state.
+ *
  * @param group the group, which may have been removed, or empty for the cluster itself
  * @param pages at least one page, oldest first
  */
@@ -34,13 +40,17 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
 
   /**
    * A run of events that are discarded together.
+   *
    * @param revision the revision of the first event
    * @param lastMillis the leader's wall-clock time of the last event
    */
   public record Page(long revision, int events, long lastMillis) {}
 
   /**
-   * Returns whether an event belongs to the retained history. A sharded group moves hundreds of slots at a time, so only the first slot event of each failover is retained, whether the failover was performed or withheld.
+   * Returns whether an event belongs to the retained history. A sharded group moves hundreds of
+   * slots at a time, so only the first slot event of each failover is retained, whether the
+   * failover was performed or withheld.
+   *
    * @param group the event's group, before the event is applied
    */
   public static boolean isRetained(HistoryEvent event, @Nullable Group group) {
@@ -59,9 +69,7 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
     };
   }
 
-  /**
-   * Returns the slot's current or last holder, or an empty string if there is none.
-   */
+  /** Returns the slot's current or last holder, or an empty string if there is none. */
   private static String holder(Slot slot) {
     Lease lease = slot.lease();
     Slot.Handover handover = slot.handover();
@@ -77,16 +85,15 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
         && !group.info().operating().hasCounted(handover.session(), handover.epoch());
   }
 
-  /**
-   * Starts a retained history with its first event.
-   */
+  /** Starts a retained history with its first event. */
   public static HistoryRetention begin(HistoryEvent event) {
     return new HistoryRetention(
         event.group(), List.of(new Page(event.revision(), 1, event.atMillis())));
   }
 
   /**
-   * Returns a copy with one more event. The oldest page is dropped if there would be too many pages.
+   * Returns a copy with one more event. The oldest page is dropped if there would be too many
+   * pages.
    */
   public HistoryRetention add(HistoryEvent event) {
     List<Page> next = new ArrayList<>(pages);
@@ -100,23 +107,17 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
         group, next.subList(Math.max(0, next.size() - StateLimits.PAGES_KEPT), next.size()));
   }
 
-  /**
-   * Returns a copy without the oldest page, or null if no page would remain.
-   */
+  /** Returns a copy without the oldest page, or null if no page would remain. */
   public @Nullable HistoryRetention withoutOldestPage() {
     return pages.size() == 1 ? null : new HistoryRetention(group, pages.subList(1, pages.size()));
   }
 
-  /**
-   * Returns the oldest page.
-   */
+  /** Returns the oldest page. */
   public Page oldest() {
     return pages.get(0);
   }
 
-  /**
-   * Returns the newest page, which receives the next event unless it is full.
-   */
+  /** Returns the newest page, which receives the next event unless it is full. */
   public Page newest() {
     return pages.get(pages.size() - 1);
   }

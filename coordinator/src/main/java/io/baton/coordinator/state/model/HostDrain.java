@@ -1,8 +1,6 @@
 package io.baton.coordinator.state.model;
 
-/**
- * A drained host. All members on the host are drained, including those that join later.
- */
+/** A drained host. All members on the host are drained, including those that join later. */
 public record HostDrain(String host, DrainRecord drain) implements Entity {
   @Override
   public Key key() {

@@ -3,14 +3,20 @@ package io.baton.coordinator.state.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's right to a slot. A lease belongs to a session, so it can outlive the membership under which it was granted.
+ * A member's right to a slot. A lease belongs to a session, so it can outlive the membership under
+ * which it was granted.
+ *
  * @param epoch the fencing token, which is the revision of the grant
- * @param ordered whether an operator moved the slot to this member, in which case failback does not move it again
+ * @param ordered whether an operator moved the slot to this member, in which case failback does not
+ *     move it again
  * @param started whether the holder's {@code onActive} has returned
  * @param revocation the revocation, or null if the lease is valid
- * @param release the graceful release that has begun, or null if there is none; it is kept if a revocation follows
- * @param withdrawn whether a release request was withdrawn, so that the holder may report a stop that the coordinator no longer wants
- * @param abortedRevision the revision of the abort that {@linkplain #isPinned pins} the lease, or 0 if there is none
+ * @param release the graceful release that has begun, or null if there is none; it is kept if a
+ *     revocation follows
+ * @param withdrawn whether a release request was withdrawn, so that the holder may report a stop
+ *     that the coordinator no longer wants
+ * @param abortedRevision the revision of the abort that {@linkplain #isPinned pins} the lease, or 0
+ *     if there is none
  */
 public record Lease(
     String group,
@@ -27,9 +33,7 @@ public record Lease(
     boolean withdrawn,
     long abortedRevision) {
 
-  /**
-   * Creates a lease that has never been part of a graceful release.
-   */
+  /** Creates a lease that has never been part of a graceful release. */
   public Lease(
       String group,
       int slot,
@@ -58,7 +62,9 @@ public record Lease(
   }
 
   /**
-   * The instruction to give up a lease. A revocation is never withdrawn: the slot moves once the holder has stopped or the lease must have expired (protocol rule 16).
+   * The instruction to give up a lease. A revocation is never withdrawn: the slot moves once the
+   * holder has stopped or the lease must have expired (protocol rule 16).
+   *
    * @param atMillis the proposer's wall-clock time, for display only
    * @param target the intended successor, or empty for the best candidate
    * @param detail a human-readable description of the failure, if there was one
@@ -76,9 +82,7 @@ public record Lease(
       @Nullable Actor orderedBy,
       @Nullable Cause trigger) {
 
-    /**
-     * Creates a revocation that does not follow a graceful release.
-     */
+    /** Creates a revocation that does not follow a graceful release. */
     public Revocation(
         long revision,
         long atMillis,
@@ -91,44 +95,41 @@ public record Lease(
     }
   }
 
-  /**
-   * Returns whether the lease has been revoked.
-   */
+  /** Returns whether the lease has been revoked. */
   public boolean isRevoked() {
     return revocation != null;
   }
 
-  /**
-   * Returns whether the holder is giving up the lease, gracefully or because it was revoked.
-   */
+  /** Returns whether the holder is giving up the lease, gracefully or because it was revoked. */
   public boolean isLeaving() {
     return revocation != null || release != null;
   }
 
   /**
-   * Returns whether the slot needs a successor. After an abort it does not, because the holder stops only to start again.
+   * Returns whether the slot needs a successor. After an abort it does not, because the holder
+   * stops only to start again.
    */
   public boolean needsNewHolder() {
     return isLeaving() && leavingCause() != Cause.HANDOVER_ABORTED;
   }
 
   /**
-   * Returns the release that the coordinator is waiting for, or null if there is none or the lease has been revoked.
+   * Returns the release that the coordinator is waiting for, or null if there is none or the lease
+   * has been revoked.
    */
   public @Nullable GracefulRelease pendingRelease() {
     return revocation == null ? release : null;
   }
 
   /**
-   * Returns whether an aborted handover has pinned this lease. Planned moves skip a pinned lease until an operator requests them again.
+   * Returns whether an aborted handover has pinned this lease. Planned moves skip a pinned lease
+   * until an operator requests them again.
    */
   public boolean isPinned() {
     return abortedRevision != 0;
   }
 
-  /**
-   * Returns whether a report that the holder is stopping for this cause would change the lease.
-   */
+  /** Returns whether a report that the holder is stopping for this cause would change the lease. */
   public boolean acceptsRelease(Cause cause) {
     if (cause == Cause.HANDOVER_ABORTED) {
       return withdrawn && !isLeaving();
@@ -136,9 +137,7 @@ public record Lease(
     return revocation == null && (release == null || release.followsAbort());
   }
 
-  /**
-   * Returns why the holder is giving up the lease, or null if it is not.
-   */
+  /** Returns why the holder is giving up the lease, or null if it is not. */
   public @Nullable Cause leavingCause() {
     return revocation != null ? revocation.cause() : release != null ? release.cause() : null;
   }
@@ -167,7 +166,8 @@ public record Lease(
   }
 
   /**
-   * Returns a copy that is pinned by the abort at the given revision, or unpinned if the revision is 0.
+   * Returns a copy that is pinned by the abort at the given revision, or unpinned if the revision
+   * is 0.
    */
   public Lease pin(long revision) {
     return copy(started, revocation, release, withdrawn, revision);

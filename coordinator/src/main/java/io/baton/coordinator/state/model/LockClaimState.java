@@ -1,13 +1,18 @@
 package io.baton.coordinator.state.model;
 
 /**
- * A member's place in the queue of a lock. A lock consists only of its claims, and disappears with the last one.
- * @param epoch the claim's place in the queue, which is greater than the epoch of every earlier claim on any lock
+ * A member's place in the queue of a lock. A lock consists only of its claims, and disappears with
+ * the last one.
+ *
+ * @param epoch the claim's place in the queue, which is greater than the epoch of every earlier
+ *     claim on any lock
  * @param session the owning session, or 0 in phase {@code RESTING}
  * @param number the number that the agent assigned to the claim
  * @param permits the maximum number of concurrent holders that this claim allows
- * @param restMillis the minimum hold time that applies if the session ends while the lock is held; in phase {@code RESTING}, the duration of that phase
- * @param restEndMillis the wall-clock time at which the minimum hold time should end, or 0 while the claim is waiting
+ * @param restMillis the minimum hold time that applies if the session ends while the lock is held;
+ *     in phase {@code RESTING}, the duration of that phase
+ * @param restEndMillis the wall-clock time at which the minimum hold time should end, or 0 while
+ *     the claim is waiting
  */
 public record LockClaimState(
     String group,
@@ -20,21 +25,13 @@ public record LockClaimState(
     long restEndMillis,
     Phase phase)
     implements Entity {
-  /**
-   * The phases of a claim, in order. A claim can be removed in any phase.
-   */
+  /** The phases of a claim, in order. A claim can be removed in any phase. */
   public enum Phase {
-    /**
-     * The claim is queued behind other claims.
-     */
+    /** The claim is queued behind other claims. */
     WAITING,
-    /**
-     * The member holds the lock for as long as its membership is confirmed.
-     */
+    /** The member holds the lock for as long as its membership is confirmed. */
     HELD,
-    /**
-     * The claim has no owner, but keeps its place until its minimum hold time has passed.
-     */
+    /** The claim has no owner, but keeps its place until its minimum hold time has passed. */
     RESTING
   }
 

@@ -1,12 +1,11 @@
 package io.baton.coordinator.state.model;
 
 /**
- * The epoch of the most recent lock claim. Locks create no history events, so they cannot use revisions as epochs.
+ * The epoch of the most recent lock claim. Locks create no history events, so they cannot use
+ * revisions as epochs.
  */
 public record LockEpoch(long last) implements Entity {
-  /**
-   * The value before the first claim. It is omitted from snapshots.
-   */
+  /** The value before the first claim. It is omitted from snapshots. */
   public static final LockEpoch NONE = new LockEpoch(0);
 
   public static final Key KEY = new Key(Kind.LOCK_EPOCH, "", "", 0);
@@ -17,14 +16,18 @@ public record LockEpoch(long last) implements Entity {
   }
 
   /**
-   * Returns the next epoch. Epochs keep pace with the wall clock, at about a million per second, so that they increase even after an undetected rollback of the state. A wrong clock can make epochs jump ahead, but never decrease.
+   * Returns the next epoch. Epochs keep pace with the wall clock, at about a million per second, so
+   * that they increase even after an undetected rollback of the state. A wrong clock can make
+   * epochs jump ahead, but never decrease.
    */
   public long next(long atMillis) {
     return Math.max(last + 1, Math.min(atMillis, Long.MAX_VALUE >> 12) << 10);
   }
 
   /**
-   * Returns the epoch to continue from after a restore, which is above the epoch in the backup (protocol rule 20). Only the wall clock can raise it above the epochs granted since the backup. A larger jump would outrun the clock, and a second restore would then repeat epochs.
+   * Returns the epoch to continue from after a restore, which is above the epoch in the backup
+   * (protocol rule 20). Only the wall clock can raise it above the epochs granted since the backup.
+   * A larger jump would outrun the clock, and a second restore would then repeat epochs.
    */
   public LockEpoch restored() {
     return new LockEpoch(last + (1L << 32));

@@ -6,12 +6,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A current or former member of a group.
- * @param readinessDetail the reason that the member reported for not being READY, such as the failed check and its output
+ *
+ * @param readinessDetail the reason that the member reported for not being READY, such as the
+ *     failed check and its output
  * @param readinessMillis the wall-clock time at which the readiness last changed, for display only
- * @param yieldedRevision the revision at which a lease of this member id last ended, for any cause; the member that gave up a lease most recently is chosen last
- * @param startFailed whether the member has failed to start under a lease since it joined, and has not started successfully since; failback skips such a member
+ * @param yieldedRevision the revision at which a lease of this member id last ended, for any cause;
+ *     the member that gave up a lease most recently is chosen last
+ * @param startFailed whether the member has failed to start under a lease since it joined, and has
+ *     not started successfully since; failback skips such a member
  * @param gone how the membership ended, or null for a current member
- * @param handlesReleaseRequests whether the member's agent handles release requests; false below feature level 3
+ * @param handlesReleaseRequests whether the member's agent handles release requests; false below
+ *     feature level 3
  */
 public record Member(
     String group,
@@ -35,9 +40,7 @@ public record Member(
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
   }
 
-  /**
-   * Creates a member whose agent does not handle release requests.
-   */
+  /** Creates a member whose agent does not handle release requests. */
   public Member(
       String group,
       String id,
@@ -73,9 +76,7 @@ public record Member(
         false);
   }
 
-  /**
-   * Records when and why a membership ended.
-   */
+  /** Records when and why a membership ended. */
   public record Gone(long revision, long atMillis, Cause cause) {}
 
   @Override
@@ -87,15 +88,14 @@ public record Member(
     return new Key(Kind.MEMBER, group, id, 0);
   }
 
-  /**
-   * Returns whether this is a current member, that is, whether its membership has not ended.
-   */
+  /** Returns whether this is a current member, that is, whether its membership has not ended. */
   public boolean isCurrent() {
     return gone == null;
   }
 
   public Member asGone(Gone departure) {
-    return copy(readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);
+    return copy(
+        readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);
   }
 
   public Member withReadiness(Readiness next, String detail, long atMillis) {
@@ -131,9 +131,7 @@ public record Member(
         true);
   }
 
-  /**
-   * Returns whether the member has held and given up a lease since it joined.
-   */
+  /** Returns whether the member has held and given up a lease since it joined. */
   public boolean hasYieldedSinceJoin() {
     return yieldedRevision > joinRevision;
   }

@@ -8,14 +8,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a group's state that results from operator commands and failures, as opposed to its spec.
+ * The part of a group's state that results from operator commands and failures, as opposed to its
+ * spec.
+ *
  * @param pause the group's pause, or null if it is not paused
- * @param flappingSince the revision at which the group exhausted its flap budget, or 0 if it has not
+ * @param flappingSince the revision at which the group exhausted its flap budget, or 0 if it has
+ *     not
  * @param failovers the revisions of the failovers that count against the flap budget
- * @param counted the failovers that have been counted and are still in progress; maps the failed session to the revision at which the first of its slots was granted again
+ * @param counted the failovers that have been counted and are still in progress; maps the failed
+ *     session to the revision at which the first of its slots was granted again
  * @param drained the drained members by id, including those that have left
  * @param withheld the failovers that were withheld in observe mode; none in other modes
- * @param failures the number of failures of each member since the group last had a flap window without any; a failure counts twice if the process kept running
+ * @param failures the number of failures of each member since the group last had a flap window
+ *     without any; a failure counts twice if the process kept running
  */
 public record OperatingState(
     @Nullable PauseRecord pause,
@@ -25,9 +30,7 @@ public record OperatingState(
     Map<String, DrainRecord> drained,
     WithheldFailovers withheld,
     Map<String, Integer> failures) {
-  /**
-   * The initial state of a group.
-   */
+  /** The initial state of a group. */
   public static final OperatingState NORMAL =
       new OperatingState(null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of());
 
@@ -39,14 +42,17 @@ public record OperatingState(
   }
 
   /**
-   * Returns whether the group has exhausted its flap budget and is waiting for an operator's acknowledgement.
+   * Returns whether the group has exhausted its flap budget and is waiting for an operator's
+   * acknowledgement.
    */
   public boolean isFlapping() {
     return flappingSince != 0;
   }
 
   /**
-   * Returns whether the loss of the given lease belongs to a failover that has already been counted. That is the case if the session already held the lease when the first of its slots was granted again.
+   * Returns whether the loss of the given lease belongs to a failover that has already been
+   * counted. That is the case if the session already held the lease when the first of its slots was
+   * granted again.
    */
   public boolean hasCounted(long session, long epoch) {
     return epoch < counted.getOrDefault(session, 0L);
@@ -60,22 +66,23 @@ public record OperatingState(
     return new OperatingState(pause, revision, failovers, counted, drained, withheld, failures);
   }
 
-  /**
-   * Returns a copy in which the session's failover is marked as counted.
-   */
+  /** Returns a copy in which the session's failover is marked as counted. */
   public OperatingState withFailoverBegun(long session, long revision) {
     Map<Long, Long> updated = new TreeMap<>(counted);
     updated.put(session, revision);
-    return new OperatingState(pause, flappingSince, failovers, updated, drained, withheld, failures);
+    return new OperatingState(
+        pause, flappingSince, failovers, updated, drained, withheld, failures);
   }
 
   /**
-   * Returns a copy in which the session's failover is finished, so that its next failure counts as a new failover.
+   * Returns a copy in which the session's failover is finished, so that its next failure counts as
+   * a new failover.
    */
   public OperatingState withFailoverEnded(long session) {
     Map<Long, Long> remaining = new TreeMap<>(counted);
     remaining.remove(session);
-    return new OperatingState(pause, flappingSince, failovers, remaining, drained, withheld, failures);
+    return new OperatingState(
+        pause, flappingSince, failovers, remaining, drained, withheld, failures);
   }
 
   public OperatingState withBudgetEntry(long revision) {
@@ -86,7 +93,8 @@ public record OperatingState(
 
   public OperatingState withoutBudgetEntry(long revision) {
     List<Long> remaining = failovers.stream().filter(f -> f != revision).toList();
-    return new OperatingState(pause, flappingSince, remaining, counted, drained, withheld, failures);
+    return new OperatingState(
+        pause, flappingSince, remaining, counted, drained, withheld, failures);
   }
 
   public OperatingState acknowledge() {
@@ -108,7 +116,8 @@ public record OperatingState(
   }
 
   /**
-   * Returns a copy that adds {@code times} failures to the member's count. The count keeps the member from being chosen again for what it has just failed at.
+   * Returns a copy that adds {@code times} failures to the member's count. The count keeps the
+   * member from being chosen again for what it has just failed at.
    */
   public OperatingState withMemberFailures(String member, int times) {
     Map<String, Integer> updated = new TreeMap<>(failures);

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * One incarnation of a member, with the address at which other members can reach it.
+ *
  * @param address the address at which the member serves peer requests
  */
 public record Peer(String member, String incarnation, String directory, String address) {
@@ -14,9 +15,7 @@ public record Peer(String member, String incarnation, String directory, String a
         member.id(), member.incarnation(), member.directory(), member.site().peerAddress());
   }
 
-  /**
-   * Returns the comma-separated member ids of the peers, for display.
-   */
+  /** Returns the comma-separated member ids of the peers, for display. */
   public static String names(List<Peer> peers) {
     return peers.stream().map(Peer::member).collect(Collectors.joining(","));
   }
@@ -26,7 +25,8 @@ public record Peer(String member, String incarnation, String directory, String a
   }
 
   /**
-   * Returns the peer for the member's next incarnation, whose join has proved that this one is dead.
+   * Returns the peer for the member's next incarnation, whose join has proved that this one is
+   * dead.
    */
   public Peer succeededBy(AgentCommand.Join join) {
     return new Peer(member, join.incarnation(), join.directory(), join.site().peerAddress());

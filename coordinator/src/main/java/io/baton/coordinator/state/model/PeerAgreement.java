@@ -3,10 +3,21 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.Group;
 
 /**
- * Records the peers on which an active member may rely while no coordinator confirms its lease, in a group that uses hold-if-peers-agree. The member stays active for as long as every peer on a list that it has acknowledged keeps renewing its promise not to become active. <p>While the lease exists, the agreement restricts no member. Once the lease has ended and it is unknown whether the holder has stopped, only members on the acknowledged list may be granted the slot, because the others have never promised anything. The agreement ends when the holder is known to have stopped, or when a member on the list becomes active and therefore stops promising. Because the holder may still be running, the agreement also outlives its group.
+ * Records the peers on which an active member may rely while no coordinator confirms its lease, in
+ * a group that uses hold-if-peers-agree. The member stays active for as long as every peer on a
+ * list that it has acknowledged keeps renewing its promise not to become active.
+ *
+ * <p>While the lease exists, the agreement restricts no member. Once the lease has ended and it is
+ * unknown whether the holder has stopped, only members on the acknowledged list may be granted the
+ * slot, because the others have never promised anything. The agreement ends when the holder is
+ * known to have stopped, or when a member on the list becomes active and therefore stops promising.
+ * Because the holder may still be running, the agreement also outlives its group.
+ *
  * @param holder the active member
- * @param offered the newest list; the holder may rely on both this list and the acknowledged one until it is notified that this list has been acknowledged
- * @param acknowledged the list that the holder is known to query; if it is empty, the holder relies on no peers
+ * @param offered the newest list; the holder may rely on both this list and the acknowledged one
+ *     until it is notified that this list has been acknowledged
+ * @param acknowledged the list that the holder is known to query; if it is empty, the holder relies
+ *     on no peers
  */
 public record PeerAgreement(
     String group, Peer holder, long session, long epoch, PeerList offered, PeerList acknowledged)
@@ -24,22 +35,19 @@ public record PeerAgreement(
     return lease.is(session, epoch);
   }
 
-  /**
-   * Returns whether the member is the holder's process, in any session.
-   */
+  /** Returns whether the member is the holder's process, in any session. */
   public boolean belongsTo(Member member) {
     return holder.is(member);
   }
 
-  /**
-   * Returns whether the holder has acknowledged any peers on which it may rely.
-   */
+  /** Returns whether the holder has acknowledged any peers on which it may rely. */
   public boolean hasAcknowledgedPeers() {
     return !acknowledged.peers().isEmpty();
   }
 
   /**
-   * Returns whether the holder may still be running under this agreement although its lease has ended.
+   * Returns whether the holder may still be running under this agreement although its lease has
+   * ended.
    */
   public boolean mayBeRunningWithoutLease(Group group) {
     return hasAcknowledgedPeers() && group.slots().values().stream().noneMatch(this::isHeldIn);
@@ -59,7 +67,8 @@ public record PeerAgreement(
   }
 
   /**
-   * Returns a copy in which a dead peer is replaced by its next incarnation. The new incarnation does not become active while a promise of the dead one may still be valid.
+   * Returns a copy in which a dead peer is replaced by its next incarnation. The new incarnation
+   * does not become active while a promise of the dead one may still be valid.
    */
   public PeerAgreement replacePeer(Peer dead, Peer next) {
     return new PeerAgreement(

@@ -6,13 +6,12 @@ import java.util.function.UnaryOperator;
 
 /**
  * A list of peers on which an active member may rely.
+ *
  * @param revision the revision at which the list was offered, or 0 if none was offered
  * @param peers the peers, sorted by member id
  */
 public record PeerList(long revision, List<Peer> peers) {
-  /**
-   * The empty list.
-   */
+  /** The empty list. */
   public static final PeerList NONE = new PeerList(0, List.of());
 
   public PeerList {

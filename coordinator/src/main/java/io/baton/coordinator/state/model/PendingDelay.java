@@ -3,63 +3,55 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.spec.StateLimits;
 
 /**
- * A timer in the replicated state. The state machine has no clock, so the leader records when it first saw the delay, and proposes a command when the time is up. That command takes effect only if the same delay is still pending. After a leader change, a delay can last longer than specified, but never shorter.
+ * A timer in the replicated state. The state machine has no clock, so the leader records when it
+ * first saw the delay, and proposes a command when the time is up. That command takes effect only
+ * if the same delay is still pending. After a leader change, a delay can last longer than
+ * specified, but never shorter.
+ *
  * @param group the group, or empty for a cluster-wide delay
- * @param number distinguishes delays of the same kind: a slot, the revision of a failover, or a session
+ * @param number distinguishes delays of the same kind: a slot, the revision of a failover, or a
+ *     session
  * @param revision the revision at which the delay began
  */
 public record PendingDelay(String group, Kind kind, long number, long revision, long millis)
     implements Entity {
 
   /**
-   * The duration of a delay that never elapses. It is a century, which still fits into a {@code long} of nanoseconds.
+   * The duration of a delay that never elapses. It is a century, which still fits into a {@code
+   * long} of nanoseconds.
    */
   public static final long FOREVER_MILLIS = 36_500 * StateLimits.DAY_MILLIS;
 
-  /**
-   * The kind of a delay. Each constant describes what happens when the delay ends.
-   */
+  /** The kind of a delay. Each constant describes what happens when the delay ends. */
   public enum Kind {
     /** The slot may be granted again. */
     LOCK_DELAY,
-    /**
-     * Optional automatic moves are allowed again.
-     */
+    /** Optional automatic moves are allowed again. */
     COOL_DOWN,
-    /**
-     * A failover no longer counts against the flap budget.
-     */
+    /** A failover no longer counts against the flap budget. */
     FLAP,
     /** The pause ends. */
     PAUSE,
-    /**
-     * A planned switchover that could not begin is dropped.
-     */
+    /** A planned switchover that could not begin is dropped. */
     SWITCHOVER,
-    /**
-     * The failure counts of the group's members are reset.
-     */
+    /** The failure counts of the group's members are reset. */
     CALM,
     /** The first members of a new group have had time to join. */
     GATHER,
-    /**
-     * The slots of a member that announced a restart are no longer reserved for it.
-     */
+    /** The slots of a member that announced a restart are no longer reserved for it. */
     RETURN,
-    /**
-     * All leases from before a restore have expired.
-     */
+    /** All leases from before a restore have expired. */
     RESTORE,
     /**
-     * Grants resume after a rollback of the group's data. This delay never elapses; only an operator or a restore ends it.
+     * Grants resume after a rollback of the group's data. This delay never elapses; only an
+     * operator or a restore ends it.
      */
     OLD_COPY,
-    /**
-     * The holder of a slot has exceeded {@code demote-deadline} without releasing its lease.
-     */
+    /** The holder of a slot has exceeded {@code demote-deadline} without releasing its lease. */
     RELEASE,
     /**
-     * The holder of a slot has had time to recover from an aborted handover, so its health counts again.
+     * The holder of a slot has had time to recover from an aborted handover, so its health counts
+     * again.
      */
     RECOVERY
   }
@@ -69,9 +61,7 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     return keyOf(group, kind, number);
   }
 
-  /**
-   * Returns the key of a group's delay, or of a cluster-wide delay if {@code group} is empty.
-   */
+  /** Returns the key of a group's delay, or of a cluster-wide delay if {@code group} is empty. */
   public static Key keyOf(String group, Kind kind, long number) {
     return new Key(Entity.Kind.WAIT, group, kind.name(), number);
   }

@@ -1,19 +1,11 @@
 package io.baton.coordinator.state.model;
 
-/**
- * A member's own report of whether it can take a lease.
- */
+/** A member's own report of whether it can take a lease. */
 public enum Readiness {
-  /**
-   * The member is catching up on its data, and is not a candidate.
-   */
+  /** The member is catching up on its data, and is not a candidate. */
   SYNCING,
-  /**
-   * The member can be a candidate.
-   */
+  /** The member can be a candidate. */
   READY,
-  /**
-   * The member's health checks fail, so it is not a candidate.
-   */
+  /** The member's health checks fail, so it is not a candidate. */
   UNHEALTHY
 }

@@ -6,9 +6,12 @@ import java.util.TreeMap;
 
 /**
  * The stored form of a session. Its memberships and leases are derived from the members and slots.
+ *
  * @param renewalNumber the number of the last applied renewal
- * @param superseded whether a new incarnation has replaced the session, which then remains only until its leases have ended
- * @param progress the replication progress of the session's members by group, for those that have reported it
+ * @param superseded whether a new incarnation has replaced the session, which then remains only
+ *     until its leases have ended
+ * @param progress the replication progress of the session's members by group, for those that have
+ *     reported it
  */
 public record SessionInfo(
     long id,

@@ -4,10 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A unit of a group's work, which at most one member holds at a time.
+ *
  * @param lease the current lease, or null if the slot is free
- * @param handover how the previous lease ended, or null if the slot has never been held or its current holder is active
+ * @param handover how the previous lease ended, or null if the slot has never been held or its
+ *     current holder is active
  * @param planned a switchover that is waiting for its target, or null if there is none
- * @param withheldRevision the revision at which a withheld failover of this slot was recorded, or 0 if none was
+ * @param withheldRevision the revision at which a withheld failover of this slot was recorded, or 0
+ *     if none was
  */
 public record Slot(
     String group,
@@ -19,13 +22,17 @@ public record Slot(
     implements Entity {
 
   /**
-   * Describes the slot's previous lease. It is used to choose the next holder and to explain the next grant.
+   * Describes the slot's previous lease. It is used to choose the next holder and to explain the
+   * next grant.
+   *
    * @param session the session that held the lease, or 0 if there was none
    * @param epoch the epoch of the lease
    * @param target the intended successor, or empty for the best candidate
    * @param position the replication position of the previous holder
-   * @param approved whether an operator has approved the grant, even if the group is paused, flapping or in manual failover
-   * @param resumed whether this continues a handover that was not completed because its new holder never started
+   * @param approved whether an operator has approved the grant, even if the group is paused,
+   *     flapping or in manual failover
+   * @param resumed whether this continues a handover that was not completed because its new holder
+   *     never started
    * @param record the informational record of the handover, or null if no member has been active
    */
   public record Handover(
@@ -53,7 +60,8 @@ public record Slot(
     }
 
     /**
-     * Returns whether the handover has already been decided, so that the slot is granted even if the group is paused, flapping or in manual failover.
+     * Returns whether the handover has already been decided, so that the slot is granted even if
+     * the group is paused, flapping or in manual failover.
      */
     public boolean isHandoverDecided() {
       return approved || resumed || cause.isHandover();
@@ -62,6 +70,7 @@ public record Slot(
 
   /**
    * A switchover that begins once its target is a candidate.
+   *
    * @param to the target member, or empty for any candidate
    * @param force whether to revoke the lease instead of requesting a release
    */
@@ -71,16 +80,12 @@ public record Slot(
     }
   }
 
-  /**
-   * Creates a slot that has never been held.
-   */
+  /** Creates a slot that has never been held. */
   public static Slot fresh(String group, int index) {
     return new Slot(group, index, null, null, null, 0);
   }
 
-  /**
-   * Returns the intended next holder, or an empty string if there is none.
-   */
+  /** Returns the intended next holder, or an empty string if there is none. */
   public String target() {
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
     if (revocation != null) {
@@ -104,7 +109,8 @@ public record Slot(
   }
 
   /**
-   * Returns whether the next grant is an automatic failover: the holder failed, and no operator has intervened.
+   * Returns whether the next grant is an automatic failover: the holder failed, and no operator has
+   * intervened.
    */
   public boolean countsAsFailover() {
     return handover != null
@@ -114,7 +120,8 @@ public record Slot(
   }
 
   /**
-   * Returns the member from which a drain is moving this slot, until the next holder is active. Returns null otherwise.
+   * Returns the member from which a drain is moving this slot, until the next holder is active.
+   * Returns null otherwise.
    */
   public @Nullable String drainedFrom() {
     if (lease != null && lease.leavingCause() == Cause.DRAINED) {
@@ -126,16 +133,12 @@ public record Slot(
         : null;
   }
 
-  /**
-   * Returns whether an operator requested the current handover.
-   */
+  /** Returns whether an operator requested the current handover. */
   public boolean isOperatorRequested() {
     return handover != null && (handover.approved() || handover.cause().isOperatorCommand());
   }
 
-  /**
-   * Returns the session that held the previous lease, or 0 if there is none.
-   */
+  /** Returns the session that held the previous lease, or 0 if there is none. */
   public long failedSession() {
     return handover == null ? 0 : handover.session();
   }
@@ -149,7 +152,8 @@ public record Slot(
   }
 
   /**
-   * Returns a copy with a lease that has been revoked or is being released. This drops any planned switchover.
+   * Returns a copy with a lease that has been revoked or is being released. This drops any planned
+   * switchover.
    */
   public Slot leave(Lease leaving) {
     return new Slot(group, index, leaving, handover, null, 0);

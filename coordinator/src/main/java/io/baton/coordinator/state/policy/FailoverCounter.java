@@ -12,7 +12,8 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 
 /**
- * Counts failovers against the flap budget and starts their cool-down. All slots that one session loses count as a single failover.
+ * Counts failovers against the flap budget and starts their cool-down. All slots that one session
+ * loses count as a single failover.
  */
 public final class FailoverCounter {
   private final RoundChanges changes;
@@ -22,7 +23,8 @@ public final class FailoverCounter {
   }
 
   /**
-   * Counts the failover of a slot, unless it is part of a failover that has been counted already. A session that loses several slots, at once or one after another, counts once.
+   * Counts the failover of a slot, unless it is part of a failover that has been counted already. A
+   * session that loses several slots, at once or one after another, counts once.
    */
   public void count(Group group, Slot slot) {
     GroupInfo info = group.info();
@@ -31,7 +33,8 @@ public final class FailoverCounter {
       return;
     }
     FailoverPolicy policy = info.spec().failover();
-    OperatingState begun = info.operating().withFailoverBegun(handover.session(), changes.revision());
+    OperatingState begun =
+        info.operating().withFailoverBegun(handover.session(), changes.revision());
     changes.put(group, info.with(begun));
     if (policy.flapBudget() > 0) {
       changes.put(group, info.with(begun.withBudgetEntry(changes.revision())));
@@ -44,7 +47,8 @@ public final class FailoverCounter {
   }
 
   /**
-   * Ends each counted failover in which none of the session's slots is still moving or about to move.
+   * Ends each counted failover in which none of the session's slots is still moving or about to
+   * move.
    */
   public void endFinishedFailovers(Group group) {
     for (long session : group.info().operating().counted().keySet()) {

@@ -18,7 +18,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the failover policy for a group: what blocks the grant of its slots, and whether its leases may move. It does not change the state, but caches results, so create a new instance for each decision.
+ * Evaluates the failover policy for a group: what blocks the grant of its slots, and whether its
+ * leases may move. It does not change the state, but caches results, so create a new instance for
+ * each decision.
  */
 public final class GroupRules {
   private final ClusterState state;
@@ -35,15 +37,14 @@ public final class GroupRules {
 
   /**
    * Creates the rules for a decision in which a host drain may begin to move the group's leases.
+   *
    * @param drainingHost the host whose drain may begin, or empty for none
    */
   public GroupRules(ClusterState state, Group group, String drainingHost) {
     this(state, group, drainingHost, state.agreement(group.info().name()));
   }
 
-  /**
-   * Creates the rules that apply once the group's peer agreement has ended.
-   */
+  /** Creates the rules that apply once the group's peer agreement has ended. */
   public static GroupRules withoutAgreement(ClusterState state, Group group) {
     return new GroupRules(state, group, "", null);
   }
@@ -91,7 +92,9 @@ public final class GroupRules {
   }
 
   /**
-   * Returns whether the lease may be moved automatically because its holder is unhealthy. A failover that has already been counted continues despite its own cool-down. A new failover must fit into the flap budget together with those that have begun but have not been counted yet.
+   * Returns whether the lease may be moved automatically because its holder is unhealthy. A
+   * failover that has already been counted continues despite its own cool-down. A new failover must
+   * fit into the flap budget together with those that have begun but have not been counted yet.
    */
   boolean mayMoveUnhealthy(Lease unhealthy) {
     if (isRecovering(unhealthy)) {
@@ -105,11 +108,13 @@ public final class GroupRules {
     int budget = spec.failover().flapBudget();
     return mayMoveAutomatically()
         && (budget == 0
-            || group.info().operating().failovers().size() + countOtherUncountedFailovers(unhealthy) < budget);
+            || group.info().operating().failovers().size() + countOtherUncountedFailovers(unhealthy)
+                < budget);
   }
 
   /**
-   * Returns whether only the exhausted flap budget prevents moving this unhealthy holder's lease, in which case the group must be marked as flapping.
+   * Returns whether only the exhausted flap budget prevents moving this unhealthy holder's lease,
+   * in which case the group must be marked as flapping.
    */
   boolean isBlockedByFlapBudget(Lease unhealthy) {
     return mayMoveAutomatically()
@@ -118,16 +123,12 @@ public final class GroupRules {
         && isFlapBudgetExhausted();
   }
 
-  /**
-   * Returns whether the holder's failing checks may still be the effect of an aborted handover.
-   */
+  /** Returns whether the holder's failing checks may still be the effect of an aborted handover. */
   boolean isRecovering(Lease lease) {
     return hasPendingDelay(PendingDelay.Kind.RECOVERY, lease.slot());
   }
 
-  /**
-   * Returns the leases whose holders are finishing their work, which can take hours.
-   */
+  /** Returns the leases whose holders are finishing their work, which can take hours. */
   public List<Lease> releasingLeases() {
     if (releasingLeases == null) {
       releasingLeases =
@@ -138,9 +139,7 @@ public final class GroupRules {
     return releasingLeases;
   }
 
-  /**
-   * Returns whether the spec no longer has this slot.
-   */
+  /** Returns whether the spec no longer has this slot. */
   public boolean isSurplus(int slot) {
     return slot >= spec.slots() && !spec.mode().hasSlotPerMember();
   }
@@ -151,15 +150,15 @@ public final class GroupRules {
   private int countOtherUncountedFailovers(Lease unhealthy) {
     if (uncountedSessions == null) {
       uncountedSessions = new TreeSet<>();
-      group.slots().values().stream().map(this::uncountedFailoverSession).forEach(uncountedSessions::add);
+      group.slots().values().stream()
+          .map(this::uncountedFailoverSession)
+          .forEach(uncountedSessions::add);
       uncountedSessions.remove(0L);
     }
     return uncountedSessions.size() - (uncountedSessions.contains(unhealthy.session()) ? 1 : 0);
   }
 
-  /**
-   * Returns the session to whose uncounted failover the slot belongs, or 0 if there is none.
-   */
+  /** Returns the session to whose uncounted failover the slot belongs, or 0 if there is none. */
   private long uncountedFailoverSession(Slot slot) {
     Lease lease = slot.lease();
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
@@ -173,9 +172,7 @@ public final class GroupRules {
     return handover != null && lease == null && isUncounted(slot) ? handover.session() : 0;
   }
 
-  /**
-   * Returns whether the slot's next grant is a failover that has not been counted yet.
-   */
+  /** Returns whether the slot's next grant is a failover that has not been counted yet. */
   boolean isUncounted(Slot slot) {
     Slot.Handover handover = slot.handover();
     return handover != null
@@ -192,9 +189,7 @@ public final class GroupRules {
     return budget > 0 && !operating.isFlapping() && operating.failovers().size() >= budget;
   }
 
-  /**
-   * Returns whether granting the slot would exceed the flap budget.
-   */
+  /** Returns whether granting the slot would exceed the flap budget. */
   boolean wouldFlap(Slot slot) {
     return isUncounted(slot) && !slot.isHandoverDecided() && isFlapBudgetExhausted();
   }
@@ -211,7 +206,8 @@ public final class GroupRules {
   }
 
   /**
-   * Returns the rule that blocks granting a free slot to the best candidate, or null if there is none.
+   * Returns the rule that blocks granting a free slot to the best candidate, or null if there is
+   * none.
    */
   @Nullable FailoverRule blockingRuleFor(Slot slot) {
     FailoverRule groupRule = StateRestorer.blockingRule(state, group.info().name());
@@ -226,27 +222,32 @@ public final class GroupRules {
   }
 
   /**
-   * Returns the rule that briefly reserves the slot for members that are expected to join or return, or null if there is none.
+   * Returns the rule that briefly reserves the slot for members that are expected to join or
+   * return, or null if there is none.
    */
   private @Nullable FailoverRule reservationRule(Slot slot) {
     Slot.Handover handover = slot.handover();
     if (handover == null) {
       return isGathering() ? FailoverRule.GATHERING : null;
     }
-    boolean returning = !slot.isHandoverDecided() && hasPendingDelay(PendingDelay.Kind.RETURN, handover.session());
+    boolean returning =
+        !slot.isHandoverDecided() && hasPendingDelay(PendingDelay.Kind.RETURN, handover.session());
     return returning ? FailoverRule.RETURNING : null;
   }
 
   private boolean isGathering() {
     if (isGathering == null) {
-      isGathering = hasPendingDelay(PendingDelay.Kind.GATHER, 0) && (spec.mode().isSharded() || areAllCandidatesActiveElsewhere());
+      isGathering =
+          hasPendingDelay(PendingDelay.Kind.GATHER, 0)
+              && (spec.mode().isSharded() || areAllCandidatesActiveElsewhere());
     }
     return isGathering;
   }
 
   private boolean areAllCandidatesActiveElsewhere() {
     return members.hasCandidate()
-        && group.nonSyncingMembers().stream().noneMatch(m -> members.isCandidate(m) && members.countOtherActiveGroups(m) == 0);
+        && group.nonSyncingMembers().stream()
+            .noneMatch(m -> members.isCandidate(m) && members.countOtherActiveGroups(m) == 0);
   }
 
   private boolean hasPendingDelay(PendingDelay.Kind kind, long number) {
@@ -254,7 +255,8 @@ public final class GroupRules {
   }
 
   /**
-   * Returns the rule that blocks the slot until an operator acts or a pause ends, or null if there is none. Short delays that end by themselves are ignored.
+   * Returns the rule that blocks the slot until an operator acts or a pause ends, or null if there
+   * is none. Short delays that end by themselves are ignored.
    */
   private @Nullable FailoverRule operatorBlockingRule(Slot slot) {
     Slot.Handover handover = slot.handover();
@@ -278,14 +280,16 @@ public final class GroupRules {
   }
 
   /**
-   * Returns whether the slot's lock delay is pending, because its last holder may still be running without having noticed that it lost the lease.
+   * Returns whether the slot's lock delay is pending, because its last holder may still be running
+   * without having noticed that it lost the lease.
    */
   boolean isLockDelayed(int slot) {
     return hasPendingDelay(PendingDelay.Kind.LOCK_DELAY, slot);
   }
 
   /**
-   * Returns the lowest unused slot of an all-active group, whose slots exist only while they are held.
+   * Returns the lowest unused slot of an all-active group, whose slots exist only while they are
+   * held.
    */
   public Slot lowestFreeSlot() {
     int index = 0;
@@ -296,7 +300,8 @@ public final class GroupRules {
   }
 
   /**
-   * Returns the number of slots that are being handed over by an operator or by the policy, as opposed to those whose leases were simply lost.
+   * Returns the number of slots that are being handed over by an operator or by the policy, as
+   * opposed to those whose leases were simply lost.
    */
   int countMovingSlots() {
     int moving = 0;
@@ -307,7 +312,8 @@ public final class GroupRules {
   }
 
   /**
-   * Returns whether the slot is being handed over. A free slot for which there is no candidate does not count as moving.
+   * Returns whether the slot is being handed over. A free slot for which there is no candidate does
+   * not count as moving.
    */
   private boolean isMoving(Slot slot) {
     Lease lease = slot.lease();
@@ -320,9 +326,7 @@ public final class GroupRules {
     return lease == null ? isLockDelayed(slot.index()) || members.hasCandidate() : !lease.started();
   }
 
-  /**
-   * Returns the number of slots without a holder, whether or not their grant is blocked.
-   */
+  /** Returns the number of slots without a holder, whether or not their grant is blocked. */
   int countFreeSlots() {
     return (int)
         group.slots().values().stream()
@@ -331,7 +335,8 @@ public final class GroupRules {
   }
 
   /**
-   * Returns the number of candidates that remain after reserving one for each other slot that is being handed over or is about to be granted.
+   * Returns the number of candidates that remain after reserving one for each other slot that is
+   * being handed over or is about to be granted.
    */
   int countSpareCandidates(int slot) {
     return members.countCandidates()
@@ -341,9 +346,7 @@ public final class GroupRules {
                 .count();
   }
 
-  /**
-   * Returns the intended next holders of all slots except the given one.
-   */
+  /** Returns the intended next holders of all slots except the given one. */
   public Set<String> targetsOfOtherSlots(int slot) {
     Set<String> targets = new TreeSet<>();
     for (Slot each : group.slots().values()) {
@@ -360,9 +363,7 @@ public final class GroupRules {
         && slot.index() < spec.slots();
   }
 
-  /**
-   * Returns the number of leases whose holders are active and not stopping.
-   */
+  /** Returns the number of leases whose holders are active and not stopping. */
   int countActive() {
     int count = 0;
     for (Slot slot : group.slots().values()) {

@@ -15,22 +15,27 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which group a host drain may move next. A host is drained one group at a time: the drain takes no lease from a group while a lease that it took in another group is still moving. Each host is ordered independently, and an unhealthy member does not wait for its group's turn. <p>A lease is moving until it has ended. If the slot passes to another member immediately or after its lock delay, the move lasts until that member is active or fails. Each step has a deadline, so no group blocks the others indefinitely. <p>The order is derived from the state. An instance scans all groups on first use and caches the result.
+ * Determines which group a host drain may move next. A host is drained one group at a time: the
+ * drain takes no lease from a group while a lease that it took in another group is still moving.
+ * Each host is ordered independently, and an unhealthy member does not wait for its group's turn.
+ *
+ * <p>A lease is moving until it has ended. If the slot passes to another member immediately or
+ * after its lock delay, the move lasts until that member is active or fails. Each step has a
+ * deadline, so no group blocks the others indefinitely.
+ *
+ * <p>The order is derived from the state. An instance scans all groups on first use and caches the
+ * result.
  */
 public final class HostDrainOrder {
   private final ClusterState state;
   private @Nullable Map<String, SortedSet<String>> movingGroupsByHost;
 
-  /**
-   * Creates an instance that is valid until the state changes.
-   */
+  /** Creates an instance that is valid until the state changes. */
   public HostDrainOrder(ClusterState state) {
     this.state = state;
   }
 
-  /**
-   * Returns the hosts from which a drain is currently moving a lease of the group.
-   */
+  /** Returns the hosts from which a drain is currently moving a lease of the group. */
   static SortedSet<String> hostsBeingLeft(ClusterState state, Group group) {
     SortedSet<String> hosts = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
@@ -48,9 +53,7 @@ public final class HostDrainOrder {
         != null;
   }
 
-  /**
-   * Returns the drained hosts on which the group still has a lease to give up.
-   */
+  /** Returns the drained hosts on which the group still has a lease to give up. */
   public SortedSet<String> hostsToLeave(String groupName) {
     Group group = state.group(groupName);
     if (group == null) {
@@ -66,15 +69,14 @@ public final class HostDrainOrder {
     return hosts;
   }
 
-  /**
-   * Returns whether the drain of the host may take leases of the group now.
-   */
+  /** Returns whether the drain of the host may take leases of the group now. */
   public boolean isTurnOf(String group, String host) {
     return otherMovingGroup(group, host) == null;
   }
 
   /**
-   * Returns the group that the host drain must finish before it takes this lease, or null if the lease is not waiting for another group.
+   * Returns the group that the host drain must finish before it takes this lease, or null if the
+   * lease is not waiting for another group.
    */
   public @Nullable String waitsFor(Group group, @Nullable Lease lease) {
     Member holder = holder(group, lease);
@@ -88,15 +90,15 @@ public final class HostDrainOrder {
     return all.stream().filter(name -> !name.equals(group)).findFirst().orElse(null);
   }
 
-  /**
-   * Returns, for each host, the groups that have a lease moving away from it.
-   */
+  /** Returns, for each host, the groups that have a lease moving away from it. */
   private Map<String, SortedSet<String>> movingGroupsByHost() {
     if (movingGroupsByHost == null) {
       movingGroupsByHost = new TreeMap<>();
       for (Group group : state.groups().values()) {
         for (String host : hostsBeingLeft(state, group)) {
-          movingGroupsByHost.computeIfAbsent(host, first -> new TreeSet<>()).add(group.info().name());
+          movingGroupsByHost
+              .computeIfAbsent(host, first -> new TreeSet<>())
+              .add(group.info().name());
         }
       }
     }
@@ -104,7 +106,8 @@ public final class HostDrainOrder {
   }
 
   /**
-   * Returns whether the holder gives up its leases in its group's turn of a host drain. A member that is drained individually or is unhealthy does not wait for a turn.
+   * Returns whether the holder gives up its leases in its group's turn of a host drain. A member
+   * that is drained individually or is unhealthy does not wait for a turn.
    */
   static boolean leavesInTurn(ClusterState state, Group group, Member holder) {
     return MemberRules.isDrained(state, group, holder)
@@ -112,9 +115,7 @@ public final class HostDrainOrder {
         && holder.readiness() != Readiness.UNHEALTHY;
   }
 
-  /**
-   * Returns the holder of the lease if a drain could take the lease, and null otherwise.
-   */
+  /** Returns the holder of the lease if a drain could take the lease, and null otherwise. */
   private static @Nullable Member holder(Group group, @Nullable Lease lease) {
     return lease == null || lease.isLeaving() || lease.isPinned() ? null : group.holder(lease);
   }

@@ -16,7 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to take a lease from a holder that could keep it, because an operator or the spec requires the move, or because a healthier or more preferred member is available. <p>Automatic moves in a group happen one at a time, so that no member is planned as the next holder of two slots. Moves also respect {@code min-active}: a lease is taken only if another member can take over, or if enough other members are active.
+ * Decides when to take a lease from a holder that could keep it, because an operator or the spec
+ * requires the move, or because a healthier or more preferred member is available.
+ *
+ * <p>Automatic moves in a group happen one at a time, so that no member is planned as the next
+ * holder of two slots. Moves also respect {@code min-active}: a lease is taken only if another
+ * member can take over, or if enough other members are active.
  */
 public final class LeaseMoves {
   private final GroupRules rules;
@@ -50,7 +55,8 @@ public final class LeaseMoves {
   }
 
   /**
-   * Returns the next release request to withdraw for lack of a successor, or null. Requests are withdrawn one at a time, because each withdrawal makes one more member active.
+   * Returns the next release request to withdraw for lack of a successor, or null. Requests are
+   * withdrawn one at a time, because each withdrawal makes one more member active.
    */
   private @Nullable Event withdrawal() {
     boolean tooFew =
@@ -103,7 +109,8 @@ public final class LeaseMoves {
   }
 
   /**
-   * Begins to move a lease away from its holder. If the holder would lose the lease anyway for being unhealthy, the lease is revoked without waiting for a graceful release.
+   * Begins to move a lease away from its holder. If the holder would lose the lease anyway for
+   * being unhealthy, the lease is revoked without waiting for a graceful release.
    */
   private Event evict(Lease lease, Member holder, Cause cause) {
     return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveUnhealthy(lease)
@@ -112,7 +119,8 @@ public final class LeaseMoves {
   }
 
   /**
-   * Removes the lease of a slot that the spec no longer has. An active holder keeps it until enough other members are active.
+   * Removes the lease of a slot that the spec no longer has. An active holder keeps it until enough
+   * other members are active.
    */
   private @Nullable Event moveIfSurplus(Slot slot, Lease lease) {
     return isSurplus(slot)
@@ -147,7 +155,8 @@ public final class LeaseMoves {
   }
 
   /**
-   * Returns whether another member can take the slot without the group ending up with fewer active members. If too few members are active, each blocked free slot also needs a candidate.
+   * Returns whether another member can take the slot without the group ending up with fewer active
+   * members. If too few members are active, each blocked free slot also needs a candidate.
    */
   private boolean hasSuccessor(Slot slot) {
     GroupSpec spec = rules.spec();
@@ -161,10 +170,12 @@ public final class LeaseMoves {
   }
 
   /**
-   * Handles a lease whose holder is unhealthy. In an all-active group no member takes over, so the lease is revoked only if enough other members are active.
+   * Handles a lease whose holder is unhealthy. In an all-active group no member takes over, so the
+   * lease is revoked only if enough other members are active.
    */
   private @Nullable Event moveUnhealthy(Slot slot, Lease lease, Member holder) {
-    boolean replaceable = rules.spec().mode().hasSlotPerMember() ? areEnoughOthersActive() : hasSuccessor(slot);
+    boolean replaceable =
+        rules.spec().mode().hasSlotPerMember() ? areEnoughOthersActive() : hasSuccessor(slot);
     if (!replaceable || rules.isRecovering(lease)) {
       return null;
     }
@@ -176,7 +187,8 @@ public final class LeaseMoves {
     }
     boolean observed = rules.spec().failover().kind() == FailoverPolicy.Kind.OBSERVE;
     return observed && !rules.isPaused() && slot.withheldRevision() == 0
-        ? SlotGrant.withheld(slot, lease.member(), Cause.UNHEALTHY, placement.chooseIgnoringBlocks(slot))
+        ? SlotGrant.withheld(
+            slot, lease.member(), Cause.UNHEALTHY, placement.chooseIgnoringBlocks(slot))
         : null;
   }
 

@@ -17,7 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the failover policy for a group's members: which of them are candidates, and which may be made to give up their leases. It does not change the state, but caches results, so create a new instance for each decision.
+ * Evaluates the failover policy for a group's members: which of them are candidates, and which may
+ * be made to give up their leases. It does not change the state, but caches results, so create a
+ * new instance for each decision.
  */
 public final class MemberRules {
   private final ClusterState state;
@@ -53,7 +55,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns the rule that excludes the member even if an operator names it, or null if there is none.
+   * Returns the rule that excludes the member even if an operator names it, or null if there is
+   * none.
    */
   public @Nullable FailoverRule hardExclusionRule(Member member) {
     if (member.readiness() == Readiness.SYNCING) {
@@ -72,14 +75,19 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether the peer agreement allows granting a slot to the member. While the last holder may still be running under the agreement, only its acknowledged peers qualify, because only they are known to wait for it.
+   * Returns whether the peer agreement allows granting a slot to the member. While the last holder
+   * may still be running under the agreement, only its acknowledged peers qualify, because only
+   * they are known to wait for it.
    */
   private boolean isAllowedByAgreement(Member member) {
-    return agreement == null || !agreement.mayBeRunningWithoutLease(group) || agreement.acknowledged().containsMember(member);
+    return agreement == null
+        || !agreement.mayBeRunningWithoutLease(group)
+        || agreement.acknowledged().containsMember(member);
   }
 
   /**
-   * Returns the peer agreement of the group's current or last active member, or null if there is none.
+   * Returns the peer agreement of the group's current or last active member, or null if there is
+   * none.
    */
   public @Nullable PeerAgreement agreement() {
     return agreement;
@@ -103,7 +111,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether the member may be tried as a last resort. At a cold start, an unhealthy active member is better than none, but each process is tried only once.
+   * Returns whether the member may be tried as a last resort. At a cold start, an unhealthy active
+   * member is better than none, but each process is tried only once.
    */
   boolean isLastResort(Member member) {
     return exclusionRule(member) == FailoverRule.UNHEALTHY && !member.hasYieldedSinceJoin();
@@ -124,7 +133,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether a drain may take the member's leases now. A host drain may do so only in the group's turn.
+   * Returns whether a drain may take the member's leases now. A host drain may do so only in the
+   * group's turn.
    */
   boolean mayBeTakenByDrain(Member holder) {
     return isDrained(holder)
@@ -133,7 +143,9 @@ public final class MemberRules {
   }
 
   /**
-   * Returns the hosts whose drains may take leases of this group: the host passed to the constructor, and those whose drains have already begun in this group, unless another group is also moving from them.
+   * Returns the hosts whose drains may take leases of this group: the host passed to the
+   * constructor, and those whose drains have already begun in this group, unless another group is
+   * also moving from them.
    */
   private Set<String> drainingHosts() {
     if (drainingHosts == null) {
@@ -156,21 +168,22 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether the cluster is at feature level 2 or higher, where placement also considers other groups and past failures.
+   * Returns whether the cluster is at feature level 2 or higher, where placement also considers
+   * other groups and past failures.
    */
   boolean isLevel2OrHigher() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
-  /**
-   * Returns the number of other groups in which the member's process is active.
-   */
+  /** Returns the number of other groups in which the member's process is active. */
   int countOtherActiveGroups(Member member) {
     return state.requireSession(member.session()).countActiveGroupsExcept(group.info().name());
   }
 
   /**
-   * Returns the number of the group's leases that are held on the member's host or in its zone, depending on the spread policy.
+   * Returns the number of the group's leases that are held on the member's host or in its zone,
+   * depending on the spread policy.
+   *
    * @param excludedSlot the slot that is being placed, which is not counted
    */
   int countColocatedLeases(Member member, int excludedSlot) {
@@ -186,7 +199,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns the number of the member's recent failures, not counting the first, because a process that died once may be healthy again.
+   * Returns the number of the member's recent failures, not counting the first, because a process
+   * that died once may be healthy again.
    */
   int failures(Member member) {
     return Math.max(0, group.info().operating().failures().getOrDefault(member.id(), 0) - 1);
@@ -197,7 +211,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns the highest position that any member has reported, including holders whose leases have just ended.
+   * Returns the highest position that any member has reported, including holders whose leases have
+   * just ended.
    */
   private long highestPosition() {
     long highestPosition = 0;
@@ -206,7 +221,8 @@ public final class MemberRules {
     }
     for (Slot slot : group.slots().values()) {
       Slot.Handover handover = slot.handover();
-      highestPosition = handover == null ? highestPosition : Math.max(highestPosition, handover.position());
+      highestPosition =
+          handover == null ? highestPosition : Math.max(highestPosition, handover.position());
     }
     return highestPosition;
   }
@@ -215,9 +231,7 @@ public final class MemberRules {
     return group.nonSyncingMembers().stream().anyMatch(this::isCandidate);
   }
 
-  /**
-   * Returns the number of members that could be granted a slot now.
-   */
+  /** Returns the number of members that could be granted a slot now. */
   public int countCandidates() {
     return (int) group.nonSyncingMembers().stream().filter(this::isCandidate).count();
   }

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the member that gets a free slot, and reports the {@link FailoverRule} that chose or excluded each member. Candidates are ranked by replication position first, and then by the group's preferences. Equal candidates take turns: the one that gave up a lease least recently comes first, so a member that has failed to start comes last.
+ * Chooses the member that gets a free slot, and reports the {@link FailoverRule} that chose or
+ * excluded each member. Candidates are ranked by replication position first, and then by the
+ * group's preferences. Equal candidates take turns: the one that gave up a lease least recently
+ * comes first, so a member that has failed to start comes last.
  */
 public final class Placement {
   private final GroupRules rules;
@@ -26,17 +29,13 @@ public final class Placement {
     this(rules, StateLimits.MAX_LISTED_CANDIDATES);
   }
 
-  /**
-   * Creates a placement whose explanations list at most {@code maxListed} members.
-   */
+  /** Creates a placement whose explanations list at most {@code maxListed} members. */
   Placement(GroupRules rules, int maxListed) {
     this.rules = rules;
     this.maxListed = maxListed;
   }
 
-  /**
-   * Returns the criteria by which candidates for a slot are ranked, most significant first.
-   */
+  /** Returns the criteria by which candidates for a slot are ranked, most significant first. */
   private List<Criterion> criteria(int slot, Slot.@Nullable Handover handover) {
     Preference preference = rules.preference();
     Criterion position =
@@ -60,12 +59,14 @@ public final class Placement {
             priority,
             zone,
             new Criterion(
-                FailoverRule.SPREAD, Comparator.comparingInt(m -> rules.members().countColocatedLeases(m, slot))),
+                FailoverRule.SPREAD,
+                Comparator.comparingInt(m -> rules.members().countColocatedLeases(m, slot))),
             weight,
             new Criterion(
                 FailoverRule.FEWEST_FAILURES, Comparator.comparingInt(rules.members()::failures)),
             new Criterion(
-                FailoverRule.LEAST_RECENT_YIELD, Comparator.comparing(m -> wasLastHolder(m, handover))),
+                FailoverRule.LEAST_RECENT_YIELD,
+                Comparator.comparing(m -> wasLastHolder(m, handover))),
             new Criterion(
                 FailoverRule.FEWEST_LEASES,
                 Comparator.comparingInt(rules.members()::countOtherActiveGroups)),
@@ -75,17 +76,14 @@ public final class Placement {
   }
 
   /**
-   * Returns whether the member's current process was the slot's last holder. Having lost its lease, it would otherwise always win on fewest leases.
+   * Returns whether the member's current process was the slot's last holder. Having lost its lease,
+   * it would otherwise always win on fewest leases.
    */
   private static boolean wasLastHolder(Member member, Slot.@Nullable Handover handover) {
-    return handover != null
-        && member.id().equals(handover.from())
-        && member.hasYieldedSinceJoin();
+    return handover != null && member.id().equals(handover.from()) && member.hasYieldedSinceJoin();
   }
 
-  /**
-   * An ordering of candidates, and the rule that is reported if this ordering decides.
-   */
+  /** An ordering of candidates, and the rule that is reported if this ordering decides. */
   private record Criterion(FailoverRule rule, Comparator<Member> order) {
     static Comparator<Member> orderOf(List<Criterion> criteria) {
       return criteria.stream()
@@ -97,8 +95,10 @@ public final class Placement {
 
   /**
    * The result of a placement.
+   *
    * @param chosen the chosen member, or null if there is none
-   * @param blockedBy the rule that blocks granting the slot to the best candidate, or null if there is none
+   * @param blockedBy the rule that blocks granting the slot to the best candidate, or null if there
+   *     is none
    */
   public record Choice(
       @Nullable Member chosen,
@@ -106,9 +106,7 @@ public final class Placement {
       List<Candidate> candidates,
       int omitted) {}
 
-  /**
-   * Chooses the member that gets a free slot now.
-   */
+  /** Chooses the member that gets a free slot now. */
   Choice choose(Slot free) {
     FailoverRule blockedBy = rules.blockingRuleFor(free);
     if (blockedBy == null) {
@@ -121,9 +119,7 @@ public final class Placement {
             former, blockedBy, explain(former, FailoverRule.FORMER_HOLDER, blockedBy), omitted());
   }
 
-  /**
-   * Chooses the member that would get a free slot if no rule blocked the grant.
-   */
+  /** Chooses the member that would get a free slot if no rule blocked the grant. */
   public Choice chooseIgnoringBlocks(Slot free) {
     Member target = target(free);
     if (target != null) {
@@ -142,26 +138,29 @@ public final class Placement {
   }
 
   /**
-   * Returns the candidates, best first. The member that has just given up the slot is included only if there is no other candidate.
+   * Returns the candidates, best first. The member that has just given up the slot is included only
+   * if there is no other candidate.
    */
   private List<Member> rankedCandidates(Slot free, Comparator<Member> order) {
     Slot.Handover handover = free.handover();
     List<Member> all =
         withoutOtherTargets(free, members().filter(rules.members()::isCandidate).sorted(order));
-    List<Member> remaining = handover == null ? all : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
-    return rules.members().isLevel2OrHigher() ? excludeUnlessAll(remaining, Member::startFailed) : remaining;
+    List<Member> remaining =
+        handover == null ? all : excludeUnlessAll(all, m -> hasJustGivenUp(m, handover));
+    return rules.members().isLevel2OrHigher()
+        ? excludeUnlessAll(remaining, Member::startFailed)
+        : remaining;
   }
 
-  /**
-   * Returns the members that do not match the predicate, or all members if none would remain.
-   */
+  /** Returns the members that do not match the predicate, or all members if none would remain. */
   private static List<Member> excludeUnlessAll(List<Member> all, Predicate<Member> excluded) {
     List<Member> remaining = all.stream().filter(excluded.negate()).toList();
     return remaining.isEmpty() ? all : remaining;
   }
 
   /**
-   * Returns whether an operator took the slot from this member or, from feature level 2 on, whether the member lost the slot because its service failed.
+   * Returns whether an operator took the slot from this member or, from feature level 2 on, whether
+   * the member lost the slot because its service failed.
    */
   private boolean hasJustGivenUp(Member member, Slot.Handover handover) {
     return member.id().equals(handover.from())
@@ -174,7 +173,8 @@ public final class Placement {
   }
 
   /**
-   * Removes the candidates that are the intended successors for other slots, unless no candidate would remain.
+   * Removes the candidates that are the intended successors for other slots, unless no candidate
+   * would remain.
    */
   private List<Member> withoutOtherTargets(Slot free, Stream<Member> eligible) {
     List<Member> all = eligible.toList();
@@ -182,15 +182,14 @@ public final class Placement {
     return excludeUnlessAll(all, m -> otherTargets.contains(m.id()));
   }
 
-  /**
-   * Returns the members that can be candidates, which are those that are not syncing.
-   */
+  /** Returns the members that can be candidates, which are those that are not syncing. */
   private Stream<Member> members() {
     return rules.group().nonSyncingMembers().stream();
   }
 
   /**
-   * Returns the intended successor if it is eligible, and null otherwise. A member that an operator's failover names is eligible even if it is unhealthy or lagging.
+   * Returns the intended successor if it is eligible, and null otherwise. A member that an
+   * operator's failover names is eligible even if it is unhealthy or lagging.
    */
   private @Nullable Member target(Slot free) {
     Slot.Handover handover = free.handover();
@@ -227,7 +226,8 @@ public final class Placement {
   }
 
   /**
-   * Returns the rule of the first criterion in which the best candidate differs from the second best.
+   * Returns the rule of the first criterion in which the best candidate differs from the second
+   * best.
    */
   private static FailoverRule ruleFor(List<Member> ranked, List<Criterion> criteria) {
     if (ranked.size() == 1) {
@@ -248,9 +248,7 @@ public final class Placement {
         owner, slot.target().equals(owner.id()) ? FailoverRule.TARGET : FailoverRule.SHARE);
   }
 
-  /**
-   * Returns the result for the chosen member, with an explanation for the other members.
-   */
+  /** Returns the result for the chosen member, with an explanation for the other members. */
   private Choice choice(Member chosen, FailoverRule rule) {
     return new Choice(chosen, null, explain(chosen, rule, FailoverRule.NOT_FIRST), omitted());
   }
@@ -259,7 +257,8 @@ public final class Placement {
     return explain(chosen, rule, rule);
   }
 
-  private List<Candidate> explain(@Nullable Member chosen, FailoverRule rule, FailoverRule ruleForOthers) {
+  private List<Candidate> explain(
+      @Nullable Member chosen, FailoverRule rule, FailoverRule ruleForOthers) {
     List<Candidate> candidates = new ArrayList<>();
     if (chosen != null) {
       candidates.add(candidate(chosen, rule));
@@ -284,9 +283,7 @@ public final class Placement {
     return Math.max(0, rules.group().members().size() - maxListed);
   }
 
-  /**
-   * Compares two members by priority and zone only. The preferred member comes first.
-   */
+  /** Compares two members by priority and zone only. The preferred member comes first. */
   int comparePreference(Member one, Member other) {
     Preference preference = rules.preference();
     int byPriority = Integer.compare(preference.priority(other), preference.priority(one));
@@ -295,9 +292,7 @@ public final class Placement {
         : Integer.compare(preference.zoneRank(one), preference.zoneRank(other));
   }
 
-  /**
-   * Returns the best candidate for a held slot, or null if no candidate can be spared for it.
-   */
+  /** Returns the best candidate for a held slot, or null if no candidate can be spared for it. */
   public @Nullable Member bestSpareCandidate(int slot) {
     if (rules.countSpareCandidates(slot) <= 0) {
       return null;
@@ -311,7 +306,8 @@ public final class Placement {
   }
 
   /**
-   * Returns the most preferred candidate for a held slot, or null if there is none. A member that has failed to start is not tried again at the expense of a working holder.
+   * Returns the most preferred candidate for a held slot, or null if there is none. A member that
+   * has failed to start is not tried again at the expense of a working holder.
    */
   @Nullable Member mostPreferred(int slot) {
     Comparator<Member> byPreference = this::comparePreference;

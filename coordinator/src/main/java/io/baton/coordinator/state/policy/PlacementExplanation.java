@@ -15,14 +15,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains which member would get a slot if it were free now, and which rule chooses or excludes each member.
+ * Explains which member would get a slot if it were free now, and which rule chooses or excludes
+ * each member.
+ *
  * @param slot the index of the slot
  * @param holder the current holder, or empty if the slot is free
  * @param epoch the epoch of the current lease, or 0 if the slot is free
  * @param chosen the member that would get the slot, or empty if there is none
- * @param heldBack the rule that would block granting the slot to the best candidate, or null if there is none
+ * @param heldBack the rule that would block granting the slot to the best candidate, or null if
+ *     there is none
  * @param candidates all members, with the chosen one first
- * @param waitsFor the group that a host drain must finish before it takes the holder's lease, or null if there is none
+ * @param waitsFor the group that a host drain must finish before it takes the holder's lease, or
+ *     null if there is none
  */
 public record PlacementExplanation(
     int slot,
@@ -37,7 +41,9 @@ public record PlacementExplanation(
   }
 
   /**
-   * Explains a slot, or returns empty if the group or the slot does not exist. In an all-active group, whose slots exist only while they are held, an unheld slot 0 stands for the slot of the next grant.
+   * Explains a slot, or returns empty if the group or the slot does not exist. In an all-active
+   * group, whose slots exist only while they are held, an unheld slot 0 stands for the slot of the
+   * next grant.
    */
   public static Optional<PlacementExplanation> of(ClusterState state, String groupName, int index) {
     Group group = state.group(groupName);
@@ -56,9 +62,7 @@ public record PlacementExplanation(
         : Optional.ofNullable(slot);
   }
 
-  /**
-   * Returns the group's free slots whose grant is blocked, each with the rule that blocks it.
-   */
+  /** Returns the group's free slots whose grant is blocked, each with the rule that blocks it. */
   public static Map<Slot, FailoverRule> heldBack(ClusterState state, Group group) {
     GroupRules rules = new GroupRules(state, group);
     Map<Slot, FailoverRule> all = new LinkedHashMap<>();
@@ -71,15 +75,15 @@ public record PlacementExplanation(
     return all;
   }
 
-  /**
-   * Returns whether a member is drained, either individually or through its host.
-   */
+  /** Returns whether a member is drained, either individually or through its host. */
   public static boolean isDrained(ClusterState state, Group group, Member member) {
     return MemberRules.isDrained(state, group, member);
   }
 
   /**
-   * Returns a function that maps each current member of the group to the rule that excludes it, or to empty if the member is a candidate. The group is evaluated once, so the function is valid only until the state changes.
+   * Returns a function that maps each current member of the group to the rule that excludes it, or
+   * to empty if the member is a candidate. The group is evaluated once, so the function is valid
+   * only until the state changes.
    */
   public static Function<Member, Optional<FailoverRule>> exclusionRules(
       ClusterState state, Group group) {
@@ -105,7 +109,8 @@ public record PlacementExplanation(
   }
 
   /**
-   * Chooses the next holder. The slots of a sharded group follow the shard plan, unless their grant is blocked.
+   * Chooses the next holder. The slots of a sharded group follow the shard plan, unless their grant
+   * is blocked.
    */
   private static Placement.Choice choice(GroupRules rules, Slot slot) {
     Placement placement = new Placement(rules, Integer.MAX_VALUE);

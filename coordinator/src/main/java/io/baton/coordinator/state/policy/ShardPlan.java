@@ -5,19 +5,23 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * Distributes slots by weight with as few moves as possible. Each member's share differs from {@code slots × weight / totalWeight} by less than one slot. This is the largest-remainder method, except that a remaining slot goes first to a member that already holds it. <p>The computation has no side effects, and takes linear time apart from sorting the members.
+ * Distributes slots by weight with as few moves as possible. Each member's share differs from
+ * {@code slots × weight / totalWeight} by less than one slot. This is the largest-remainder method,
+ * except that a remaining slot goes first to a member that already holds it.
+ *
+ * <p>The computation has no side effects, and takes linear time apart from sorting the members.
  */
 public final class ShardPlan {
-  /**
-   * The owner index of a slot that has no owner.
-   */
+  /** The owner index of a slot that has no owner. */
   public static final int NO_OWNER = -1;
 
   private ShardPlan() {}
 
   /**
    * Returns the intended owner of each slot.
-   * @param owners the current owner of each slot, as an index into {@code weights}, or {@link #NO_OWNER}
+   *
+   * @param owners the current owner of each slot, as an index into {@code weights}, or {@link
+   *     #NO_OWNER}
    * @param weights the members' weights, all positive; if the array is empty, no owner changes
    */
   public static int[] plan(int[] owners, int[] weights) {
@@ -30,9 +34,7 @@ public final class ShardPlan {
     return plan;
   }
 
-  /**
-   * Returns the number of slots that each member should own.
-   */
+  /** Returns the number of slots that each member should own. */
   static int[] quotas(int[] owners, int[] weights) {
     int[] held = new int[weights.length];
     for (int owner : owners) {
@@ -61,9 +63,7 @@ public final class ShardPlan {
     return quotas;
   }
 
-  /**
-   * Unassigns the slots that exceed their owners' quotas. Each owner keeps its lowest slots.
-   */
+  /** Unassigns the slots that exceed their owners' quotas. Each owner keeps its lowest slots. */
   private static void release(int[] plan, int[] capacity) {
     for (int slot = 0; slot < plan.length; slot++) {
       if (plan[slot] != NO_OWNER && --capacity[plan[slot]] < 0) {
@@ -72,9 +72,7 @@ public final class ShardPlan {
     }
   }
 
-  /**
-   * Assigns the unowned slots round-robin to the members that are below their quotas.
-   */
+  /** Assigns the unowned slots round-robin to the members that are below their quotas. */
   private static void assign(int[] plan, int[] quotas) {
     int[] capacity = quotas.clone();
     for (int owner : plan) {

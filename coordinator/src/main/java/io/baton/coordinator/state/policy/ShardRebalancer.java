@@ -16,7 +16,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the next events of a sharded group. Free slots are granted immediately, and an uneven distribution is corrected by moving a bounded number of slots at a time. <p>A move has two phases: the holder is instructed to give up the slot, and only after it has done so is the slot granted to another member. Each step is derived from the state, so a lost message cannot strand a slot.
+ * Computes the next events of a sharded group. Free slots are granted immediately, and an uneven
+ * distribution is corrected by moving a bounded number of slots at a time.
+ *
+ * <p>A move has two phases: the holder is instructed to give up the slot, and only after it has
+ * done so is the slot granted to another member. Each step is derived from the state, so a lost
+ * message cannot strand a slot.
  */
 public final class ShardRebalancer {
   /** The plan lets a member keep its first slots, so those that cannot move must come first. */
@@ -38,7 +43,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the members that share the slots. From feature level 2 on, members that are active in other groups come last, and so get the smaller share if equal members cannot have equal shares.
+   * Returns the members that share the slots. From feature level 2 on, members that are active in
+   * other groups come last, and so get the smaller share if equal members cannot have equal shares.
    */
   private List<Member> eligibleMembers() {
     List<Member> all = new ArrayList<>(rules.group().members().values());
@@ -51,9 +57,7 @@ public final class ShardRebalancer {
         : all.stream().filter(rules.members()::isLastResort).toList();
   }
 
-  /**
-   * Returns all events that can be applied now, in slot order.
-   */
+  /** Returns all events that can be applied now, in slot order. */
   public List<Event> next() {
     List<Slot> pool = new ArrayList<>();
     List<Event> events = new ArrayList<>();
@@ -86,7 +90,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the withheld failovers of a group in observe mode: one event for each slot that would have been taken from an unhealthy holder and has not been recorded yet.
+   * Returns the withheld failovers of a group in observe mode: one event for each slot that would
+   * have been taken from an unhealthy holder and has not been recorded yet.
    */
   private List<Event> withheldFailovers() {
     List<Slot> slots = new ArrayList<>(rules.group().slots().values());
@@ -109,7 +114,9 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the grants for the free slots. Each call handles at most one uncounted failover, with all of its slots, because counting it determines whether the next one is allowed. The slots of a failover have the same candidates, so only its first grant lists them.
+   * Returns the grants for the free slots. Each call handles at most one uncounted failover, with
+   * all of its slots, because counting it determines whether the next one is allowed. The slots of
+   * a failover have the same candidates, so only its first grant lists them.
    */
   private List<Event> grants(List<Slot> pool, int[] plan) {
     List<Event> grants = new ArrayList<>();
@@ -140,7 +147,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the moves that rebalance the group. Call this only after all free slots have been granted, because a grant may start a cool-down.
+   * Returns the moves that rebalance the group. Call this only after all free slots have been
+   * granted, because a grant may start a cool-down.
    */
   private List<Event> moves(List<Slot> pool, int[] plan) {
     if (rules.group().slots().values().stream().anyMatch(releases::triggersFlapping)) {
@@ -156,7 +164,8 @@ public final class ShardRebalancer {
       boolean mayMove =
           lease != null
               && !lease.isLeaving()
-              && (moves > 0 || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
+              && (moves > 0
+                  || (moves + rules.releasingLeases().size() > 0 && releases.isUrgent(lease)));
       if (lease != null && mayMove && !lease.member().equals(owner.id())) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
@@ -169,7 +178,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the event for a free slot whose grant is blocked: a grant to its former holder, or a withheld failover for the history. Returns null if there is none.
+   * Returns the event for a free slot whose grant is blocked: a grant to its former holder, or a
+   * withheld failover for the history. Returns null if there is none.
    */
   private @Nullable Event eventForBlockedSlot(Slot slot) {
     if (slot.lease() != null || rules.blockingRuleFor(slot) == null) {
@@ -183,7 +193,9 @@ public final class ShardRebalancer {
     if (lease == null) {
       return rules.blockingRuleFor(slot) == null;
     }
-    return lease.needsNewHolder() || memberIndexes.containsKey(lease.member()) || releases.allows(lease);
+    return lease.needsNewHolder()
+        || memberIndexes.containsKey(lease.member())
+        || releases.allows(lease);
   }
 
   private int owner(Slot slot) {
@@ -195,7 +207,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the slot's last holder if its process has restarted, and an empty string otherwise. From feature level 2 on, a restarted member gets its slots back.
+   * Returns the slot's last holder if its process has restarted, and an empty string otherwise.
+   * From feature level 2 on, a restarted member gets its slots back.
    */
   private String restartedHolder(Slot slot) {
     Slot.Handover handover = slot.handover();
@@ -211,7 +224,8 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the member to which the plan would give the slot if it were free now, or null if no member is eligible.
+   * Returns the member to which the plan would give the slot if it were free now, or null if no
+   * member is eligible.
    */
   @Nullable Member nextOwner(Slot free) {
     if (members.isEmpty()) {
@@ -223,7 +237,9 @@ public final class ShardRebalancer {
             .sorted(PINNED_FIRST)
             .toList();
     int[] plan =
-        plan(pool.stream().mapToInt(s -> s.index() == free.index() ? memberIndex(s.target()) : owner(s)));
+        plan(
+            pool.stream()
+                .mapToInt(s -> s.index() == free.index() ? memberIndex(s.target()) : owner(s)));
     return members.get(plan[pool.indexOf(free)]);
   }
 }

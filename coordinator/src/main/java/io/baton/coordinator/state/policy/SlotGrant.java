@@ -9,15 +9,11 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the event that grants a free slot, or that records once that the grant was withheld.
- */
+/** Builds the event that grants a free slot, or that records once that the grant was withheld. */
 public final class SlotGrant {
   private SlotGrant() {}
 
-  /**
-   * Returns the next event for a free slot, or null if there is none.
-   */
+  /** Returns the next event for a free slot, or null if there is none. */
   public static @Nullable Event of(GroupRules rules, Placement placement, Slot slot) {
     Placement.Choice choice = placement.choose(slot);
     Member chosen = choice.chosen();
@@ -43,7 +39,8 @@ public final class SlotGrant {
   }
 
   /**
-   * Returns the event that records a failover that is left to an operator, or null. The failover is recorded once, as soon as there is a member that could take over.
+   * Returns the event that records a failover that is left to an operator, or null. The failover is
+   * recorded once, as soon as there is a member that could take over.
    */
   private static @Nullable Event withheld(
       Placement placement, Slot slot, @Nullable FailoverRule blockedBy) {
@@ -59,9 +56,7 @@ public final class SlotGrant {
         : withheld(slot, handover.from(), handover.cause(), choice);
   }
 
-  /**
-   * Returns the event that records a withheld failover.
-   */
+  /** Returns the event that records a withheld failover. */
   static LeaseEvent.FailoverWithheld withheld(
       Slot slot, String from, Cause cause, Placement.Choice choice) {
     return new LeaseEvent.FailoverWithheld(

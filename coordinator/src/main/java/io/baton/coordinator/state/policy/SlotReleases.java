@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which slots of a sharded group may be taken from their holders, and for what cause. A slot moves either to even out the distribution, or because its holder must give up all of its slots. Holders give up all of their slots only as long as {@code min-active} other members remain.
+ * Decides which slots of a sharded group may be taken from their holders, and for what cause. A
+ * slot moves either to even out the distribution, or because its holder must give up all of its
+ * slots. Holders give up all of their slots only as long as {@code min-active} other members
+ * remain.
  */
 final class SlotReleases {
   private final GroupRules rules;
@@ -29,7 +32,8 @@ final class SlotReleases {
 
   SlotReleases(GroupRules rules) {
     this.rules = rules;
-    this.releasingSessions = rules.releasingLeases().stream().map(Lease::session).collect(Collectors.toSet());
+    this.releasingSessions =
+        rules.releasingLeases().stream().map(Lease::session).collect(Collectors.toSet());
     this.leavingMembers = leavingMembers();
   }
 
@@ -38,7 +42,9 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether the lease is revoked immediately because its holder is unhealthy. A drained member that is already releasing slots may fail its checks for that very reason, so it is allowed to finish.
+   * Returns whether the lease is revoked immediately because its holder is unhealthy. A drained
+   * member that is already releasing slots may fail its checks for that very reason, so it is
+   * allowed to finish.
    */
   boolean isUrgent(Lease lease) {
     Member holder = holder(lease);
@@ -49,7 +55,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns the event that begins to move the lease to {@code target}, or null if the lease must stay with its holder.
+   * Returns the event that begins to move the lease to {@code target}, or null if the lease must
+   * stay with its holder.
    */
   @Nullable Event release(Lease lease, String target) {
     Cause cause = cause(lease);
@@ -86,7 +93,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether a drain moves the member's slots. An unhealthy member fails over instead of waiting behind another member's graceful release.
+   * Returns whether a drain moves the member's slots. An unhealthy member fails over instead of
+   * waiting behind another member's graceful release.
    */
   private boolean waitsForDrain(Member member) {
     boolean failsOver =
@@ -97,14 +105,16 @@ final class SlotReleases {
   }
 
   /**
-   * Returns the lease's holder, or null if its membership has ended. In that case, other rules are about to end the lease.
+   * Returns the lease's holder, or null if its membership has ended. In that case, other rules are
+   * about to end the lease.
    */
   private @Nullable Member holder(Lease lease) {
     return rules.group().holder(lease);
   }
 
   /**
-   * Returns whether the holder's slots may be rebalanced. A lagging member gets no more slots, but keeps those that it holds.
+   * Returns whether the holder's slots may be rebalanced. A lagging member gets no more slots, but
+   * keeps those that it holds.
    */
   private boolean mayBeMoved(Member holder) {
     return holder.readiness() == Readiness.READY
@@ -118,7 +128,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether the slot's holder would lose it for being unhealthy if the flap budget were not exhausted.
+   * Returns whether the slot's holder would lose it for being unhealthy if the flap budget were not
+   * exhausted.
    */
   boolean triggersFlapping(Slot slot) {
     Lease lease = slot.lease();
@@ -126,7 +137,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether the slot's holder would lose it for being unhealthy if the group were not in observe mode.
+   * Returns whether the slot's holder would lose it for being unhealthy if the group were not in
+   * observe mode.
    */
   boolean shouldRecordWithheld(Slot slot) {
     Lease lease = slot.lease();
@@ -137,7 +149,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether the holder is unhealthy and may give up all of its slots, and no drain may take the lease.
+   * Returns whether the holder is unhealthy and may give up all of its slots, and no drain may take
+   * the lease.
    */
   private boolean isUnhealthyAndLeaving(Lease lease) {
     Member holder = lease.isLeaving() || rules.isRecovering(lease) ? null : holder(lease);
@@ -152,7 +165,12 @@ final class SlotReleases {
   }
 
   /**
-   * Returns the members that may give up all of their slots, limited so that enough other members remain to share them. Drained members come first, one at a time, followed by members that have already begun to give up slots. <p>A member that is giving up its last slot does not count as remaining. Neither does an unhealthy member without slots, although it gets free slots if there is no better member.
+   * Returns the members that may give up all of their slots, limited so that enough other members
+   * remain to share them. Drained members come first, one at a time, followed by members that have
+   * already begun to give up slots.
+   *
+   * <p>A member that is giving up its last slot does not count as remaining. Neither does an
+   * unhealthy member without slots, although it gets free slots if there is no better member.
    */
   private Set<String> leavingMembers() {
     Map<Long, Lease> oldestKeptLeases = oldestKeptLeases();
@@ -169,7 +187,10 @@ final class SlotReleases {
       boolean isMovable = movable.contains(member.session());
       if (isMovable && waitsForDrain(member)) {
         // A member that is releasing all of its slots was not counted above, so it needs no spare.
-        spare += drained.isEmpty() && lease == null && releasingSessions.contains(member.session()) ? 1 : 0;
+        spare +=
+            drained.isEmpty() && lease == null && releasingSessions.contains(member.session())
+                ? 1
+                : 0;
         drained.add(member.id());
       } else if (lease != null && mayLeave(member, lease, hasCandidate, isMovable)) {
         boolean hasBegun = rules.hasCounted(lease) || givingUp.contains(member.session());
@@ -182,34 +203,35 @@ final class SlotReleases {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Returns, for each session, its oldest lease that is neither revoked nor being released.
-   */
+  /** Returns, for each session, its oldest lease that is neither revoked nor being released. */
   private Map<Long, Lease> oldestKeptLeases() {
     Map<Long, Lease> oldestKeptLeases = new HashMap<>();
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
       if (lease != null && !lease.isLeaving()) {
-        oldestKeptLeases.merge(lease.session(), lease, (one, two) -> one.epoch() < two.epoch() ? one : two);
+        oldestKeptLeases.merge(
+            lease.session(), lease, (one, two) -> one.epoch() < two.epoch() ? one : two);
       }
     }
     return oldestKeptLeases;
   }
 
   /**
-   * Returns whether the member should currently hold no slots at all, and may begin to give them up now.
+   * Returns whether the member should currently hold no slots at all, and may begin to give them up
+   * now.
    */
-  private boolean mayLeave(Member member, Lease keptLease, boolean hasCandidate, boolean isMovable) {
+  private boolean mayLeave(
+      Member member, Lease keptLease, boolean hasCandidate, boolean isMovable) {
     if (member.readiness() == Readiness.UNHEALTHY) {
       return hasCandidate
-          && (rules.mayMoveUnhealthy(keptLease) || rules.isBlockedByFlapBudget(keptLease) || isObserveMode());
+          && (rules.mayMoveUnhealthy(keptLease)
+              || rules.isBlockedByFlapBudget(keptLease)
+              || isObserveMode());
     }
     return isMovable && hasNegativePriority(member) && mayBeMoved(member);
   }
 
-  /**
-   * Returns the sessions that hold at least one lease that matches the predicate.
-   */
+  /** Returns the sessions that hold at least one lease that matches the predicate. */
   private Set<Long> sessionsWith(Predicate<Lease> predicate) {
     return rules.group().leases().filter(predicate).map(Lease::session).collect(Collectors.toSet());
   }

@@ -6,17 +6,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates the health checks of a group spec.
- */
+/** Validates the health checks of a group spec. */
 final class CheckValidation {
   private static final String FIELD = "spec.checks";
 
   private CheckValidation() {}
 
-  /**
-   * Returns a rejection for the first invalid field, or null if the checks are valid.
-   */
+  /** Returns a rejection for the first invalid field, or null if the checks are valid. */
   static @Nullable Rejected checks(List<GroupCheck> checks) {
     if (checks.size() > StateLimits.MAX_CHECKS) {
       return InputValidation.invalid(
@@ -38,7 +34,10 @@ final class CheckValidation {
     return chars > StateLimits.MAX_CHECKS_CHARS
         ? InputValidation.invalid(
             FIELD,
-            "the checks' targets total " + chars + " characters, which exceeds the maximum of " + StateLimits.MAX_CHECKS_CHARS)
+            "the checks' targets total "
+                + chars
+                + " characters, which exceeds the maximum of "
+                + StateLimits.MAX_CHECKS_CHARS)
         : null;
   }
 
@@ -59,7 +58,8 @@ final class CheckValidation {
     if (timeout != null) {
       return timeout;
     }
-    Rejected rise = SpecValidation.range(path + "rise", check.rise(), 1, StateLimits.MAX_CHECK_THRESHOLD);
+    Rejected rise =
+        SpecValidation.range(path + "rise", check.rise(), 1, StateLimits.MAX_CHECK_THRESHOLD);
     return rise != null
         ? rise
         : SpecValidation.range(path + "fall", check.fall(), 1, StateLimits.MAX_CHECK_THRESHOLD);
@@ -72,7 +72,8 @@ final class CheckValidation {
       case HTTP ->
           CheckTarget.isUrl(first) && target.size() == 1
               ? null
-              : InputValidation.invalid(path + "http", "'" + first + "' is not a valid http or https URL");
+              : InputValidation.invalid(
+                  path + "http", "'" + first + "' is not a valid http or https URL");
       case TCP ->
           CheckTarget.isAddress(first) && target.size() == 1
               ? null

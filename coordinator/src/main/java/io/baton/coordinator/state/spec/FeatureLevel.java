@@ -3,27 +3,22 @@ package io.baton.coordinator.state.spec;
 import java.util.List;
 
 /**
- * Defines the feature levels. All coordinators of a cluster, whatever their versions, write only log entries that the cluster's level supports, and decide commands by the rules of that level. A coordinator that encounters an unknown level must stop, because it would decide differently from the others.
+ * Defines the feature levels. All coordinators of a cluster, whatever their versions, write only
+ * log entries that the cluster's level supports, and decide commands by the rules of that level. A
+ * coordinator that encounters an unknown level must stop, because it would decide differently from
+ * the others.
  */
 public final class FeatureLevel {
-  /**
-   * The level of version 0.1.0.
-   */
+  /** The level of version 0.1.0. */
   public static final int FIRST = 1;
 
-  /**
-   * The level of version 0.2.0. Its features are listed in docs/operations/upgrading.md.
-   */
+  /** The level of version 0.2.0. Its features are listed in docs/operations/upgrading.md. */
   public static final int SECOND = 2;
 
-  /**
-   * The level of version 0.3.0, which adds planned handovers that wait for the holder.
-   */
+  /** The level of version 0.3.0, which adds planned handovers that wait for the holder. */
   public static final int THIRD = 3;
 
-  /**
-   * The highest level that this version supports.
-   */
+  /** The highest level that this version supports. */
   public static final int LATEST = THIRD;
 
   private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0");

@@ -6,15 +6,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The optional settings of a group, in addition to the fixed fields of {@link GroupSpec}. Codecs, spec files and validation are driven by this enum. To add a setting, add a constant here, a field with the same name to the protobuf {@code GroupSpec}, and the rule that reads it. The names are stored on disk and must not change.
+ * The optional settings of a group, in addition to the fixed fields of {@link GroupSpec}. Codecs,
+ * spec files and validation are driven by this enum. To add a setting, add a constant here, a field
+ * with the same name to the protobuf {@code GroupSpec}, and the rule that reads it. The names are
+ * stored on disk and must not change.
  */
 public enum GroupSetting {
-  /**
-   * The {@link SpreadPolicy} for the active members of an n-active group.
-   */
+  /** The {@link SpreadPolicy} for the active members of an n-active group. */
   SPREAD("spread", FeatureLevel.SECOND, 1, 1, 3, EnumSet.of(GroupMode.N_ACTIVE)),
   /**
-   * How long a new group waits for its first members, if those already present would otherwise get too much: many slots, or another lease in addition to those in other groups.
+   * How long a new group waits for its first members, if those already present would otherwise get
+   * too much: many slots, or another lease in addition to those in other groups.
    */
   GATHER(
       "gather_millis",
@@ -23,9 +25,7 @@ public enum GroupSetting {
       0,
       StateLimits.MAX_POLICY_MILLIS,
       EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE))),
-  /**
-   * How long a sharded group reserves the slots of a member that has announced a restart.
-   */
+  /** How long a sharded group reserves the slots of a member that has announced a restart. */
   RETURN_GRACE(
       "return_grace_millis",
       FeatureLevel.SECOND,
@@ -33,9 +33,7 @@ public enum GroupSetting {
       0,
       StateLimits.MAX_POLICY_MILLIS,
       EnumSet.of(GroupMode.SHARDED)),
-  /**
-   * How long the group's retained history is kept.
-   */
+  /** How long the group's retained history is kept. */
   HISTORY(
       "history_millis",
       FeatureLevel.SECOND,
@@ -58,12 +56,19 @@ public enum GroupSetting {
 
   /**
    * Creates a setting that applies to groups in the given modes.
+   *
    * @param field the name of the field in the protobuf {@code GroupSpec}
    * @param level the lowest feature level at which the setting may be used
-   * @param defaultValue the default value, which must never change because replicated decisions depend on it
+   * @param defaultValue the default value, which must never change because replicated decisions
+   *     depend on it
    */
   GroupSetting(
-      String field, int level, long defaultValue, long minValue, long maxValue, Set<GroupMode> modes) {
+      String field,
+      int level,
+      long defaultValue,
+      long minValue,
+      long maxValue,
+      Set<GroupMode> modes) {
     this.field = field;
     this.level = level;
     this.defaultValue = defaultValue;
@@ -72,23 +77,17 @@ public enum GroupSetting {
     this.modes = Set.copyOf(modes);
   }
 
-  /**
-   * Returns the name of this setting's field in the protobuf {@code GroupSpec}.
-   */
+  /** Returns the name of this setting's field in the protobuf {@code GroupSpec}. */
   public String field() {
     return field;
   }
 
-  /**
-   * Returns the value that applies if a group does not set one.
-   */
+  /** Returns the value that applies if a group does not set one. */
   public long defaultValue() {
     return defaultValue;
   }
 
-  /**
-   * Returns whether this setting applies to groups in the given mode.
-   */
+  /** Returns whether this setting applies to groups in the given mode. */
   public boolean appliesTo(GroupMode mode) {
     return modes.contains(mode);
   }
@@ -98,7 +97,8 @@ public enum GroupSetting {
   }
 
   /**
-   * Returns a rejection if the value is not allowed for this mode and feature level, and null otherwise.
+   * Returns a rejection if the value is not allowed for this mode and feature level, and null
+   * otherwise.
    */
   Outcome.@Nullable Rejected validateValue(long value, GroupMode mode, int clusterLevel) {
     String name = "spec." + field;
@@ -106,7 +106,8 @@ public enum GroupSetting {
       return new Outcome.Rejected(
           Outcome.Code.PRECONDITION,
           name,
-          "requires feature level %d, but the cluster is at level %d; upgrade all coordinators, then raise the level".formatted(level, clusterLevel));
+          "requires feature level %d, but the cluster is at level %d; upgrade all coordinators, then raise the level"
+              .formatted(level, clusterLevel));
     }
     return appliesTo(mode)
         ? SpecValidation.range(name, value, minValue, maxValue)

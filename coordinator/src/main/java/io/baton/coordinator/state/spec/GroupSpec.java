@@ -7,16 +7,21 @@ import java.util.Map;
 
 /**
  * The configuration of a group, with defaults filled in.
- * @param slots the number of slots of an n-active or sharded group; 1 for active-passive, and 0 for all-active
- * @param minActive the number of active members below which moves that can wait do not take the group
+ *
+ * @param slots the number of slots of an n-active or sharded group; 1 for active-passive, and 0 for
+ *     all-active
+ * @param minActive the number of active members below which moves that can wait do not take the
+ *     group
  * @param ttlMillis how long a silent session keeps its leases in this group
- * @param keepaliveMillis the interval at which members renew their sessions, or 0 to let the agent choose
+ * @param keepaliveMillis the interval at which members renew their sessions, or 0 to let the agent
+ *     choose
  * @param promoteMillis how long a promotion may take
  * @param demoteMillis how long a demotion may take in a planned handover
  * @param maxMoves the maximum number of slots that a sharded group moves concurrently to rebalance
  * @param checks the health checks that the members run
  * @param settings the optional settings whose values differ from their defaults
- * @param unknownFields the encoded fields from a newer client, one char per byte, which are preserved so that the client can read them back
+ * @param unknownFields the encoded fields from a newer client, one char per byte, which are
+ *     preserved so that the client can read them back
  */
 public record GroupSpec(
     GroupMode mode,
@@ -40,9 +45,7 @@ public record GroupSpec(
     settings = Collections.unmodifiableMap(explicit);
   }
 
-  /**
-   * Creates a spec with the default value for every {@link GroupSetting}.
-   */
+  /** Creates a spec with the default value for every {@link GroupSetting}. */
   public GroupSpec(
       GroupMode mode,
       int slots,
@@ -72,14 +75,10 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * The default spec: active-passive, with a 5 s TTL, 30 s to promote and 10 s to demote.
-   */
+  /** The default spec: active-passive, with a 5 s TTL, 30 s to promote and 10 s to demote. */
   public static final GroupSpec DEFAULT = of(GroupMode.ACTIVE_PASSIVE, 1);
 
-  /**
-   * Returns the default spec for a mode and a number of slots.
-   */
+  /** Returns the default spec for a mode and a number of slots. */
   public static GroupSpec of(GroupMode mode, int slots) {
     return new GroupSpec(
         mode,
@@ -96,16 +95,12 @@ public record GroupSpec(
         "");
   }
 
-  /**
-   * Returns a copy with the given TTL.
-   */
+  /** Returns a copy with the given TTL. */
   public GroupSpec withTtlMillis(long millis) {
     return withTimes(millis, promoteMillis, demoteMillis);
   }
 
-  /**
-   * Returns a copy with the given keepalive interval.
-   */
+  /** Returns a copy with the given keepalive interval. */
   public GroupSpec withKeepaliveMillis(long millis) {
     return new GroupSpec(
         mode,
@@ -123,9 +118,7 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * Returns a copy with the given failover policy.
-   */
+  /** Returns a copy with the given failover policy. */
   public GroupSpec withFailover(FailoverPolicy next) {
     return new GroupSpec(
         mode,
@@ -143,9 +136,7 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * Returns a copy with the given health checks.
-   */
+  /** Returns a copy with the given health checks. */
   public GroupSpec withChecks(List<GroupCheck> next) {
     return new GroupSpec(
         mode,
@@ -163,9 +154,7 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * Returns a copy with the given TTL, promote deadline and demote deadline, in milliseconds.
-   */
+  /** Returns a copy with the given TTL, promote deadline and demote deadline, in milliseconds. */
   public GroupSpec withTimes(long ttl, long promote, long demote) {
     return new GroupSpec(
         mode,
@@ -183,9 +172,7 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * Returns a copy with the given optional settings.
-   */
+  /** Returns a copy with the given optional settings. */
   public GroupSpec withSettings(Map<GroupSetting, Long> next) {
     return new GroupSpec(
         mode,
@@ -203,9 +190,7 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /**
-   * Returns a copy with the given unknown fields.
-   */
+  /** Returns a copy with the given unknown fields. */
   public GroupSpec withUnknownFields(String fields) {
     return new GroupSpec(
         mode,
@@ -223,16 +208,12 @@ public record GroupSpec(
         fields);
   }
 
-  /**
-   * Returns the value of a setting, or its default if the group does not set it.
-   */
+  /** Returns the value of a setting, or its default if the group does not set it. */
   public long setting(GroupSetting which) {
     return settings.getOrDefault(which, which.defaultValue());
   }
 
-  /**
-   * Returns the lowest feature level that supports everything in this spec.
-   */
+  /** Returns the lowest feature level that supports everything in this spec. */
   public int level() {
     return settings.keySet().stream()
         .mapToInt(GroupSetting::level)

@@ -8,14 +8,13 @@ import io.baton.coordinator.state.model.MemberLocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates names, specs and joins. The deciders call these methods, so that no path into the log can bypass the validation.
+ * Validates names, specs and joins. The deciders call these methods, so that no path into the log
+ * can bypass the validation.
  */
 public final class InputValidation {
   private InputValidation() {}
 
-  /**
-   * Returns a rejection if the name is invalid, and null otherwise.
-   */
+  /** Returns a rejection if the name is invalid, and null otherwise. */
   public static @Nullable Rejected name(String field, String name) {
     return StateLimits.isName(name)
         ? null
@@ -50,9 +49,7 @@ public final class InputValidation {
         : null;
   }
 
-  /**
-   * Returns a rejection if the host name is invalid, and null otherwise.
-   */
+  /** Returns a rejection if the host name is invalid, and null otherwise. */
   public static @Nullable Rejected host(String field, String host) {
     return host.isEmpty() ? invalid(field, "must not be empty") : site(field, host);
   }
@@ -63,9 +60,7 @@ public final class InputValidation {
         : null;
   }
 
-  /**
-   * Returns a rejection if the join is malformed, regardless of the state, and null otherwise.
-   */
+  /** Returns a rejection if the join is malformed, regardless of the state, and null otherwise. */
   public static @Nullable Rejected join(AgentCommand.Join join) {
     Rejected name = name("group", join.group());
     if (name != null) {
@@ -85,15 +80,19 @@ public final class InputValidation {
           {"address", join.address()}
         }) {
       if (text[1].length() > StateLimits.MAX_TEXT_CHARS) {
-        return invalid(text[0], "must not be longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
+        return invalid(
+            text[0], "must not be longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
       }
     }
     if (join.deadIncarnations().size() > StateLimits.MAX_DEAD_INCARNATIONS) {
-      return invalid("dead_incarnations", "must not have more than " + StateLimits.MAX_DEAD_INCARNATIONS + " entries");
+      return invalid(
+          "dead_incarnations",
+          "must not have more than " + StateLimits.MAX_DEAD_INCARNATIONS + " entries");
     }
     if (join.deadIncarnations().stream().anyMatch(d -> d.length() > StateLimits.MAX_TEXT_CHARS)) {
       return invalid(
-          "dead_incarnations", "an entry is longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
+          "dead_incarnations",
+          "an entry is longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
     }
     Rejected site = site(join.site());
     if (site != null) {
@@ -105,7 +104,8 @@ public final class InputValidation {
             .sum();
     return metadata > StateLimits.MAX_METADATA_CHARS
         ? invalid(
-            "metadata", metadata + " characters exceed the maximum of " + StateLimits.MAX_METADATA_CHARS)
+            "metadata",
+            metadata + " characters exceed the maximum of " + StateLimits.MAX_METADATA_CHARS)
         : null;
   }
 

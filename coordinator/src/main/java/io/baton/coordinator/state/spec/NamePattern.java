@@ -2,15 +2,11 @@ package io.baton.coordinator.state.spec;
 
 import java.util.List;
 
-/**
- * Matches names against patterns in which {@code *} stands for any sequence of characters.
- */
+/** Matches names against patterns in which {@code *} stands for any sequence of characters. */
 public final class NamePattern {
   private NamePattern() {}
 
-  /**
-   * Returns whether the entire name matches the pattern. The match never backtracks.
-   */
+  /** Returns whether the entire name matches the pattern. The match never backtracks. */
   public static boolean matches(String pattern, String name) {
     if (pattern.indexOf('*') < 0) {
       return pattern.equals(name);
@@ -30,9 +26,7 @@ public final class NamePattern {
     return name.substring(at).endsWith(parts[parts.length - 1]);
   }
 
-  /**
-   * Returns whether the name matches any of the patterns.
-   */
+  /** Returns whether the name matches any of the patterns. */
   public static boolean anyMatches(List<String> patterns, String name) {
     return patterns.stream().anyMatch(pattern -> matches(pattern, name));
   }

@@ -1,7 +1,8 @@
 package io.baton.coordinator.state.spec;
 
 /**
- * Selects what happens to a planned handover if the holder has not stopped within {@code demote-deadline}.
+ * Selects what happens to a planned handover if the holder has not stopped within {@code
+ * demote-deadline}.
  */
 public enum OnDemoteDeadline {
   /** The lease is revoked, and the handover continues. */
@@ -10,7 +11,8 @@ public enum OnDemoteDeadline {
   ABORT;
 
   /**
-   * Returns the group's {@link GroupSetting#ON_DEMOTE_DEADLINE}, whose numbers are those of the protobuf enum.
+   * Returns the group's {@link GroupSetting#ON_DEMOTE_DEADLINE}, whose numbers are those of the
+   * protobuf enum.
    */
   public static OnDemoteDeadline of(GroupSpec spec) {
     return values()[(int) spec.setting(GroupSetting.ON_DEMOTE_DEADLINE) - 1];

@@ -5,15 +5,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates the policy fields of a group spec, individually and in combination.
- */
+/** Validates the policy fields of a group spec, individually and in combination. */
 public final class SpecValidation {
   private SpecValidation() {}
 
-  /**
-   * Returns a rejection for the first invalid field, or null if the policy is valid.
-   */
+  /** Returns a rejection for the first invalid field, or null if the policy is valid. */
   static @Nullable Rejected policy(GroupSpec spec, int clusterLevel) {
     Rejected slots = slots(spec);
     if (slots != null) {
@@ -56,17 +52,22 @@ public final class SpecValidation {
   }
 
   /**
-   * Returns a rejection if the update changes a field that is fixed when the group is created, and null otherwise.
+   * Returns a rejection if the update changes a field that is fixed when the group is created, and
+   * null otherwise.
    */
   public static @Nullable Rejected validateUpdate(GroupSpec from, GroupSpec to) {
     if (from.mode() != to.mode()) {
       return InputValidation.invalid(
-          "spec.mode", "cannot be changed after the group is created; the current mode is " + from.mode());
+          "spec.mode",
+          "cannot be changed after the group is created; the current mode is " + from.mode());
     }
     return from.mode().isSharded() && from.slots() != to.slots()
         ? InputValidation.invalid(
             "spec.slots",
-            "cannot be changed for a sharded group, because keys would map to different slots; the group has " + from.slots() + " slots")
+            "cannot be changed for a sharded group, because keys would map to different slots; the"
+                + " group has "
+                + from.slots()
+                + " slots")
         : null;
   }
 
@@ -83,7 +84,8 @@ public final class SpecValidation {
   }
 
   /**
-   * Validates the keepalive interval. Two keepalives must fit into one TTL, or a single lost keepalive would cost the lease.
+   * Validates the keepalive interval. Two keepalives must fit into one TTL, or a single lost
+   * keepalive would cost the lease.
    */
   private static @Nullable Rejected keepalive(GroupSpec spec) {
     long millis = spec.keepaliveMillis();
@@ -92,7 +94,8 @@ public final class SpecValidation {
 
   private static @Nullable Rejected failover(FailoverPolicy policy) {
     String field = "spec.failover.";
-    Rejected grace = policyDuration(field + "disconnect_grace_millis", policy.disconnectGraceMillis());
+    Rejected grace =
+        policyDuration(field + "disconnect_grace_millis", policy.disconnectGraceMillis());
     if (grace != null) {
       return grace;
     }
@@ -136,7 +139,8 @@ public final class SpecValidation {
     for (String zone : preference.zones()) {
       if (zone.isEmpty() || zone.length() > StateLimits.MAX_SITE_CHARS) {
         return InputValidation.invalid(
-            field + "zones", "each zone must have 1 to " + StateLimits.MAX_SITE_CHARS + " characters");
+            field + "zones",
+            "each zone must have 1 to " + StateLimits.MAX_SITE_CHARS + " characters");
       }
     }
     if (preference.zones().stream().distinct().count() < preference.zones().size()) {

@@ -2,21 +2,13 @@ package io.baton.coordinator.state.spec;
 
 import io.baton.coordinator.state.model.Member;
 
-/**
- * The failure domain across which a group's active members are spread, if there is a choice.
- */
+/** The failure domain across which a group's active members are spread, if there is a choice. */
 public enum SpreadPolicy {
-  /**
-   * Active members are not spread.
-   */
+  /** Active members are not spread. */
   NONE,
-  /**
-   * Active members are spread across hosts.
-   */
+  /** Active members are spread across hosts. */
   HOST,
-  /**
-   * Active members are spread across zones.
-   */
+  /** Active members are spread across zones. */
   ZONE;
 
   /**
@@ -27,7 +19,8 @@ public enum SpreadPolicy {
   }
 
   /**
-   * Returns the member's host or zone, depending on this policy, or an empty string if there is none.
+   * Returns the member's host or zone, depending on this policy, or an empty string if there is
+   * none.
    */
   public String failureDomainOf(Member member) {
     return switch (this) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.rpc.GuardedPort;
+import io.baton.coordinator.rpc.SecuredApiFixture;
 import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.coordinator.state.model.Account;
 import io.baton.internal.v1.DescribeRequest;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests authentication, and the permissions of each role. */
-final class AuthInterceptorTest extends GuardedPort {
+final class AuthInterceptorTest extends SecuredApiFixture {
   AuthInterceptorTest(@TempDir Path directory) throws Exception {
     super(directory);
   }
@@ -52,10 +52,12 @@ final class AuthInterceptorTest extends GuardedPort {
         foreign.resolve("ca.crt"),
         StandardCopyOption.REPLACE_EXISTING);
 
-    assertRejected("UNAUTHENTICATED", "requires TLS", () -> admin(Credentials.NONE).listGroups(LIST));
+    assertRejected(
+        "UNAUTHENTICATED", "requires TLS", () -> admin(Credentials.NONE).listGroups(LIST));
     assertRejected(
         "UNAUTHENTICATED", "with a client certificate", () -> admin(token("")).listGroups(LIST));
-    assertRejected("UNAUTHENTICATED", "token is unknown", () -> admin(token("guess")).listGroups(LIST));
+    assertRejected(
+        "UNAUTHENTICATED", "token is unknown", () -> admin(token("guess")).listGroups(LIST));
     assertRejected(
         "UNAUTHENTICATED",
         "not a client certificate from a trusted CA",
@@ -103,8 +105,10 @@ final class AuthInterceptorTest extends GuardedPort {
             .setSelector(host)
             .build();
     var viewer = admin(token("secret"));
-    assertRejected("PERMISSION_DENIED", "requires the role operator", () -> viewer.forceHandover(force));
-    assertRejected("PERMISSION_DENIED", "requires the role operator", () -> viewer.abortHandover(abort));
+    assertRejected(
+        "PERMISSION_DENIED", "requires the role operator", () -> viewer.forceHandover(force));
+    assertRejected(
+        "PERMISSION_DENIED", "requires the role operator", () -> viewer.abortHandover(abort));
 
     var operator = admin(issue("operator", tomorrow));
     assertThat(operator.forceHandover(force).getForced()).isZero();

@@ -17,7 +17,8 @@ final class ClientQuotasTest {
 
   @Test
   void limitsTheRatePerClientAndSecond() {
-    assertThat(List.of(quotas.beginCall("a", 9), quotas.beginCall("b", 9))).allMatch(Optional::isEmpty);
+    assertThat(List.of(quotas.beginCall("a", 9), quotas.beginCall("b", 9)))
+        .allMatch(Optional::isEmpty);
     assertThat(quotas.beginCall("a", 9).map(ErrorDetail::getField)).contains("limits.rate");
     nanos.set(1_000_000_000);
     assertThat(quotas.beginCall("a", 9)).isEmpty();
@@ -36,6 +37,8 @@ final class ClientQuotasTest {
 
     waiting.get(0).release();
     first.release();
-    assertThat(waiting).filteredOn(ClientQuotas.ConnectionPermit::isWithinLimit).containsExactly(waiting.get(1));
+    assertThat(waiting)
+        .filteredOn(ClientQuotas.ConnectionPermit::isWithinLimit)
+        .containsExactly(waiting.get(1));
   }
 }

@@ -27,14 +27,14 @@ final class EveryReachableStateTest {
   @Property(tries = 800)
   void everyInvariantHolds(@ForAll("seeds") List<Integer> seeds) {
     Invariants invariants = new Invariants();
-    Walk walk = new Walk();
+    RandomWalk walk = new RandomWalk();
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
   }
 
   @Property(tries = 60, seed = "3")
   void everyInvariantHoldsAmongHandovers(@ForAll long start, @ForAll("seeds") List<Integer> seeds) {
     Invariants invariants = new Invariants();
-    Walk walk = new Walk();
+    RandomWalk walk = new RandomWalk();
     walk.populate(start, invariants);
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
   }
@@ -54,7 +54,7 @@ final class EveryReachableStateTest {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
     Set<String> appliedCommands = new TreeSet<>();
     for (int start = 0; start < 430; start++) {
-      Walk walk = new Walk();
+      RandomWalk walk = new RandomWalk();
       if (start >= 400) {
         walk.populate(start, step -> {});
       }

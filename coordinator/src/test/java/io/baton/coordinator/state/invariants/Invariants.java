@@ -7,7 +7,7 @@ final class Invariants implements Invariant {
   private final List<Invariant> all =
       List.of(
           new OneHolderPerSlot(),
-          new LocksAdmitWhomTheyPermit(),
+          new LocksRespectPermits(),
           new OnlyPeersAreGranted(),
           new EpochNeverDecreases(),
           new RevisionHasNoGaps(),
@@ -19,8 +19,8 @@ final class Invariants implements Invariant {
           new SessionIndexesAgreeWithSlotsAndMembers(),
           new RevocationIsNeverWithdrawn(),
           new ReleasesAreWellFormed(),
-          new ReleasesRunTheirCourse(),
-          new OrdersTellWhoLost());
+          new ReleasesAreNotCutShort(),
+          new LeaseChangesAreReported());
 
   @Override
   public void check(Step step) {

@@ -48,14 +48,14 @@ final class LikelyCommand {
   static final List<String> MEMBERS = List.of("a", "b", "c");
 
   private final ClusterState state;
-  private final Dice dice;
+  private final SeededRandom dice;
   private final int releaseWeight;
 
   /**
    * Creates a generator. Commands about graceful releases have the weight {@code releaseWeight},
    * and all other commands together have a weight of about 15.
    */
-  LikelyCommand(ClusterState state, Dice dice, int releaseWeight) {
+  LikelyCommand(ClusterState state, SeededRandom dice, int releaseWeight) {
     this.releaseWeight = releaseWeight;
     this.state = state;
     this.dice = dice;
@@ -74,7 +74,8 @@ final class LikelyCommand {
       choices.addAll(List.of(this::memberCommand, this::memberCommand));
     }
     if (!leases().isEmpty()) {
-      choices.addAll(List.of(this::leaseCommand, this::leaseCommand, this::leaseCommand, this::switchover));
+      choices.addAll(
+          List.of(this::leaseCommand, this::leaseCommand, this::leaseCommand, this::switchover));
     }
     if (!leases().isEmpty() && state.cluster().supportsGracefulReleases()) {
       choices.addAll(
@@ -127,7 +128,8 @@ final class LikelyCommand {
     group
         .info()
         .holds()
-        .forEach(h -> choices.add(new LeaderCommand.Settle(name, dice.maybeOffByOne(h.specRevision()))));
+        .forEach(
+            h -> choices.add(new LeaderCommand.Settle(name, dice.maybeOffByOne(h.specRevision()))));
     return dice.pick(choices);
   }
 
@@ -298,7 +300,8 @@ final class LikelyCommand {
     int slot = dice.oneIn(2) ? 0 : dice.below(4);
     List<Command> choices = new ArrayList<>();
     choices.add(
-        new OperatorCommand.Failover(group, slot, dice.pick("", dice.pick(MEMBERS)), dice.oneIn(4)));
+        new OperatorCommand.Failover(
+            group, slot, dice.pick("", dice.pick(MEMBERS)), dice.oneIn(4)));
     choices.add(new OperatorCommand.Failover(group, slot, "", dice.oneIn(4)));
     choices.add(new OperatorCommand.Revoke(group, slot, ""));
     if (!leases().isEmpty()) {
@@ -327,7 +330,8 @@ final class LikelyCommand {
     if (dice.oneIn(9) && !state.historyRetentions().isEmpty()) {
       HistoryRetention retention = dice.pick(List.copyOf(state.historyRetentions().values()));
       clearingCommands.add(
-          new LeaderCommand.Forget(retention.group(), dice.maybeOffByOne(retention.oldest().revision())));
+          new LeaderCommand.Forget(
+              retention.group(), dice.maybeOffByOne(retention.oldest().revision())));
     }
     for (Group group : state.groups().values()) {
       String name = group.info().name();
@@ -389,13 +393,15 @@ final class LikelyCommand {
             onCoordinatorLoss(current.mode()));
     TreeMap<String, Preference.MemberPreference> members = new TreeMap<>();
     members.put(
-        dice.pick(MEMBERS), new Preference.MemberPreference(dice.pick(-1, 0, 7, 7), dice.pick(0, 2)));
+        dice.pick(MEMBERS),
+        new Preference.MemberPreference(dice.pick(-1, 0, 7, 7), dice.pick(0, 2)));
     Preference preference =
         new Preference(
             dice.pick(List.of(), List.of("x", "y"), List.of("y")),
             dice.pick(Preference.ANY_LAG, 5L),
             members);
-    int slots = current.mode() == GroupMode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : current.slots();
+    int slots =
+        current.mode() == GroupMode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : current.slots();
     return new GroupSpec(
         current.mode(),
         slots,

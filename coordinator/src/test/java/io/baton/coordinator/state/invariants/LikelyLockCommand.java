@@ -14,7 +14,7 @@ import java.util.List;
 final class LikelyLockCommand {
   private LikelyLockCommand() {}
 
-  static Command draw(ClusterState state, Dice dice, Member member) {
+  static Command draw(ClusterState state, SeededRandom dice, Member member) {
     List<LockClaimState> claims = List.copyOf(state.locks().claims());
     if (claims.isEmpty() || !dice.oneIn(3)) {
       return new LockCommand.Acquire(
@@ -31,6 +31,9 @@ final class LikelyLockCommand {
     return claim.session() == 0
         ? new LockCommand.Rested(dice.maybeOffByOne(claim.epoch()))
         : new LockCommand.Release(
-            claim.session(), claim.group(), dice.maybeOffByOne(claim.number()), dice.pick(0L, 0L, 900L));
+            claim.session(),
+            claim.group(),
+            dice.maybeOffByOne(claim.number()),
+            dice.pick(0L, 0L, 900L));
   }
 }

@@ -22,7 +22,7 @@ import java.util.Objects;
 final class LikelyReleaseCommand {
   private LikelyReleaseCommand() {}
 
-  static Command draw(ClusterState state, Dice dice, List<Lease> leases) {
+  static Command draw(ClusterState state, SeededRandom dice, List<Lease> leases) {
     List<Lease> involved =
         leases.stream().filter(lease -> lease.isLeaving() || lease.withdrawn()).toList();
     Lease lease = dice.pick(involved.isEmpty() || dice.oneIn(3) ? leases : involved);
@@ -34,7 +34,8 @@ final class LikelyReleaseCommand {
     if (!lease.started() && !lease.isLeaving()) {
       return new AgentCommand.Started(session, name, slot, epoch);
     }
-    PendingDelay deadline = state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
+    PendingDelay deadline =
+        state.pendingDelay(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
     HandoverSelector selector =
         dice.pick(
             new HandoverSelector.OfSlot(name, slot),
@@ -68,7 +69,11 @@ final class LikelyReleaseCommand {
             epoch,
             dice.pick(StopRecord.CLEAN, StopRecord.forcedBecause("killed"))),
         new AgentCommand.SetReadiness(
-            session, name, lease.joinRevision(), dice.pick(Readiness.READY, Readiness.UNHEALTHY), ""),
+            session,
+            name,
+            lease.joinRevision(),
+            dice.pick(Readiness.READY, Readiness.UNHEALTHY),
+            ""),
         dice.oneIn(4)
             ? new AgentCommand.Lapsed(session, name, slot, epoch, Cause.SERVICE_FAILED, "")
             : new AgentCommand.EnableReleaseRequests(session, name, lease.joinRevision()));

@@ -46,7 +46,8 @@ final class OnlyPeersAreGranted implements Invariant {
       case PEERS_ACKNOWLEDGED -> lists.acknowledged = new TreeMap<>(lists.offered);
       case LEASE_ENDED -> {
         if (lists.epoch == event.epoch()) {
-          lists.holderMayBeRunning = event.cause() != Cause.STOPPED && event.cause() != Cause.PROVEN_DEAD;
+          lists.holderMayBeRunning =
+              event.cause() != Cause.STOPPED && event.cause() != Cause.PROVEN_DEAD;
         }
       }
       case LEASE_STARTED, AGREEMENT_ENDED -> {

@@ -18,8 +18,8 @@ final class RejectionChangesNothing implements Invariant {
       assertThat(step.result().touched()).isEmpty();
       assertThat(step.result().orders()).isEmpty();
       assertThat(step.result().views()).isEmpty();
-      assertThat(Images.withoutRenewalNumbers(step.after().entities().toList()))
-          .containsExactlyElementsOf(Images.withoutRenewalNumbers(step.before()));
+      assertThat(ComparableEntities.withoutRenewalNumbers(step.after().entities().toList()))
+          .containsExactlyElementsOf(ComparableEntities.withoutRenewalNumbers(step.before()));
       if (step.round().renewals().isEmpty()) {
         assertThat(step.after().entities()).containsExactlyElementsOf(step.before());
       }

@@ -20,7 +20,10 @@ final class RevocationIsNeverWithdrawn implements Invariant {
     Lease oldLease = before.lease();
     Group group = step.after().group(before.group());
     Lease newLease = group == null ? null : group.lease(before.index());
-    if (oldLease != null && oldLease.isRevoked() && newLease != null && newLease.epoch() == oldLease.epoch()) {
+    if (oldLease != null
+        && oldLease.isRevoked()
+        && newLease != null
+        && newLease.epoch() == oldLease.epoch()) {
       assertThat(newLease.revocation()).isEqualTo(oldLease.revocation());
     }
   }

@@ -37,7 +37,9 @@ final class SessionIndexesAgreeWithSlotsAndMembers implements Invariant {
 
   private static Set<String> indexEntries(Session session) {
     Set<String> indexEntries = new TreeSet<>();
-    session.memberships().forEach((g, m) -> indexEntries.add(session.id() + " is " + m + " of " + g));
+    session
+        .memberships()
+        .forEach((g, m) -> indexEntries.add(session.id() + " is " + m + " of " + g));
     for (String group : session.groups()) {
       session
           .slotsIn(group)

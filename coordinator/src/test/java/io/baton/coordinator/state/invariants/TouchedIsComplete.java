@@ -20,7 +20,8 @@ final class TouchedIsComplete implements Invariant {
         .forEach(
             (key, value) ->
                 value.ifPresentOrElse(e -> written.put(key, e), () -> written.remove(key)));
-    assertThat(Images.withoutRenewalNumbers(written.values()))
-        .containsExactlyElementsOf(Images.withoutRenewalNumbers(step.after().entities().toList()));
+    assertThat(ComparableEntities.withoutRenewalNumbers(written.values()))
+        .containsExactlyElementsOf(
+            ComparableEntities.withoutRenewalNumbers(step.after().entities().toList()));
   }
 }

@@ -55,7 +55,8 @@ final class MembershipsTest {
   void aJoinDoesNotCreateAnUnknownGroup() {
     long session = cluster.open("agent-1");
 
-    cluster.assertRejected(Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
+    cluster.assertRejected(
+        Code.NOT_FOUND, "group", JoinBuilder.of(session, "mail", "db-1").build());
   }
 
   @Test
@@ -171,7 +172,8 @@ final class MembershipsTest {
       cluster.assertRejected(
           Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "orders", wrong));
     }
-    cluster.assertRejected(Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(99, "orders", joined));
+    cluster.assertRejected(
+        Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(99, "orders", joined));
     cluster.assertRejected(
         Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "mail", joined));
   }
@@ -181,7 +183,8 @@ final class MembershipsTest {
     long session = cluster.member("db-1");
     long joined = cluster.member("orders", "db-1").joinRevision();
 
-    cluster.assertRejected(Code.PRECONDITION, "group", new AgentCommand.Leave(session, "orders", joined));
+    cluster.assertRejected(
+        Code.PRECONDITION, "group", new AgentCommand.Leave(session, "orders", joined));
   }
 
   @Test

@@ -73,7 +73,10 @@ public final class RecordText {
     for (RecordComponent component : record.getClass().getRecordComponents()) {
       Object value = valueOf(record, component);
       if (value != null && !isDefault(value)) {
-        components.append(components.isEmpty() ? "" : ",").append(recordedName(component.getName())).append('=');
+        components
+            .append(components.isEmpty() ? "" : ",")
+            .append(recordedName(component.getName()))
+            .append('=');
         components.append(writeValue(value));
       }
     }

@@ -167,7 +167,8 @@ final class PlacementExplanationTest {
     assertThat(explanation.slot()).isZero();
     assertThat(explanation.holder()).isEmpty();
     assertThat(explanation.chosen()).isEmpty();
-    assertThat(explanation.candidates()).containsExactly(candidate("b", FailoverRule.HOLDS_A_LEASE));
+    assertThat(explanation.candidates())
+        .containsExactly(candidate("b", FailoverRule.HOLDS_A_LEASE));
   }
 
   @Test

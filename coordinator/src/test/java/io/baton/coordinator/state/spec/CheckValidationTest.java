@@ -99,7 +99,8 @@ final class CheckValidationTest {
           .extracting(Rejected::field)
           .isEqualTo("spec.checks.c." + invalid.kind().name().toLowerCase(Locale.ROOT));
     }
-    GroupCheck zeroThreshold = new GroupCheck("c", Kind.DISK, List.of("/var"), 0, 2_000, 1_000, 1, 3);
+    GroupCheck zeroThreshold =
+        new GroupCheck("c", Kind.DISK, List.of("/var"), 0, 2_000, 1_000, 1, 3);
     assertThat(CheckValidation.checks(List.of(zeroThreshold)))
         .extracting(Rejected::field)
         .isEqualTo("spec.checks.c.min_free_bytes");
@@ -151,7 +152,8 @@ final class CheckValidationTest {
     "2000, 1000, 1, 0, fall",
     "2000, 1000, 1, 101, fall",
   })
-  void intervalTimeoutRiseAndFallAreBounded(long interval, long timeout, int rise, int fall, String field) {
+  void intervalTimeoutRiseAndFallAreBounded(
+      long interval, long timeout, int rise, int fall, String field) {
     GroupCheck check =
         new GroupCheck("c", Kind.DISK, List.of("/"), 1, interval, timeout, rise, fall);
 

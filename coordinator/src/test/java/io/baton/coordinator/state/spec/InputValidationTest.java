@@ -29,7 +29,8 @@ final class InputValidationTest {
   @ValueSource(
       strings = {"", "Orders", "-orders", ".orders", "or ders", "or/ders", "ördérs", "a\n"})
   void anInvalidNameIsRejectedInEveryField(String name) {
-    cluster.assertRejected(Code.INVALID, "name", new GroupCommand.CreateGroup(name, GroupSpec.DEFAULT));
+    cluster.assertRejected(
+        Code.INVALID, "name", new GroupCommand.CreateGroup(name, GroupSpec.DEFAULT));
     cluster.assertRejected(Code.INVALID, "group", JoinBuilder.of(session, name, "db-1").build());
     cluster.assertRejected(Code.INVALID, "member", JoinBuilder.of(session, "orders", name).build());
     cluster.assertRejected(
@@ -56,7 +57,8 @@ final class InputValidationTest {
   void aTtlOutOfBoundsIsRefused(long ttlMillis) {
     GroupSpec absurd = GroupSpec.DEFAULT.withTtlMillis(ttlMillis);
 
-    cluster.assertRejected(Code.INVALID, "spec.ttl_millis", new GroupCommand.CreateGroup("mail", absurd));
+    cluster.assertRejected(
+        Code.INVALID, "spec.ttl_millis", new GroupCommand.CreateGroup("mail", absurd));
     cluster.assertRejected(
         Code.INVALID, "spec.ttl_millis", new GroupCommand.UpdateGroup("orders", absurd, 0));
   }
@@ -120,7 +122,8 @@ final class InputValidationTest {
 
   @Test
   void metadataIsBoundedByKeysAndValuesTogether() {
-    cluster.assertRejected(Code.INVALID, "metadata", join().with(Map.of("k", "v".repeat(4_096))).build());
+    cluster.assertRejected(
+        Code.INVALID, "metadata", join().with(Map.of("k", "v".repeat(4_096))).build());
     cluster.accept(join().with(Map.of("k", "v".repeat(4_095))).build());
   }
 

@@ -155,7 +155,8 @@ public final class ZooKeeperNodes implements SystemUnderTest {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(node, 0))) {
       socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
       socket.shutdownOutput();
-      String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+      String response =
+          new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
       return response.contains("Mode: leader");
     } catch (IOException notUp) {
       return false;

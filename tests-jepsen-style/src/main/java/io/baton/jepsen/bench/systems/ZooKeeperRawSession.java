@@ -102,7 +102,8 @@ final class ZooKeeperRawSession {
     readBuffer.flip();
     while (readBuffer.remaining() >= Integer.BYTES
         && readBuffer.remaining() >= Integer.BYTES + readBuffer.getInt(readBuffer.position())) {
-      readBuffer.position(readBuffer.position() + Integer.BYTES + readBuffer.getInt(readBuffer.position()));
+      readBuffer.position(
+          readBuffer.position() + Integer.BYTES + readBuffer.getInt(readBuffer.position()));
       onResponse();
     }
     readBuffer.compact();

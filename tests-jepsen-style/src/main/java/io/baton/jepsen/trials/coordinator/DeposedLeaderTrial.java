@@ -161,14 +161,16 @@ public final class DeposedLeaderTrial implements Experiment {
       String id, long partitionNanos, Acknowledgements acknowledgements, TrialLog log)
       throws InterruptedException {
     DeposedLeaderChecker open =
-        new DeposedLeaderChecker(id, partitionNanos, partitionNanos + ELECTION_TIMEOUT.multipliedBy(2).toNanos());
+        new DeposedLeaderChecker(
+            id, partitionNanos, partitionNanos + ELECTION_TIMEOUT.multipliedBy(2).toNanos());
     try {
       Await.until(
           "a successor of " + id + " to acknowledge a command",
           ELECTION_TIMEOUT,
           () -> open.firstCommandElsewhere(acknowledgements.responses()).isPresent());
     } catch (IllegalStateException timeout) {
-      log.recordViolation("no successor of %s acknowledged a command within %s", id, ELECTION_TIMEOUT);
+      log.recordViolation(
+          "no successor of %s acknowledged a command within %s", id, ELECTION_TIMEOUT);
     }
     TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
     return new DeposedLeaderChecker(id, partitionNanos, System.nanoTime());

@@ -80,7 +80,8 @@ public final class DiskFullTrial {
     }
   }
 
-  private void runCase(LocalCluster cluster, List<SmallDisk> disks, boolean leader, boolean gradually)
+  private void runCase(
+      LocalCluster cluster, List<SmallDisk> disks, boolean leader, boolean gradually)
       throws InterruptedException {
     int node = (cluster.awaitLeader(TIMEOUT) + (leader ? 0 : 1)) % 3;
     String description = cluster.id(node) + (leader ? ", the leader," : ", a follower,");
@@ -88,8 +89,7 @@ public final class DiskFullTrial {
     SmallDisk disk = disks.get(node);
     Map<String, Long> acknowledged;
     try (GroupWriter writer =
-        GroupWriter.tolerant(
-            "f" + System.nanoTime() % 1_000_000, cluster.endpoints(), log)) {
+        GroupWriter.tolerant("f" + System.nanoTime() % 1_000_000, cluster.endpoints(), log)) {
       if (gradually) {
         disk.fillTo(WATERMARK_BYTES - (8 << 20));
         TimeUnit.SECONDS.sleep(2);
@@ -105,7 +105,8 @@ public final class DiskFullTrial {
       try {
         cluster.awaitServing(node, TIMEOUT);
       } catch (IllegalStateException failure) {
-        log.recordViolation("%s does not restart: %s", description, LogFiles.lastLine(cluster.log(node)));
+        log.recordViolation(
+            "%s does not restart: %s", description, LogFiles.lastLine(cluster.log(node)));
         throw failure;
       }
       int before = writer.acknowledged().size();
@@ -164,11 +165,13 @@ public final class DiskFullTrial {
           "  %s (%s): /health returned %d; served a local read%s",
           id, diskState, status, isLeader ? " and, as the leader, a linearizable one" : "");
       if (status != 200) {
-        log.recordViolation("%s is running (%s) but is not healthy: HTTP %d", id, diskState, status);
+        log.recordViolation(
+            "%s is running (%s) but is not healthy: HTTP %d", id, diskState, status);
       }
     } catch (IOException | StatusRuntimeException unresponsive) {
       if (cluster.isRunning(node)) {
-        log.recordViolation("%s is running (%s) but does not serve requests: %s", id, diskState, unresponsive);
+        log.recordViolation(
+            "%s is running (%s) but does not serve requests: %s", id, diskState, unresponsive);
       }
     }
   }

@@ -124,7 +124,8 @@ public final class DiskLossTrial {
                             .setAllowShrink(true)
                             .build()));
     log.print(
-        "%s was removed; %d coordinators remain", cluster.id(wiped), remaining.getCoordinatorsCount());
+        "%s was removed; %d coordinators remain",
+        cluster.id(wiped), remaining.getCoordinatorsCount());
     int added = cluster.plan();
     cluster.start(added);
     AddCoordinatorRequest request =
@@ -165,7 +166,8 @@ public final class DiskLossTrial {
         (group, revision) -> {
           if (!present.containsKey(group)
               || present.get(group).getCreatedRevision() != revision.longValue()) {
-            log.recordViolation("group %s, acknowledged at revision %d, is missing", group, revision);
+            log.recordViolation(
+                "group %s, acknowledged at revision %d, is missing", group, revision);
           }
         });
     log.print("%d acknowledged commands checked", acknowledged.size());

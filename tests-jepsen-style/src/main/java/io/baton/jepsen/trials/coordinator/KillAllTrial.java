@@ -98,11 +98,18 @@ public final class KillAllTrial {
     awaitFleet(fleet);
     int afterRestart = acknowledged(writers).size();
     Await.until(
-        "commands after the restart", RECOVERY_TIMEOUT, () -> acknowledged(writers).size() >= afterRestart + WRITERS);
+        "commands after the restart",
+        RECOVERY_TIMEOUT,
+        () -> acknowledged(writers).size() >= afterRestart + WRITERS);
     log.print(
         "round %d: killed after %d acknowledged commands; serving after %.1f s; %d agents connected"
             + " and %d active after %.1f s",
-        round, before, served, fleet.connected(), fleet.active(), (System.nanoTime() - killedNanos) / 1e9);
+        round,
+        before,
+        served,
+        fleet.connected(),
+        fleet.active(),
+        (System.nanoTime() - killedNanos) / 1e9);
   }
 
   private static void awaitFleet(AgentFleet fleet) throws InterruptedException {
@@ -121,7 +128,10 @@ public final class KillAllTrial {
 
   /** Checks that a read returns everything that was acknowledged before it. */
   private void check(
-      int round, RetryingAdminClient adminClient, FleetListener listener, List<GroupWriter> writers) {
+      int round,
+      RetryingAdminClient adminClient,
+      FleetListener listener,
+      List<GroupWriter> writers) {
     Map<String, Long> acknowledged = acknowledged(writers);
     Map<String, Long> epochs = listener.newestEpochs();
     Map<String, Group> present = adminClient.groups();

@@ -41,7 +41,11 @@ public final class LeaderLossTrial {
             new TimedExperiment.Variant(
                 "leader, SIGSTOP: longest gap in acknowledged writes",
                 ttl -> TimeBounds.NONE,
-                trialCluster -> trial(trialCluster, trialCluster.cluster()::freeze, trialCluster.cluster()::releaseAll))));
+                trialCluster ->
+                    trial(
+                        trialCluster,
+                        trialCluster.cluster()::freeze,
+                        trialCluster.cluster()::releaseAll))));
   }
 
   /** An action on one coordinator. */
@@ -49,7 +53,8 @@ public final class LeaderLossTrial {
     void apply(int coordinator);
   }
 
-  private static TrialResult trial(TrialCluster trialCluster, CoordinatorAction inject, CoordinatorAction repair)
+  private static TrialResult trial(
+      TrialCluster trialCluster, CoordinatorAction inject, CoordinatorAction repair)
       throws InterruptedException {
     UnaffectedMembers allMembers = new UnaffectedMembers(trialCluster.members());
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
@@ -58,7 +63,8 @@ public final class LeaderLossTrial {
       trialCluster.createGroup(AcknowledgedWrites.GROUP);
     }
     try (AcknowledgedWrites writes =
-        AcknowledgedWrites.start(trialCluster.cluster(), leader, trialCluster.status().getRevision())) {
+        AcknowledgedWrites.start(
+            trialCluster.cluster(), leader, trialCluster.status().getRevision())) {
       Await.until("the first writes", TrialCluster.TIMEOUT, () -> writes.count() >= 20);
       long lost = System.nanoTime();
       inject.apply(leader);

@@ -82,14 +82,18 @@ public final class RestartTrial {
     write(cluster, () -> others.stream().allMatch(i -> firstEntry(cluster, i) > applied + 1));
     log.print(
         "%s was down; it had applied entry %d, and the other logs begin at %d and %d",
-        cluster.id(node), applied, firstEntry(cluster, others.get(0)), firstEntry(cluster, others.get(1)));
+        cluster.id(node),
+        applied,
+        firstEntry(cluster, others.get(0)),
+        firstEntry(cluster, others.get(1)));
     cluster.start(node);
     cluster.awaitServing(node, TIMEOUT);
     ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
     restart(cluster, node);
     printLogStarts(cluster);
     if (firstEntry(cluster, node) <= applied) {
-      log.recordViolation("%s never had a snapshot installed: its log has no gap", cluster.id(node));
+      log.recordViolation(
+          "%s never had a snapshot installed: its log has no gap", cluster.id(node));
     }
   }
 
@@ -100,9 +104,7 @@ public final class RestartTrial {
       for (int i = 0; i < WRITERS; i++) {
         writers.add(
             new GroupWriter(
-                "w" + i + "-" + Long.toString(System.nanoTime(), 36),
-                cluster.endpoints(),
-                log));
+                "w" + i + "-" + Long.toString(System.nanoTime(), 36), cluster.endpoints(), log));
       }
       Await.until("snapshots and log purges", TIMEOUT, condition);
     } finally {

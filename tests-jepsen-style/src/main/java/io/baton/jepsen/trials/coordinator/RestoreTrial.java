@@ -91,9 +91,7 @@ public final class RestoreTrial {
     GroupWriter writer = new GroupWriter("w", cluster.endpoints(), log);
     try (writer) {
       Await.until(
-          "50 groups to be created",
-          TrialCluster.TIMEOUT,
-          () -> writer.acknowledged().size() > 50);
+          "50 groups to be created", TrialCluster.TIMEOUT, () -> writer.acknowledged().size() > 50);
       cluster.kill9(0);
       int before = writer.acknowledged().size();
       Await.until(
@@ -186,7 +184,8 @@ public final class RestoreTrial {
    * dry run reports that nothing is lost.
    */
   private long recover() throws InterruptedException {
-    String output = OperatorShell.at(cluster, 0).runFromManual(PAGE, "Recovering from the last disk");
+    String output =
+        OperatorShell.at(cluster, 0).runFromManual(PAGE, "Recovering from the last disk");
     log.print("%s", output.substring(0, output.indexOf("Nothing was changed")));
     restore("recovered.backup", 1, 2);
     return Long.parseLong(output.replaceFirst("(?s).*?all changes after revision (\\d+).*", "$1"));
@@ -203,7 +202,8 @@ public final class RestoreTrial {
     long started = System.nanoTime();
     cluster.startAll();
     long millis =
-        TimeUnit.NANOSECONDS.toMillis(trialCluster.awaitActivation(trialCluster.members(), started) - started);
+        TimeUnit.NANOSECONDS.toMillis(
+            trialCluster.awaitActivation(trialCluster.members(), started) - started);
     trialCluster.settle();
     long epoch = trialCluster.group().getLeases(0).getEpoch();
     log.print(

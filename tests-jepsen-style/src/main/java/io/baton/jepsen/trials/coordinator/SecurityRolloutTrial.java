@@ -89,7 +89,9 @@ public final class SecurityRolloutTrial implements Experiment {
       Await.until(
           "all coordinators to reload their credentials",
           TrialCluster.TIMEOUT,
-          () -> IntStream.range(0, cluster.size()).allMatch(i -> countReloads(cluster, i) > before[i]));
+          () ->
+              IntStream.range(0, cluster.size())
+                  .allMatch(i -> countReloads(cluster, i) > before[i]));
     }
   }
 

@@ -22,8 +22,7 @@ public final class DoctorMain {
     DoctorRunner doctor = new DoctorRunner(log);
     try (FaultyCluster cluster = new FaultyCluster()) {
       doctor.runSeries(
-          cluster.cluster(),
-          () -> new MachineFaults(cluster, doctor, log).run(Path.of(args[0])));
+          cluster.cluster(), () -> new MachineFaults(cluster, doctor, log).run(Path.of(args[0])));
     } catch (ShimUnavailableException unavailable) {
       log.print("skipped: %s", String.valueOf(unavailable.getMessage()));
       System.exit(EXIT_SKIPPED);

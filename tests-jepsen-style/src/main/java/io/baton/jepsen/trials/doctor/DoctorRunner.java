@@ -84,8 +84,7 @@ final class DoctorRunner {
   /** Checks that {@code baton doctor} eventually reports no findings. */
   void expectHealthy(String title, OperatorShell shell) throws InterruptedException {
     if (awaitDiagnosis(title, shell, 0, List.of())) {
-      log.print(
-          "%s", shell.run("baton doctor --timeout 20s || true").stripTrailing().indent(4));
+      log.print("%s", shell.run("baton doctor --timeout 20s || true").stripTrailing().indent(4));
     }
   }
 
@@ -99,7 +98,8 @@ final class DoctorRunner {
     diagnosed += awaitDiagnosis(faults + ". " + title, shell, code, List.of(expected)) ? 1 : 0;
   }
 
-  private boolean awaitDiagnosis(String title, OperatorShell shell, int code, List<Expected> expected)
+  private boolean awaitDiagnosis(
+      String title, OperatorShell shell, int code, List<Expected> expected)
       throws InterruptedException {
     long startNanos = System.nanoTime();
     int calls = 0;
@@ -109,7 +109,8 @@ final class DoctorRunner {
       diagnosis = runDoctor(shell);
       calls++;
       consecutiveMatches = diagnosis.matches(code, expected) ? consecutiveMatches + 1 : 0;
-    } while (consecutiveMatches < REQUIRED_MATCHES && System.nanoTime() - startNanos < TIMEOUT.toNanos());
+    } while (consecutiveMatches < REQUIRED_MATCHES
+        && System.nanoTime() - startNanos < TIMEOUT.toNanos());
     log.print("%s: exit code %d after %d runs", title, diagnosis.code(), calls);
     for (JsonObject each : diagnosis.findings()) {
       log.print(

@@ -40,7 +40,8 @@ final class FaultyCluster implements AutoCloseable {
     Shim shim = shim(directory);
     cluster =
         LocalCluster.prepared(
-            ClusterPlan.of(3).withPlacement(ids -> ids.stream().map(id -> location(shim, id)).toList()),
+            ClusterPlan.of(3)
+                .withPlacement(ids -> ids.stream().map(id -> location(shim, id)).toList()),
             directory);
   }
 

@@ -95,7 +95,8 @@ final class MachineFaults {
     String id = cluster.id(index);
     ShimControl disk = faulty.shim(index);
     disk.fsyncDelay(Duration.ofMillis(120));
-    doctor.expectFindings("an fsync takes 120 ms", shell, 10, new Expected("disk-slow", id, "local SSD"));
+    doctor.expectFindings(
+        "an fsync takes 120 ms", shell, 10, new Expected("disk-slow", id, "local SSD"));
     disk.reset();
     disk.freeSpace(400 * MB);
     doctor.expectFindings(

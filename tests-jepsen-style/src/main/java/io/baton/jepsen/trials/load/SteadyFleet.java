@@ -23,11 +23,11 @@ public final class SteadyFleet implements AutoCloseable {
   private final Map<String, Long> epochs;
 
   /** Starts the agents, and blocks until each group has an active member. */
-  public SteadyFleet(int agents, List<String> endpoints, TrialLog log)
-      throws InterruptedException {
+  public SteadyFleet(int agents, List<String> endpoints, TrialLog log) throws InterruptedException {
     this.log = log;
     this.listener = new FleetListener(log);
-    List<String> groups = IntStream.range(0, agents / AGENTS_PER_GROUP).mapToObj(i -> "web-" + i).toList();
+    List<String> groups =
+        IntStream.range(0, agents / AGENTS_PER_GROUP).mapToObj(i -> "web-" + i).toList();
     try (RetryingAdminClient adminClient = new RetryingAdminClient(endpoints)) {
       groups.forEach(group -> adminClient.create(group, TTL_MILLIS));
     }

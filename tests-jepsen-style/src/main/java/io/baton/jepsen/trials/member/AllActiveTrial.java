@@ -64,7 +64,8 @@ public final class AllActiveTrial {
 
     @Override
     public void changed(GroupSnapshot snapshot) {
-      boolean active = snapshot.actives().values().stream().anyMatch(a -> a.member().equals(member));
+      boolean active =
+          snapshot.actives().values().stream().anyMatch(a -> a.member().equals(member));
       if (seen && !active && nanos == 0) {
         nanos = System.nanoTime();
       }
@@ -90,8 +91,7 @@ public final class AllActiveTrial {
             .listener(departure)
             .open();
     try {
-      Await.until(
-          "the watch to report the active member", TrialCluster.TIMEOUT, departure::isSeen);
+      Await.until("the watch to report the active member", TrialCluster.TIMEOUT, departure::isSeen);
       UnaffectedMembers others = allBut(trialCluster, victim);
       long killed = victim.kill9();
       long gone =
@@ -144,10 +144,12 @@ public final class AllActiveTrial {
   }
 
   private static UnaffectedMembers allBut(TrialCluster trialCluster, TrialMember excluded) {
-    return new UnaffectedMembers(trialCluster.members().stream().filter(m -> m != excluded).toList());
+    return new UnaffectedMembers(
+        trialCluster.members().stream().filter(m -> m != excluded).toList());
   }
 
-  private static TrialResult result(TrialCluster trialCluster, long nanos, UnaffectedMembers others) {
+  private static TrialResult result(
+      TrialCluster trialCluster, long nanos, UnaffectedMembers others) {
     List<String> violations = new ArrayList<>(trialCluster.violations());
     violations.addAll(others.roleChanges());
     return TrialResult.of(nanos, "", violations);

@@ -40,10 +40,12 @@ public final class DoubleFailureTrial {
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
     long killed = trialCluster.active().kill9();
     trialCluster.cluster().kill9(leader);
-    return TrialResult.of(trialCluster.awaitActivation(standbys, killed) - killed, "", trialCluster.violations());
+    return TrialResult.of(
+        trialCluster.awaitActivation(standbys, killed) - killed, "", trialCluster.violations());
   }
 
-  private static TrialResult oneAfterTheOther(TrialCluster trialCluster) throws InterruptedException {
+  private static TrialResult oneAfterTheOther(TrialCluster trialCluster)
+      throws InterruptedException {
     List<TrialMember> standbys = trialCluster.standbys();
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
     long memberKilled = trialCluster.active().kill9();
@@ -53,6 +55,9 @@ public final class DoubleFailureTrial {
         () -> System.nanoTime() - memberKilled >= KILL_DELAY.toNanos());
     long killed = System.nanoTime();
     trialCluster.cluster().kill9(leader);
-    return TrialResult.of(trialCluster.awaitActivation(standbys, memberKilled) - killed, "", trialCluster.violations());
+    return TrialResult.of(
+        trialCluster.awaitActivation(standbys, memberKilled) - killed,
+        "",
+        trialCluster.violations());
   }
 }

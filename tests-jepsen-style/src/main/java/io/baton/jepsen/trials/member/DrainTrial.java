@@ -37,7 +37,8 @@ public final class DrainTrial {
 
   private static TrialResult trial(TrialCluster trialCluster, DrainRequest target)
       throws InterruptedException {
-    TimedHandover handover = new TimedHandover(trialCluster, trialCluster.active(), trialCluster.standbys());
+    TimedHandover handover =
+        new TimedHandover(trialCluster, trialCluster.active(), trialCluster.standbys());
     Runnable undrain = trialCluster.operator().undrain(target);
     Runnable drain = trialCluster.operator().drain(target);
     try {

@@ -52,14 +52,18 @@ public final class FenceTrial implements Experiment {
                   : List.of(outcome.lateWrites() + " writes with a stale epoch were committed");
           String line =
               evaluation.add(
-                  new TrialResult(outcome.claimMillis(), "", violations), delayProbe.maxDelayMillis());
+                  new TrialResult(outcome.claimMillis(), "", violations),
+                  delayProbe.maxDelayMillis());
           if (trials <= 20 || !violations.isEmpty()) {
             out.println(line);
           }
         }
       }
       evaluation.summary().forEach(out::println);
-      out.println("without the fence: " + countUnfencedLateWrites(database) + " stale writes were committed");
+      out.println(
+          "without the fence: "
+              + countUnfencedLateWrites(database)
+              + " stale writes were committed");
       out.println();
       return evaluation.exitStatus();
     } catch (SQLException e) {
@@ -67,7 +71,8 @@ public final class FenceTrial implements Experiment {
     }
   }
 
-  private static int countUnfencedLateWrites(DatabaseServer database) throws InterruptedException, SQLException {
+  private static int countUnfencedLateWrites(DatabaseServer database)
+      throws InterruptedException, SQLException {
     int late = 0;
     try (FrozenWriter writer = FrozenWriter.open(database, false)) {
       for (int i = 0; i < UNFENCED_TRIALS; i++) {

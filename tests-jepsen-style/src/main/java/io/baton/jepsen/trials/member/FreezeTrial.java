@@ -53,14 +53,16 @@ public final class FreezeTrial {
     TrialMember successor = trialCluster.awaitActive(standbys);
     expect(violations, epochOf(successor) > epoch, "the epoch did not increase");
 
-    long outlasted = stopped + TimeUnit.MILLISECONDS.toNanos(trialCluster.ttlMillis()) + BEYOND_TTL_NANOS;
+    long outlasted =
+        stopped + TimeUnit.MILLISECONDS.toNanos(trialCluster.ttlMillis()) + BEYOND_TTL_NANOS;
     Await.until("the TTL to pass", TrialCluster.TIMEOUT, () -> System.nanoTime() - outlasted >= 0);
     long continued = System.nanoTime();
     frozen.process().releaseAll();
     AgentEvent woken = frozen.process().await(Kind.PAUSED, TrialCluster.TIMEOUT, position);
     expect(violations, woken.detail("assert").equals("threw"), "assertActive() did not throw");
     expect(violations, woken.detail("write").equals("refused"), "a stale write was accepted");
-    AgentEvent passivating = frozen.process().await(Kind.PASSIVATING, TrialCluster.TIMEOUT, position);
+    AgentEvent passivating =
+        frozen.process().await(Kind.PASSIVATING, TrialCluster.TIMEOUT, position);
     AgentEvent passive = frozen.process().await(Kind.PASSIVE, TrialCluster.TIMEOUT, position);
     expect(violations, passive.epoch() == epoch, "onPassive was called for another epoch");
 
@@ -70,7 +72,8 @@ public final class FreezeTrial {
         activated - stopped,
         "paused %s ms, onPassive called %d ms after SIGCONT was sent"
             .formatted(
-                woken.detail("millis"), TimeUnit.NANOSECONDS.toMillis(passivating.nanos() - continued)),
+                woken.detail("millis"),
+                TimeUnit.NANOSECONDS.toMillis(passivating.nanos() - continued)),
         violations);
   }
 
@@ -82,7 +85,8 @@ public final class FreezeTrial {
     int position = frozen.process().position();
     trialCluster.operator().switchover(0, frozen).run();
     AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.TIMEOUT, position);
-    expect(violations, active.epoch() > before, "the epoch did not increase with the later promotion");
+    expect(
+        violations, active.epoch() > before, "the epoch did not increase with the later promotion");
     expect(
         violations,
         active.detail("write").equals("accepted"),

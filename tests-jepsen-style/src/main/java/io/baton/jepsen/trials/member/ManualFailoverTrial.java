@@ -45,7 +45,9 @@ public final class ManualFailoverTrial {
     Await.until(
         "the group to wait for its operator",
         TrialCluster.TIMEOUT,
-        () -> trialCluster.group().getHeldBackList().stream().anyMatch(h -> h.getRule().equals("MANUAL")));
+        () ->
+            trialCluster.group().getHeldBackList().stream()
+                .anyMatch(h -> h.getRule().equals("MANUAL")));
     Runnable failover = trialCluster.operator().failover();
     List<String> violations = new ArrayList<>(waiting.roleChanges());
     long requestedNanos = System.nanoTime();

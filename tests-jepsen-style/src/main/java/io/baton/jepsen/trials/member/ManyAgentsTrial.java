@@ -83,7 +83,10 @@ public final class ManyAgentsTrial {
   }
 
   private void watch(
-      LocalCluster cluster, RetryingAdminClient adminClient, AgentFleet fleet, FleetListener listener)
+      LocalCluster cluster,
+      RetryingAdminClient adminClient,
+      AgentFleet fleet,
+      FleetListener listener)
       throws InterruptedException {
     GetStatusResponse initial = status(adminClient);
     listener.resetLosses();

@@ -27,7 +27,8 @@ public final class ManyLocksTrial {
   private static final Duration TRIAL_DURATION = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final long FAULT_SECONDS = 3;
-  private static final int CLIENTS = SharedLockBoard.PROCESSES * SharedLockBoard.CLIENTS_PER_PROCESS;
+  private static final int CLIENTS =
+      SharedLockBoard.PROCESSES * SharedLockBoard.CLIENTS_PER_PROCESS;
 
   /**
    * The number of heap samples whose minimum is compared, because the heap size varies with the
@@ -119,7 +120,8 @@ public final class ManyLocksTrial {
     int victim = leader == 0 ? 1 : leader;
     String description =
         switch (trial % 4) {
-          case 0 -> repairAfter("leader frozen", LockCluster.thaw(cluster.freeze(leader)), FAULT_SECONDS);
+          case 0 ->
+              repairAfter("leader frozen", LockCluster.thaw(cluster.freeze(leader)), FAULT_SECONDS);
           case 1 -> {
             cluster.kill9(victim);
             yield repairAfter(
@@ -138,7 +140,11 @@ public final class ManyLocksTrial {
     long seconds = ttl.toSeconds() + FAULT_SECONDS;
     return switch (trial % 3) {
       case 0 -> repairAfter("clients cut off", lockCluster.cutOff(process), seconds);
-      case 1 -> repairAfter("clients frozen", LockCluster.thaw(lockCluster.clientProcesses(process).freeze()), seconds);
+      case 1 ->
+          repairAfter(
+              "clients frozen",
+              LockCluster.thaw(lockCluster.clientProcesses(process).freeze()),
+              seconds);
       default -> {
         lockCluster.clientProcesses(process).kill9();
         yield repairAfter("clients killed", () -> lockCluster.start(process), 0);
@@ -172,7 +178,8 @@ public final class ManyLocksTrial {
       long lost = board.count(process, Count.LOST);
       if (process != faultyProcess && lost > knownLosses[process]) {
         log.recordViolation(
-            "process %d lost %d locks although it had no fault", process, lost - knownLosses[process]);
+            "process %d lost %d locks although it had no fault",
+            process, lost - knownLosses[process]);
       }
       knownLosses[process] = lost;
     }
@@ -187,7 +194,9 @@ public final class ManyLocksTrial {
     Await.until(
         "all clients to release their locks", TIMEOUT, () -> board.count(Count.EMPTY) == CLIENTS);
     Await.until(
-        "all claims to be removed", TIMEOUT, () -> lockCluster.countClaims().equals(Optional.of(0)));
+        "all claims to be removed",
+        TIMEOUT,
+        () -> lockCluster.countClaims().equals(Optional.of(0)));
     board.enter(SharedLockBoard.Stage.GATHER);
     Await.until(
         "every lock to be acquired",
@@ -211,8 +220,7 @@ public final class ManyLocksTrial {
     }
     double early = Collections.min(samples.subList(HEAP_SAMPLES, 2 * HEAP_SAMPLES));
     double late = Collections.min(samples.subList(samples.size() - HEAP_SAMPLES, samples.size()));
-    log.print(
-        "the heap of %s: %.1f MB early in the run, %.1f MB at the end", owner, early, late);
+    log.print("the heap of %s: %.1f MB early in the run, %.1f MB at the end", owner, early, late);
     if (late > early + MAX_GROWTH_MEGABYTES) {
       log.recordViolation("the heap of %s is growing", owner);
     }

@@ -53,7 +53,8 @@ public final class QuickHandoverTrial implements Experiment {
     List<PairFactory> kinds =
         List.of(
             cluster -> new EmbeddedGroup(cluster, "embedded", spec, Duration.ZERO),
-            cluster -> new SupervisedGroup(cluster, "run", spec, CommandShape.PLAIN, "--linger=1ms"));
+            cluster ->
+                new SupervisedGroup(cluster, "run", spec, CommandShape.PLAIN, "--linger=1ms"));
     int worst = PASSED;
     try (SupervisedCluster current = SupervisedCluster.open();
         SupervisedCluster baseline = SupervisedCluster.open(baselineHome)) {

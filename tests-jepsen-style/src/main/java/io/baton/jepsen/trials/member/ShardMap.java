@@ -2,7 +2,7 @@ package io.baton.jepsen.trials.member;
 
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
-import io.baton.jepsen.cluster.SlotRanges;
+import io.baton.jepsen.cluster.SlotRangeFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -100,7 +100,7 @@ final class ShardMap {
     for (Run run : runs) {
       Map<Integer, Long> since = new TreeMap<>();
       for (AgentEvent event : run.events) {
-        for (int slot : SlotRanges.parse(event.detail("slots"))) {
+        for (int slot : SlotRangeFormat.parse(event.detail("slots"))) {
           if (event.kind() == Kind.ASSIGNED) {
             since.put(slot, event.nanos());
           } else {
@@ -109,7 +109,8 @@ final class ShardMap {
           }
         }
       }
-      since.forEach((slot, from) -> ownerships.add(new Ownership(run.member, slot, from, run.endNanos)));
+      since.forEach(
+          (slot, from) -> ownerships.add(new Ownership(run.member, slot, from, run.endNanos)));
     }
     return ownerships;
   }

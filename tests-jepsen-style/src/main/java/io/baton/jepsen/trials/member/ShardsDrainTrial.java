@@ -88,7 +88,8 @@ public final class ShardsDrainTrial {
       without = owners(trialCluster.members());
       if (!moved(before, without).equals(drainedSlots)) {
         violations.add(
-            "slots %s moved, but %s had %s".formatted(moved(before, without), drained.id(), drainedSlots));
+            "slots %s moved, but %s had %s"
+                .formatted(moved(before, without), drained.id(), drainedSlots));
       }
     } finally {
       undrain.run();
@@ -102,7 +103,9 @@ public final class ShardsDrainTrial {
     violations.addAll(HandoverOrderCheck.violationsIn(trialCluster.lifetimes(), requestedNanos));
     violations.addAll(trialCluster.violations());
     return TrialResult.of(
-        served - requestedNanos, "%d slots moved, %d moved back".formatted(drainedSlots.size(), back), violations);
+        served - requestedNanos,
+        "%d slots moved, %d moved back".formatted(drainedSlots.size(), back),
+        violations);
   }
 
   private static long lastAssigned(List<TrialMember> members, long sinceNanos) {

@@ -118,7 +118,8 @@ public record SupervisedTrial(Containment level) implements Experiment {
         double schedulingDelayMillis = delayProbe.maxDelayMillis();
         group.settle();
         out.println(
-            evaluation.add(TrialResult.of(time.toNanos(), "", group.overlaps()), schedulingDelayMillis));
+            evaluation.add(
+                TrialResult.of(time.toNanos(), "", group.overlaps()), schedulingDelayMillis));
       } catch (IllegalStateException timeout) {
         TrialResult failure = new TrialResult(0, "", List.of(String.valueOf(timeout.getMessage())));
         out.println(evaluation.add(failure, delayProbe.maxDelayMillis()));

@@ -50,7 +50,8 @@ public final class UnhealthyTrial {
                 trialCluster -> trial(trialCluster, "hang"))));
   }
 
-  private static TrialResult trial(TrialCluster trialCluster, String fault) throws InterruptedException {
+  private static TrialResult trial(TrialCluster trialCluster, String fault)
+      throws InterruptedException {
     TrialMember victim = trialCluster.active();
     TimedHandover handover = new TimedHandover(trialCluster, victim, trialCluster.standbys());
     int position = victim.process().position();

@@ -115,7 +115,9 @@ final class CliResponses {
    */
   List<String> missingIn(CliResponses others) {
     List<String> missing = new ArrayList<>();
-    bySubcommand.forEach((subcommand, response) -> compare(subcommand + ":", response, others.bySubcommand.get(subcommand), missing));
+    bySubcommand.forEach(
+        (subcommand, response) ->
+            compare(subcommand + ":", response, others.bySubcommand.get(subcommand), missing));
     return missing;
   }
 

@@ -38,7 +38,10 @@ final class LevelRaiseStep {
 
   /** Runs the step on a cluster whose coordinators all run the current version. */
   static void run(
-      TrialCluster trialCluster, InstalledRelease old, InstalledRelease current, GuaranteeReport report)
+      TrialCluster trialCluster,
+      InstalledRelease old,
+      InstalledRelease current,
+      GuaranteeReport report)
       throws InterruptedException {
     UnaffectedMembers members = new UnaffectedMembers(trialCluster.members());
     LevelRaiseStep step = new LevelRaiseStep(trialCluster.cluster(), old, current, report);

@@ -55,7 +55,10 @@ final class MixedHandovers {
       GuaranteeReport report)
       throws InterruptedException {
     TrialMember oldAgent =
-        trialCluster.members().stream().filter(m -> m.id().equals(oldMember)).findFirst().orElseThrow();
+        trialCluster.members().stream()
+            .filter(m -> m.id().equals(oldMember))
+            .findFirst()
+            .orElseThrow();
     for (InstalledRelease cli : List.of(old, current)) {
       new MixedHandovers(trialCluster, oldAgent, cli, report).run();
     }
@@ -89,7 +92,8 @@ final class MixedHandovers {
     var unused = baton("undrain " + arguments);
   }
 
-  private void handOver(String subcommand, List<TrialMember> successors) throws InterruptedException {
+  private void handOver(String subcommand, List<TrialMember> successors)
+      throws InterruptedException {
     TrialMember holder = trialCluster.active();
     long epoch = trialCluster.group().getLeases(0).getEpoch();
     TimedHandover handover = new TimedHandover(trialCluster, holder, successors);
@@ -98,14 +102,16 @@ final class MixedHandovers {
     var unused = baton(subcommand);
 
     List<String> violations = new ArrayList<>();
-    if (trialCluster.group().getLeasesList().stream().anyMatch(lease -> lease.getEpoch() == epoch)) {
+    if (trialCluster.group().getLeasesList().stream()
+        .anyMatch(lease -> lease.getEpoch() == epoch)) {
       violations.add("the command returned while " + holder.id() + " still held the lease");
     }
     violations.addAll(handover.measureSince(startNanos).violations());
     TrialMember successor = trialCluster.awaitActive(successors);
     boolean requested = releaseWasRequested(epoch);
     if (requested == (holder == oldAgent)) {
-      violations.add(holder.id() + (requested ? " got a release request" : " got no release request"));
+      violations.add(
+          holder.id() + (requested ? " got a release request" : " got no release request"));
     }
     report.check(
         "\"%s\" of %s moves the lease from %s to %s"
@@ -114,7 +120,8 @@ final class MixedHandovers {
   }
 
   private boolean releaseWasRequested(long epoch) {
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+    try (RetryingAdminClient adminClient =
+        new RetryingAdminClient(trialCluster.cluster().endpoints())) {
       return adminClient.events(epoch).stream()
           .filter(event -> event.getEpoch() == epoch)
           .map(Event::getType)

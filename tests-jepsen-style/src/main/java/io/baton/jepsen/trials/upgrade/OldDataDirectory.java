@@ -119,7 +119,8 @@ final class OldDataDirectory {
             .formatted(current.name(), old.name()),
         before.missingIn(query(old)));
     report.check(
-        "the CLI of " + current.name() + " returns the same results", before.missingIn(query(current)));
+        "the CLI of " + current.name() + " returns the same results",
+        before.missingIn(query(current)));
     restart(old);
     report.check(
         "%s opens the data again after %s has opened it".formatted(old.name(), current.name()),
@@ -176,7 +177,8 @@ final class OldDataDirectory {
    * itself.
    */
   private void awaitLeases() throws InterruptedException {
-    Await.until("each slot to have a holder", TrialCluster.TIMEOUT, () -> countStartedLeases() == SLOTS);
+    Await.until(
+        "each slot to have a holder", TrialCluster.TIMEOUT, () -> countStartedLeases() == SLOTS);
   }
 
   private long countStartedLeases() {

@@ -176,7 +176,8 @@ final class RollingUpgrade {
     trialCluster.installMembers(release.memberClasses());
     if (active) {
       delayProbe.reset();
-      TrialResult handover = new TimedHandover(trialCluster, leaving, others).measure(() -> close(leaving));
+      TrialResult handover =
+          new TimedHandover(trialCluster, leaving, others).measure(() -> close(leaving));
       violations.addAll(handover.violations());
       boolean quiet = delayProbe.maxDelayMillis() < TrialEvaluation.QUIET_MILLIS;
       if (quiet && handover.millis() > MAX_HANDOVER_MILLIS) {
@@ -214,7 +215,8 @@ final class RollingUpgrade {
     Map<String, List<Long>> acknowledged = ledger.acknowledged();
     List<String> lost = new ArrayList<>(ledger.failures());
     List<Event> history;
-    try (RetryingAdminClient adminClient = new RetryingAdminClient(trialCluster.cluster().endpoints())) {
+    try (RetryingAdminClient adminClient =
+        new RetryingAdminClient(trialCluster.cluster().endpoints())) {
       history = adminClient.events(0);
       lost.addAll(WriteLedger.lostChanges(acknowledged, history, adminClient.groups()));
     }
@@ -225,7 +227,10 @@ final class RollingUpgrade {
     report.check(
         "no lease ended by a timeout",
         history.stream()
-            .filter(e -> e.getGroup().equals(TrialCluster.GROUP) && TIMEOUT_CAUSES.contains(e.getCause()))
+            .filter(
+                e ->
+                    e.getGroup().equals(TrialCluster.GROUP)
+                        && TIMEOUT_CAUSES.contains(e.getCause()))
             .map(e -> "revision " + e.getRevision() + ": " + e.getText())
             .toList());
     List<String> violations = new ArrayList<>(trialCluster.violations());
@@ -255,10 +260,13 @@ final class RollingUpgrade {
       awaitExit(member);
     }
     List<GetStatusResponse> states =
-        ReplicaComparator.atSameIndex(trialCluster.cluster(), List.of(0, 1, 2), TrialCluster.TIMEOUT);
+        ReplicaComparator.atSameIndex(
+            trialCluster.cluster(), List.of(0, 1, 2), TrialCluster.TIMEOUT);
     report.check(
         "coordinators of both releases have the same state after the same entries",
-        ReplicaComparator.areEqual(states) ? List.of() : List.of(ReplicaComparator.describe(states)));
+        ReplicaComparator.areEqual(states)
+            ? List.of()
+            : List.of(ReplicaComparator.describe(states)));
     replace(0, current);
     trialCluster.settle();
   }

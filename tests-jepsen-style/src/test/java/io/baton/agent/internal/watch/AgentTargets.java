@@ -35,7 +35,9 @@ public final class AgentTargets {
             m -> m.message(ErrorDetail.getDefaultInstance()),
             AgentTargets::decodeTrailer),
         FuzzTarget.ofMessage(
-            "GroupViewAssembler", WatchGroupResponse.getDefaultInstance(), AgentTargets::assembleView),
+            "GroupViewAssembler",
+            WatchGroupResponse.getDefaultInstance(),
+            AgentTargets::assembleView),
         FuzzTarget.ofText(
                 "CoordinatorAddresses",
                 text ->
@@ -48,7 +50,8 @@ public final class AgentTargets {
   private static void checkAccess(GetAudienceResponse response) {
     PortAccessPolicy policy =
         new PortAccessPolicy(response.getVersion(), true, response.getAccountsList());
-    response.getAccountsList()
+    response
+        .getAccountsList()
         .forEach(account -> policy.mayActAs(account.getName(), "orders", response.getVersion()));
   }
 

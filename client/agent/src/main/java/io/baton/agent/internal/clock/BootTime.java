@@ -3,28 +3,27 @@ package io.baton.agent.internal.clock;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 
-/**
- * A clock that keeps running while the machine is suspended. Not thread-safe.
- */
+/** A clock that keeps running while the machine is suspended. Not thread-safe. */
 public interface BootTime {
   /**
    * Returns the nanoseconds since an arbitrary origin.
+   *
    * @throws IOException if the clock cannot be read. The failure is permanent
    */
   long nanos() throws IOException;
 
   /**
-   * Returns how far this clock may appear to gain on monotonic time without a suspension, in nanoseconds.
+   * Returns how far this clock may appear to gain on monotonic time without a suspension, in
+   * nanoseconds.
    */
   long toleranceNanos();
 
-  /**
-   * Stops any threads that the clock uses.
-   */
+  /** Stops any threads that the clock uses. */
   default void close() {}
 
   /**
-   * Uses the wall clock. A forward step of the wall clock is mistaken for a suspension, which at worst costs a lease.
+   * Uses the wall clock. A forward step of the wall clock is mistaken for a suspension, which at
+   * worst costs a lease.
    */
   final class WallTime implements BootTime {
     private final LongSupplier millis;

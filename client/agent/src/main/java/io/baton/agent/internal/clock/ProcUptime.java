@@ -7,15 +7,18 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the time since boot on Linux, which is the first number in {@code /proc/uptime}. <p>The kernel's resolution is 10 ms. A container's replacement for the file may have a resolution of one second, however many decimals it shows, so this class infers the resolution from the values. The file stays open as a {@link RandomAccessFile}, because an interrupt would close a channel.
+ * Reads the time since boot on Linux, which is the first number in {@code /proc/uptime}.
+ *
+ * <p>The kernel's resolution is 10 ms. A container's replacement for the file may have a resolution
+ * of one second, however many decimals it shows, so this class infers the resolution from the
+ * values. The file stays open as a {@link RandomAccessFile}, because an interrupt would close a
+ * channel.
  */
 final class ProcUptime implements BootTime {
   private static final Path FILE = Path.of("/proc/uptime");
   private static final long SECOND = 1_000_000_000L;
 
-  /**
-   * The allowance for reading the two clocks at slightly different instants.
-   */
+  /** The allowance for reading the two clocks at slightly different instants. */
   private static final long READ_SKEW_NANOS = 20_000_000L;
 
   private final Path path;
@@ -34,9 +37,7 @@ final class ProcUptime implements BootTime {
     }
   }
 
-  /**
-   * Returns this machine's uptime clock, or null if it has none.
-   */
+  /** Returns this machine's uptime clock, or null if it has none. */
   static @Nullable BootTime ofThisMachine() {
     try {
       return Files.isReadable(FILE) ? open(FILE) : null;
@@ -46,7 +47,8 @@ final class ProcUptime implements BootTime {
   }
 
   /**
-   * Opens the file. The kernel responds immediately, but a user-space file system may hang, so the latter is sampled on a separate thread.
+   * Opens the file. The kernel responds immediately, but a user-space file system may hang, so the
+   * latter is sampled on a separate thread.
    */
   private static BootTime open(Path path) throws IOException {
     boolean isProcfs = Files.getFileStore(path).type().equals("proc");
@@ -65,9 +67,7 @@ final class ProcUptime implements BootTime {
     return nanos;
   }
 
-  /**
-   * Parses a decimal number of seconds, up to the first space, into nanoseconds.
-   */
+  /** Parses a decimal number of seconds, up to the first space, into nanoseconds. */
   private long parse(int length) throws IOException {
     long nanos = 0;
     long unit = SECOND;

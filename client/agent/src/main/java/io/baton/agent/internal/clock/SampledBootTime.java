@@ -5,27 +5,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a {@link BootTime} whose source may hang. A background thread samples the source, so callers never block. Between samples the value advances with monotonic time. Reading fails once callers have polled for a second without a new sample.
+ * Wraps a {@link BootTime} whose source may hang. A background thread samples the source, so
+ * callers never block. Between samples the value advances with monotonic time. Reading fails once
+ * callers have polled for a second without a new sample.
  */
 final class SampledBootTime implements BootTime, Runnable {
   private static final long SAMPLE_INTERVAL_MILLIS = 50;
   private static final long SAMPLE_TIMEOUT_NANOS = 1_000_000_000L;
 
-  /**
-   * A read that takes longer than this is retried, because its two timestamps do not match.
-   */
+  /** A read that takes longer than this is retried, because its two timestamps do not match. */
   private static final long MAX_READ_NANOS = 5_000_000L;
 
   private static final int MAX_READ_ATTEMPTS = 3;
 
   /**
-   * The most that a gap between two calls adds to the timeout. A longer gap proves nothing about the source, because the whole process may have been paused.
+   * The most that a gap between two calls adds to the timeout. A longer gap proves nothing about
+   * the source, because the whole process may have been paused.
    */
   private static final long MAX_COUNTED_GAP_NANOS = 2 * SAMPLE_INTERVAL_MILLIS * 1_000_000L;
 
-  /**
-   * A value of the source, the monotonic time right after the read, and the read's duration.
-   */
+  /** A value of the source, the monotonic time right after the read, and the read's duration. */
   private record Sample(long boot, long at, long durationNanos) {}
 
   private final BootTime source;
@@ -84,7 +83,10 @@ final class SampledBootTime implements BootTime, Runnable {
     }
     Sample sample = latest;
     long now = monotonic.getAsLong();
-    staleNanos = sample.at() == lastSampleAt ? staleNanos + Math.min(now - lastCallAt, MAX_COUNTED_GAP_NANOS) : 0;
+    staleNanos =
+        sample.at() == lastSampleAt
+            ? staleNanos + Math.min(now - lastCallAt, MAX_COUNTED_GAP_NANOS)
+            : 0;
     lastSampleAt = sample.at();
     lastCallAt = now;
     if (staleNanos > SAMPLE_TIMEOUT_NANOS) {

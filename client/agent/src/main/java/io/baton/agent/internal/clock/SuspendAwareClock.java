@@ -7,7 +7,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A monotonic clock that also counts the time during which the machine was suspended (protocol rule 12). <p>Each call reads a reference clock, which keeps running during a suspension, between two monotonic readings. If the reference has gained more than its tolerance, the gain was a suspension. <p>If the reference clock fails, that counts as a suspension of unknown length, and the wall clock replaces it. A wall clock that jumps ahead of the reference also counts as a suspension of unknown length: when a host pauses a virtual machine, all of the machine's clocks stop until the wall clock is corrected.
+ * A monotonic clock that also counts the time during which the machine was suspended (protocol rule
+ * 12).
+ *
+ * <p>Each call reads a reference clock, which keeps running during a suspension, between two
+ * monotonic readings. If the reference has gained more than its tolerance, the gain was a
+ * suspension.
+ *
+ * <p>If the reference clock fails, that counts as a suspension of unknown length, and the wall
+ * clock replaces it. A wall clock that jumps ahead of the reference also counts as a suspension of
+ * unknown length: when a host pauses a virtual machine, all of the machine's clocks stop until the
+ * wall clock is corrected.
  */
 public final class SuspendAwareClock implements AgentClock {
   private final LongSupplier monotonic;
@@ -19,9 +29,7 @@ public final class SuspendAwareClock implements AgentClock {
   private int suspensions;
   private int unmeasuredSuspensions;
 
-  /**
-   * A boot time source and its offset from agent time.
-   */
+  /** A boot time source and its offset from agent time. */
   private static final class OffsetClock {
     private final BootTime time;
     private long offset;
@@ -32,7 +40,10 @@ public final class SuspendAwareClock implements AgentClock {
     }
 
     /**
-     * Returns how much the source has gained on agent time, or 0 if that is within its tolerance. The gain is measured against the later reading, so that a pause between the readings is not mistaken for a suspension. The earlier reading caps the offset, for clocks that can go backwards.
+     * Returns how much the source has gained on agent time, or 0 if that is within its tolerance.
+     * The gain is measured against the later reading, so that a pause between the readings is not
+     * mistaken for a suspension. The earlier reading caps the offset, for clocks that can go
+     * backwards.
      */
     long gained(long value, long before, long after) {
       long gained = value - after - offset;
@@ -50,12 +61,16 @@ public final class SuspendAwareClock implements AgentClock {
 
   /**
    * Creates a clock that starts at 0.
+   *
    * @param reference the reference clock
    * @param wallClock the wall clock as a cross-check, or null if the reference is the wall clock
    * @param warnings receives a warning if the reference clock fails; must neither block nor throw
    */
   public SuspendAwareClock(
-      LongSupplier monotonic, BootTime reference, @Nullable BootTime wallClock, Consumer<String> warnings) {
+      LongSupplier monotonic,
+      BootTime reference,
+      @Nullable BootTime wallClock,
+      Consumer<String> warnings) {
     this.monotonic = monotonic;
     this.warnings = warnings;
     this.origin = monotonic.getAsLong();
@@ -64,7 +79,8 @@ public final class SuspendAwareClock implements AgentClock {
     this.reference = first == null ? second : first;
     this.wallClock = first == null ? null : second;
     if (first == null) {
-      warnings.accept("cannot read the clock that detects suspensions, " + describeFallback(second));
+      warnings.accept(
+          "cannot read the clock that detects suspensions, " + describeFallback(second));
     }
   }
 
@@ -77,7 +93,8 @@ public final class SuspendAwareClock implements AgentClock {
   }
 
   /**
-   * Measures a source's offset, or returns null if the source cannot be read. A pause between the two readings makes the offset too small, so the largest of several attempts is used.
+   * Measures a source's offset, or returns null if the source cannot be read. A pause between the
+   * two readings makes the offset too small, so the largest of several attempts is used.
    */
   private @Nullable OffsetClock calibrate(BootTime time) {
     try {
@@ -138,7 +155,10 @@ public final class SuspendAwareClock implements AgentClock {
     reference = wallClock;
     wallClock = null;
     warnings.accept(
-        "the clock that detects suspensions failed, " + describeFallback(reference) + ": " + CallbackRun.describe(failure));
+        "the clock that detects suspensions failed, "
+            + describeFallback(reference)
+            + ": "
+            + CallbackRun.describe(failure));
   }
 
   private static String describeFallback(@Nullable OffsetClock other) {

@@ -12,7 +12,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs on a background thread, for callers that must not block. A full disk or a stopped terminal stalls only that thread. Lines that overflow the bounded queue are dropped and counted. Logging never blocks or throws.
+ * Logs on a background thread, for callers that must not block. A full disk or a stopped terminal
+ * stalls only that thread. Lines that overflow the bounded queue are dropped and counted. Logging
+ * never blocks or throws.
  */
 public final class AsyncLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("io.baton.agent");
@@ -73,9 +75,7 @@ public final class AsyncLog implements AutoCloseable {
     }
   }
 
-  /**
-   * Queues an arbitrary action for the logging thread, or drops it if the queue is full.
-   */
+  /** Queues an arbitrary action for the logging thread, or drops it if the queue is full. */
   void write(Runnable line) {
     try {
       executor.execute(() -> writeNow(line));
@@ -100,9 +100,7 @@ public final class AsyncLog implements AutoCloseable {
     return dropped.get();
   }
 
-  /**
-   * Waits briefly for the lines that are currently queued to be written.
-   */
+  /** Waits briefly for the lines that are currently queued to be written. */
   public void flush() {
     CountDownLatch written = new CountDownLatch(1);
     if (!executor.isShutdown()) {
@@ -115,9 +113,7 @@ public final class AsyncLog implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops accepting lines, and waits briefly for the queued ones to be written.
-   */
+  /** Stops accepting lines, and waits briefly for the queued ones to be written. */
   @Override
   public void close() {
     executor.shutdown();

@@ -13,9 +13,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The thread pools of an agent runtime.
+ *
  * @param io runs tasks that never block
  * @param callbacks runs listener callbacks
- * @param spare runs urgent tasks that no other thread picks up. Its threads are started in advance, because the machine may be unable to start one when it is needed
+ * @param spare runs urgent tasks that no other thread picks up. Its threads are started in advance,
+ *     because the machine may be unable to start one when it is needed
  * @param blocking runs tasks that may block for a long time
  * @param observers runs observers, which may block indefinitely. It grows without a limit
  */
@@ -46,7 +48,12 @@ public record RuntimeThreads(
 
   private static ThreadPoolExecutor pool(int maxThreads, String name) {
     return new ThreadPoolExecutor(
-        maxThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
+        maxThreads,
+        maxThreads,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        named(name));
   }
 
   private static ExecutorService onDemand(int maxThreads, String name) {
@@ -64,9 +71,7 @@ public record RuntimeThreads(
     };
   }
 
-  /**
-   * Stops accepting tasks. Does not wait for running tasks.
-   */
+  /** Stops accepting tasks. Does not wait for running tasks. */
   public void shutdown() {
     List.of(callbacks, spare, blocking, observers, io).forEach(ExecutorService::shutdown);
   }

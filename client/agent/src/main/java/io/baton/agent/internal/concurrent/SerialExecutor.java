@@ -6,7 +6,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks one at a time, in order, on the threads of a pool. Submitting a task never blocks or fails. If the pool cannot provide a thread, tasks stay queued until the next submission or {@link #retry}.
+ * Runs tasks one at a time, in order, on the threads of a pool. Submitting a task never blocks or
+ * fails. If the pool cannot provide a thread, tasks stay queued until the next submission or {@link
+ * #retry}.
  */
 public final class SerialExecutor implements Executor {
   private final Executor pool;
@@ -27,9 +29,7 @@ public final class SerialExecutor implements Executor {
     boolean unused = retry();
   }
 
-  /**
-   * Schedules the queued tasks. Returns false if the pool still cannot provide a thread.
-   */
+  /** Schedules the queued tasks. Returns false if the pool still cannot provide a thread. */
   public boolean retry() {
     synchronized (tasks) {
       if (running || tasks.isEmpty()) {

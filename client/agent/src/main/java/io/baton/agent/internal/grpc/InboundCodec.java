@@ -39,16 +39,15 @@ import org.jspecify.annotations.Nullable;
  * Converts the coordinators' protobuf messages and gRPC statuses to the types of the protocol core.
  */
 public final class InboundCodec {
-  /**
-   * The gRPC trailer that carries a coordinator's error detail.
-   */
+  /** The gRPC trailer that carries a coordinator's error detail. */
   public static final Metadata.Key<byte[]> ERROR_DETAIL =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   private InboundCodec() {}
 
   /**
-   * Converts a message. Returns null for a message type of a later version, which the caller must skip.
+   * Converts a message. Returns null for a message type of a later version, which the caller must
+   * skip.
    */
   public static @Nullable InboundMessage message(CoordinatorMessage message) {
     return switch (message.getMessageCase()) {
@@ -65,9 +64,7 @@ public final class InboundCodec {
     };
   }
 
-  /**
-   * Converts a hint that names the leader and lists the coordinators.
-   */
+  /** Converts a hint that names the leader and lists the coordinators. */
   public static LeaderHint hint(io.baton.proto.v1.LeaderHint hint) {
     List<String> coordinators =
         hint.getCoordinatorsList().stream()
@@ -188,7 +185,9 @@ public final class InboundCodec {
         assignedLease.getSlot(),
         assignedLease.getEpoch(),
         assignedLease.getRevokedAtRevision() == 0 ? null : cause(assignedLease.getRevokeCause()),
-        assignedLease.getReleaseRequestedAtRevision() == 0 ? null : cause(assignedLease.getReleaseCause()));
+        assignedLease.getReleaseRequestedAtRevision() == 0
+            ? null
+            : cause(assignedLease.getReleaseCause()));
   }
 
   private static Cause cause(io.baton.proto.v1.Cause cause) {
@@ -239,7 +238,8 @@ public final class InboundCodec {
   }
 
   /**
-   * Appends the remedy to a rejection. The agent adds it, so that it is also there with older coordinators.
+   * Appends the remedy to a rejection. The agent adds it, so that it is also there with older
+   * coordinators.
    */
   private static String withRemedy(String group, Reason reason, ErrorDetail error) {
     if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
@@ -279,9 +279,7 @@ public final class InboundCodec {
         gone.getSession(), gone.getRevision(), gone.getCause().name());
   }
 
-  /**
-   * Determines why a stream was closed, from its status and the error detail in its trailers.
-   */
+  /** Determines why a stream was closed, from its status and the error detail in its trailers. */
   public static StreamCloseReason closeReason(Status status, @Nullable Metadata trailers) {
     ErrorDetail detail = detail(trailers);
     if (detail == null) {
@@ -294,7 +292,9 @@ public final class InboundCodec {
       case ERROR_CODE_NOT_LEADER -> new StreamCloseReason.NotLeader(hint(detail.getLeader()));
       case ERROR_CODE_WRONG_CLUSTER ->
           new StreamCloseReason.Refused(
-              "the coordinator belongs to a different cluster than the one that this agent joined (" + detail.getMessage() + "). If the cluster was replaced on purpose, restart this process",
+              "the coordinator belongs to a different cluster than the one that this agent joined ("
+                  + detail.getMessage()
+                  + "). If the cluster was replaced on purpose, restart this process",
               detail.getDevClusterId());
       case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(describe(detail));
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
@@ -308,9 +308,7 @@ public final class InboundCodec {
         leader.getClusterId(), leader.getTerm(), leader.getAddress(), 0, List.of());
   }
 
-  /**
-   * Returns the error detail in the trailers, or null if there is none.
-   */
+  /** Returns the error detail in the trailers, or null if there is none. */
   public static @Nullable ErrorDetail detail(@Nullable Metadata trailers) {
     byte[] bytes = trailers == null ? null : trailers.get(ERROR_DETAIL);
     if (bytes == null) {
@@ -319,13 +317,13 @@ public final class InboundCodec {
     try {
       return ErrorDetail.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      return ErrorDetail.newBuilder().setMessage("cannot parse the error detail: " + e.getMessage()).build();
+      return ErrorDetail.newBuilder()
+          .setMessage("cannot parse the error detail: " + e.getMessage())
+          .build();
     }
   }
 
-  /**
-   * Formats an error as one line, prefixed with the field that it refers to.
-   */
+  /** Formats an error as one line, prefixed with the field that it refers to. */
   public static String describe(ErrorDetail error) {
     return error.getField().isEmpty()
         ? error.getMessage()

@@ -20,16 +20,12 @@ import io.baton.proto.v1.Report;
 import io.baton.proto.v1.Site;
 import io.baton.proto.v1.SlotEpoch;
 
-/**
- * Converts the protocol core's messages to protobuf.
- */
+/** Converts the protocol core's messages to protobuf. */
 public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
   private static final int PROTOCOL = 1;
   private static final int MAX_DETAIL_CHARS = 512;
 
-  /**
-   * The shared instance, to be passed to {@link OutboundMessage#accept}.
-   */
+  /** The shared instance, to be passed to {@link OutboundMessage#accept}. */
   public static final OutboundCodec INSTANCE = new OutboundCodec();
 
   private OutboundCodec() {}

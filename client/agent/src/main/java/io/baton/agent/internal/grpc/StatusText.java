@@ -4,14 +4,13 @@ import io.grpc.Status;
 import java.util.StringJoiner;
 
 /**
- * Formats a gRPC status as one line. {@code Status.toString} would include the stack trace of the cause.
+ * Formats a gRPC status as one line. {@code Status.toString} would include the stack trace of the
+ * cause.
  */
 public final class StatusText {
   private StatusText() {}
 
-  /**
-   * Returns the status code, the description, and the message of the root cause.
-   */
+  /** Returns the status code, the description, and the message of the root cause. */
   public static String of(Status status) {
     StringJoiner parts = new StringJoiner(" ");
     parts.add(status.getCode().name());
@@ -29,7 +28,8 @@ public final class StatusText {
   }
 
   /**
-   * Formats the status of a call to a coordinator. Adds a hint to check the port if the response did not come from a coordinator's API.
+   * Formats the status of a call to a coordinator. Adds a hint to check the port if the response
+   * did not come from a coordinator's API.
    */
   public static String ofCoordinator(Status status) {
     String text = of(status);

@@ -1,6 +1,4 @@
-/**
- * Code shared by the agent's gRPC clients: protobuf conversion and status formatting.
- */
+/** Code shared by the agent's gRPC clients: protobuf conversion and status formatting. */
 @NullMarked
 package io.baton.agent.internal.grpc;
 

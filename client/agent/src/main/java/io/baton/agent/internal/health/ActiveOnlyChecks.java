@@ -10,7 +10,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Health checks that run only while the member is active, because they probe something that only the active member runs. Failures are ignored until all checks have passed once. A member that is passive or stopping is healthy. Thread-safe.
+ * Health checks that run only while the member is active, because they probe something that only
+ * the active member runs. Failures are ignored until all checks have passed once. A member that is
+ * passive or stopping is healthy. Thread-safe.
  */
 final class ActiveOnlyChecks implements HealthChecks {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -28,9 +30,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     this.onResult = onResult;
   }
 
-  /**
-   * The checks of one activation, from {@code onActive} until the member stops.
-   */
+  /** The checks of one activation, from {@code onActive} until the member stops. */
   private final class Activation {
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private final RunningChecks health = new RunningChecks(settings, runtime, this::handleResult);
@@ -40,9 +40,7 @@ final class ActiveOnlyChecks implements HealthChecks {
       handleResult();
     }
 
-    /**
-     * Handles a check result. Results are reported only once all checks have passed.
-     */
+    /** Handles a check result. Results are reported only once all checks have passed. */
     private void handleResult() {
       boolean first =
           health.verdict().state() == Verdict.State.WELL
@@ -86,9 +84,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     return next.passed;
   }
 
-  /**
-   * Restarts the checks. The service never stopped, so their results apply immediately.
-   */
+  /** Restarts the checks. The service never stopped, so their results apply immediately. */
   @Override
   public void onResumed(BooleanSupplier idle) {
     Activation next;
@@ -104,14 +100,13 @@ final class ActiveOnlyChecks implements HealthChecks {
 
   private synchronized Activation newActivation() {
     Activation next = new Activation();
-    next.health.setSpecChecks(specChecks); // under the lock, so that it cannot overwrite a newer spec
+    next.health.setSpecChecks(
+        specChecks); // under the lock, so that it cannot overwrite a newer spec
     activation = next;
     return next;
   }
 
-  /**
-   * Stops the checks, and unblocks an activation that is waiting for them to pass.
-   */
+  /** Stops the checks, and unblocks an activation that is waiting for them to pass. */
   @Override
   public void onDeactivated(BooleanSupplier idle) {
     Activation previous;

@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one health check periodically. A run that exceeds its timeout counts as failed and is interrupted. No new run starts while the previous one is still running. Thread-safe.
+ * Runs one health check periodically. A run that exceeds its timeout counts as failed and is
+ * interrupted. No new run starts while the previous one is still running. Thread-safe.
  */
 final class CheckLoop {
   private final Check check;
@@ -28,6 +29,7 @@ final class CheckLoop {
 
   /**
    * Creates a loop, which does nothing until {@link #start}.
+   *
    * @param timer schedules the runs and their timeouts; its tasks never block
    * @param threads executes the runs, which may block
    * @param onResult called after each run, on an arbitrary thread
@@ -48,15 +50,14 @@ final class CheckLoop {
     this.onResult = onResult;
   }
 
-  /**
-   * Returns the latest verdict. Never blocks.
-   */
+  /** Returns the latest verdict. Never blocks. */
   Verdict verdict() {
     return verdict;
   }
 
   /**
-   * Returns the exception of the run that made the check unhealthy, or null if the check is healthy or that run threw nothing.
+   * Returns the exception of the run that made the check unhealthy, or null if the check is healthy
+   * or that run threw nothing.
    */
   @Nullable Throwable cause() {
     return cause;
@@ -66,9 +67,7 @@ final class CheckLoop {
     runOnce();
   }
 
-  /**
-   * Interrupts the current run, and starts no further ones.
-   */
+  /** Interrupts the current run, and starts no further ones. */
   synchronized void close() {
     closed = true;
     if (currentRun != null) {
@@ -83,9 +82,7 @@ final class CheckLoop {
     }
   }
 
-  /**
-   * Starts a run. Returns the reason if it could not be started, and null otherwise.
-   */
+  /** Starts a run. Returns the reason if it could not be started, and null otherwise. */
   private synchronized @Nullable String startRun() {
     if (closed) {
       return null;
@@ -107,7 +104,8 @@ final class CheckLoop {
   }
 
   /**
-   * Records a result and schedules the next run. The callback is invoked outside the lock, because it may query other loops that invoke it too.
+   * Records a result and schedules the next run. The callback is invoked outside the lock, because
+   * it may query other loops that invoke it too.
    */
   private void recordResult(@Nullable String failure, @Nullable Throwable thrown) {
     synchronized (this) {
@@ -124,7 +122,8 @@ final class CheckLoop {
         cause = thrown;
         verdict = next;
       }
-      var unused = timer.schedule(this::runOnce, settings.interval().toNanos(), TimeUnit.NANOSECONDS);
+      var unused =
+          timer.schedule(this::runOnce, settings.interval().toNanos(), TimeUnit.NANOSECONDS);
     }
     onResult.run();
   }
@@ -139,9 +138,7 @@ final class CheckLoop {
     }
   }
 
-  /**
-   * One run of the check. Its result is recorded once, when it finishes or times out.
-   */
+  /** One run of the check. Its result is recorded once, when it finishes or times out. */
   private final class CheckRun implements Runnable {
     private @Nullable Thread thread;
     private @Nullable ScheduledFuture<?> timeoutTask;

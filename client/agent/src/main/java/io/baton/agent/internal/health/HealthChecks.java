@@ -12,19 +12,20 @@ import org.jspecify.annotations.Nullable;
  * The health checks of a member in one group: its own, and those in the group's spec. Thread-safe.
  */
 interface HealthChecks extends AutoCloseable {
-  /**
-   * Starts the checks. None runs before this call.
-   */
+  /** Starts the checks. None runs before this call. */
   void start();
 
   /**
-   * Replaces the checks that the group's spec defines. Never blocks, and does not invoke the result callback before it returns.
+   * Replaces the checks that the group's spec defines. Never blocks, and does not invoke the result
+   * callback before it returns.
    */
   void setSpecChecks(List<GroupCheck> checks);
 
   /**
    * Called when the service has been activated.
-   * @param leaseEnded returns whether the lease has ended since, in which case there is nothing to wait for
+   *
+   * @param leaseEnded returns whether the lease has ended since, in which case there is nothing to
+   *     wait for
    * @return a stage that completes when the checks confirm that the service is active
    */
   default CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
@@ -33,28 +34,30 @@ interface HealthChecks extends AutoCloseable {
 
   /**
    * Called when the service is about to be stopped, or admits no new work.
+   *
    * @param idle returns whether that is still the case, because calls may arrive out of order
    */
   default void onDeactivated(BooleanSupplier idle) {}
 
   /**
    * Called when a release was withdrawn, and the service admits work again.
+   *
    * @param idle returns whether the service has stopped admitting work again since
    */
   default void onResumed(BooleanSupplier idle) {}
 
-  /**
-   * Returns the current combined verdict of all checks. Never blocks.
-   */
+  /** Returns the current combined verdict of all checks. Never blocks. */
   Verdict verdict();
 
   /**
-   * Returns the exception of the check that is unhealthy for the given reason, or null if there is no such check or it threw nothing.
+   * Returns the exception of the check that is unhealthy for the given reason, or null if there is
+   * no such check or it threw nothing.
    */
   @Nullable Throwable causeOf(String reason);
 
   /**
    * Records a heartbeat of the named loop.
+   *
    * @throws IllegalArgumentException if no loop of that name is registered
    */
   void recordHeartbeat(String loop);

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that determine a member's readiness, in addition to the readiness that the service reports.
+ * The settings that determine a member's readiness, in addition to the readiness that the service
+ * reports.
+ *
  * @param loopMaxAges the longest allowed time between heartbeats, by loop name
  * @param resync the resync task, or null if the service itself reports when it is up to date
  * @param allowSpecCommands whether command checks in the group's spec are run
@@ -29,9 +31,7 @@ public record HealthSettings(
   public static final Function<List<String>, Check> CHILD_PROCESS =
       argv -> Checks.command(argv.toArray(String[]::new));
 
-  /**
-   * Settings without checks and without a resync.
-   */
+  /** Settings without checks and without a resync. */
   public static final HealthSettings NONE =
       new HealthSettings(List.of(), Map.of(), null, false, false, CHILD_PROCESS);
 
@@ -40,8 +40,6 @@ public record HealthSettings(
     loopMaxAges = Map.copyOf(loopMaxAges);
   }
 
-  /**
-   * A health check with its name and settings.
-   */
+  /** A health check with its name and settings. */
   public record NamedCheck(String name, Check check, CheckSettings settings) {}
 }

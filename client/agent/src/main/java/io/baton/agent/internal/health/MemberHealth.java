@@ -10,18 +10,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the health checks and the resync of a member in one group. Thread-safe.
- */
+/** Runs the health checks and the resync of a member in one group. Thread-safe. */
 public final class MemberHealth implements AutoCloseable {
-  /**
-   * Receives changes to the member's readiness. It may be called on any thread.
-   */
+  /** Receives changes to the member's readiness. It may be called on any thread. */
   public interface Listener extends Resync.Progress {
     void changed(UnaryOperator<ReadinessEvaluator> change);
 
     /**
-     * Called when a resync that started in the given {@linkplain MemberHealth#resyncGeneration generation} has succeeded.
+     * Called when a resync that started in the given {@linkplain MemberHealth#resyncGeneration
+     * generation} has succeeded.
      */
     void resynced(long generation);
   }
@@ -29,9 +26,7 @@ public final class MemberHealth implements AutoCloseable {
   private final HealthChecks health;
   private final @Nullable ResyncLoop resync;
 
-  /**
-   * Creates an instance, which runs nothing until {@link #start}.
-   */
+  /** Creates an instance, which runs nothing until {@link #start}. */
   public MemberHealth(GroupSettings group, SharedRuntime runtime, Listener listener) {
     HealthSettings settings = group.health();
     // The verdict is read when the listener applies the change, so that an older verdict cannot
@@ -48,43 +43,37 @@ public final class MemberHealth implements AutoCloseable {
             : new ResyncLoop(group.group(), task, listener, runtime, listener::resynced);
   }
 
-  /**
-   * Returns the evaluator updated with the current verdict of the checks. Never blocks.
-   */
+  /** Returns the evaluator updated with the current verdict of the checks. Never blocks. */
   public ReadinessEvaluator applyChecks(ReadinessEvaluator evaluator) {
     return evaluator.checks(health.verdict());
   }
 
-  /**
-   * Delegates to {@link HealthChecks#onActivated}.
-   */
+  /** Delegates to {@link HealthChecks#onActivated}. */
   public CompletionStage<?> onActivated(BooleanSupplier leaseEnded) {
     return health.onActivated(leaseEnded);
   }
 
-  /**
-   * Delegates to {@link HealthChecks#onDeactivated}.
-   */
+  /** Delegates to {@link HealthChecks#onDeactivated}. */
   public void onDeactivated(BooleanSupplier idle) {
     health.onDeactivated(idle);
   }
 
-  /**
-   * Delegates to {@link HealthChecks#onResumed}.
-   */
+  /** Delegates to {@link HealthChecks#onResumed}. */
   public void onResumed(BooleanSupplier idle) {
     health.onResumed(idle);
   }
 
   /**
-   * Returns the exception of the check that is unhealthy for the given reason, or null if there is none.
+   * Returns the exception of the check that is unhealthy for the given reason, or null if there is
+   * none.
    */
   public @Nullable Throwable causeOf(String reason) {
     return health.causeOf(reason);
   }
 
   /**
-   * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener before it returns.
+   * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener
+   * before it returns.
    */
   public void setSpecChecks(List<GroupCheck> checks) {
     health.setSpecChecks(checks);
@@ -95,16 +84,12 @@ public final class MemberHealth implements AutoCloseable {
     resync();
   }
 
-  /**
-   * Returns whether the member has to resync after each loss of its membership.
-   */
+  /** Returns whether the member has to resync after each loss of its membership. */
   public boolean hasResync() {
     return resync != null;
   }
 
-  /**
-   * Marks the data as outdated, because the membership has ended.
-   */
+  /** Marks the data as outdated, because the membership has ended. */
   public void onMembershipEnded() {
     if (resync != null) {
       resync.invalidate();
@@ -112,7 +97,8 @@ public final class MemberHealth implements AutoCloseable {
   }
 
   /**
-   * Returns the current resync generation. The result of a resync that started in an earlier generation is outdated.
+   * Returns the current resync generation. The result of a resync that started in an earlier
+   * generation is outdated.
    */
   public long resyncGeneration() {
     return resync == null ? 0 : resync.generation();

@@ -4,17 +4,18 @@ import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
 
 /**
- * Combines the inputs to a member's readiness: the readiness that the service reported, the health checks, and the resync. The worst of them applies. Immutable.
+ * Combines the inputs to a member's readiness: the readiness that the service reported, the health
+ * checks, and the resync. The worst of them applies. Immutable.
+ *
  * @param serviceReadiness the readiness that the service reported
  * @param serviceReason the reason that the service gave
  * @param checks the combined verdict of the health checks
  * @param resyncing whether a resync has yet to succeed
  */
-public record ReadinessEvaluator(Readiness serviceReadiness, String serviceReason, Verdict checks, boolean resyncing) {
+public record ReadinessEvaluator(
+    Readiness serviceReadiness, String serviceReason, Verdict checks, boolean resyncing) {
 
-  /**
-   * The readiness and reason to report to the cluster.
-   */
+  /** The readiness and reason to report to the cluster. */
   public record Result(Readiness readiness, String detail) {}
 
   public ReadinessEvaluator serviceReadiness(Readiness next, String reason) {
@@ -31,13 +32,17 @@ public record ReadinessEvaluator(Readiness serviceReadiness, String serviceReaso
 
   public Result evaluate() {
     if (serviceReadiness == Readiness.UNHEALTHY) {
-      return new Result(serviceReadiness, serviceReason.isEmpty() ? "the service reported itself unhealthy" : serviceReason);
+      return new Result(
+          serviceReadiness,
+          serviceReason.isEmpty() ? "the service reported itself unhealthy" : serviceReason);
     }
     if (checks.state() == Verdict.State.ILL) {
       return new Result(Readiness.UNHEALTHY, checks.why());
     }
     if (serviceReadiness == Readiness.SYNCING && !(resyncing && serviceReason.isEmpty())) {
-      return new Result(serviceReadiness, serviceReason.isEmpty() ? "waiting for the service to call ready()" : serviceReason);
+      return new Result(
+          serviceReadiness,
+          serviceReason.isEmpty() ? "waiting for the service to call ready()" : serviceReason);
     }
     if (resyncing) {
       return new Result(Readiness.SYNCING, "resync in progress");

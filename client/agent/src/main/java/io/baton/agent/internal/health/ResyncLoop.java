@@ -9,16 +9,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a member's resync on request, and retries it with exponential backoff until it succeeds. At most one resync runs at a time. Thread-safe.
+ * Runs a member's resync on request, and retries it with exponential backoff until it succeeds. At
+ * most one resync runs at a time. Thread-safe.
  */
 final class ResyncLoop implements AutoCloseable {
-  /**
-   * Notified of each successful resync, on the thread that ran it.
-   */
+  /** Notified of each successful resync, on the thread that ran it. */
   interface SuccessListener {
-    /**
-     * Called with the value that {@link #generation()} had when the resync started.
-     */
+    /** Called with the value that {@link #generation()} had when the resync started. */
     void succeeded(long generation);
   }
 
@@ -39,11 +36,13 @@ final class ResyncLoop implements AutoCloseable {
   private boolean closed;
   private long backoffMillis = INITIAL_BACKOFF_MILLIS;
 
-  /**
-   * Creates a loop, which does nothing until {@link #run}.
-   */
+  /** Creates a loop, which does nothing until {@link #run}. */
   ResyncLoop(
-      String group, Resync resync, Resync.Progress progress, SharedRuntime runtime, SuccessListener listener) {
+      String group,
+      Resync resync,
+      Resync.Progress progress,
+      SharedRuntime runtime,
+      SuccessListener listener) {
     this.group = group;
     this.resync = resync;
     this.progress = progress;
@@ -54,22 +53,22 @@ final class ResyncLoop implements AutoCloseable {
   }
 
   /**
-   * Marks the results of past and running resyncs as outdated, so that another resync must follow. Never blocks.
+   * Marks the results of past and running resyncs as outdated, so that another resync must follow.
+   * Never blocks.
    */
   synchronized void invalidate() {
     generation++;
   }
 
   /**
-   * Returns how often the data has become outdated. The result of a resync from another generation must be ignored.
+   * Returns how often the data has become outdated. The result of a resync from another generation
+   * must be ignored.
    */
   synchronized long generation() {
     return generation;
   }
 
-  /**
-   * Starts a resync unless one is in progress. Never blocks.
-   */
+  /** Starts a resync unless one is in progress. Never blocks. */
   synchronized void run() {
     if (!busy && !closed) {
       busy = true;
@@ -118,7 +117,8 @@ final class ResyncLoop implements AutoCloseable {
   }
 
   /**
-   * Starts again immediately if the result is already outdated, and notifies the listener otherwise. The listener must detect a result that becomes outdated later.
+   * Starts again immediately if the result is already outdated, and notifies the listener
+   * otherwise. The listener must detect a result that becomes outdated later.
    */
   private void succeeded() {
     long resultGeneration;
@@ -139,7 +139,8 @@ final class ResyncLoop implements AutoCloseable {
       return;
     }
     log.warn(
-        "group " + group + ": resync " + outcome + "; retrying in " + backoffMillis + " ms", failure);
+        "group " + group + ": resync " + outcome + "; retrying in " + backoffMillis + " ms",
+        failure);
     var unused = timer.schedule(this::submit, backoffMillis, TimeUnit.MILLISECONDS);
     backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
   }

@@ -15,11 +15,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all health checks of a member in one group: its own, and those in the group's spec. Thread-safe.
+ * Runs all health checks of a member in one group: its own, and those in the group's spec.
+ * Thread-safe.
  */
 final class RunningChecks implements HealthChecks {
   /**
-   * How often a loop is checked per maximum age. A stall is detected at most that fraction of the maximum age late.
+   * How often a loop is checked per maximum age. A stall is detected at most that fraction of the
+   * maximum age late.
    */
   private static final int CHECKS_PER_MAX_AGE = 5;
 
@@ -38,6 +40,7 @@ final class RunningChecks implements HealthChecks {
 
   /**
    * Creates the checks, which do not run until {@link #start}.
+   *
    * @param onResult called after each run of a check
    */
   RunningChecks(HealthSettings settings, SharedRuntime runtime, Runnable onResult) {
@@ -54,7 +57,9 @@ final class RunningChecks implements HealthChecks {
             (loop, maxAge) -> {
               Movement stallCheck = new Movement(maxAge, System::nanoTime);
               stallChecks.put(loop, stallCheck);
-              ownLoops.add(loop(new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
+              ownLoops.add(
+                  loop(
+                      new HealthSettings.NamedCheck(loop, stallCheck, stallCheckSettings(maxAge))));
             });
     loops = List.copyOf(ownLoops);
   }
@@ -77,7 +82,9 @@ final class RunningChecks implements HealthChecks {
   }
 
   /**
-   * Replaces the checks that the group's spec defines. Unchanged checks keep running, new ones start, and removed ones stop. Never blocks, and does not invoke the result callback before it returns.
+   * Replaces the checks that the group's spec defines. Unchanged checks keep running, new ones
+   * start, and removed ones stop. Never blocks, and does not invoke the result callback before it
+   * returns.
    */
   @Override
   public synchronized void setSpecChecks(List<GroupCheck> checks) {

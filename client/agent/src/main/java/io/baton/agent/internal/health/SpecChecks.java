@@ -14,19 +14,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates health checks from the definitions in a group's spec. A command check runs only if the service has allowed it, because anyone who may change the spec could otherwise run commands on this machine.
+ * Creates health checks from the definitions in a group's spec. A command check runs only if the
+ * service has allowed it, because anyone who may change the spec could otherwise run commands on
+ * this machine.
  */
 final class SpecChecks {
-  /**
-   * A name prefix that the service's own checks are unlikely to have by accident.
-   */
+  /** A name prefix that the service's own checks are unlikely to have by accident. */
   private static final String PREFIX = "spec/";
 
   private SpecChecks() {}
 
-  /**
-   * Returns why the check is not run by this agent, or an empty string if it is run.
-   */
+  /** Returns why the check is not run by this agent, or an empty string if it is run. */
   static String skipReason(GroupCheck check, boolean commandsAllowed) {
     return switch (check.kind()) {
       case COMMAND ->
@@ -36,15 +34,14 @@ final class SpecChecks {
     };
   }
 
-  /**
-   * Returns the check's display name.
-   */
+  /** Returns the check's display name. */
   static String nameOf(GroupCheck check) {
     return PREFIX + check.name();
   }
 
   /**
-   * Converts a definition. The actual check is created on its first run, by the thread that runs it, so that an invalid definition counts as a failed check.
+   * Converts a definition. The actual check is created on its first run, by the thread that runs
+   * it, so that an invalid definition counts as a failed check.
    */
   static HealthSettings.NamedCheck of(GroupCheck check, Function<List<String>, Check> commands) {
     AtomicReference<@Nullable Check> created = new AtomicReference<>();

@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Computes an identity, {@code machine:boot:device:inode}, that distinguishes a file from every other file, including its copies.
+ * Computes an identity, {@code machine:boot:device:inode}, that distinguishes a file from every
+ * other file, including its copies.
  */
 final class FileIdentity {
   /**
-   * The file systems whose locks and inode numbers are reliable, because a single kernel manages them.
+   * The file systems whose locks and inode numbers are reliable, because a single kernel manages
+   * them.
    */
   private static final Set<String> LOCAL =
       Set.of(
@@ -33,7 +35,8 @@ final class FileIdentity {
   private FileIdentity() {}
 
   /**
-   * Returns the identity of an existing file, or an empty string if it cannot be determined or the file system's locks are unreliable.
+   * Returns the identity of an existing file, or an empty string if it cannot be determined or the
+   * file system's locks are unreliable.
    */
   static String of(Path file) throws IOException {
     if (!Files.isReadable(BOOT_ID) || !isLocal(Files.getFileStore(file).type())) {

@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
  * not used, because its DNS lookup can block for seconds, or fail.
  */
 public final class HostName {
-  /**
-   * The coordinators reject a join with a longer host name. They accept any characters.
-   */
+  /** The coordinators reject a join with a longer host name. They accept any characters. */
   private static final int MAX_CHARS = 253;
 
   private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
@@ -34,9 +32,7 @@ public final class HostName {
     }
   }
 
-  /**
-   * Runs the {@code hostname} command, for systems without {@code /proc}.
-   */
+  /** Runs the {@code hostname} command, for systems without {@code /proc}. */
   private static byte[] fromCommand() throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder("hostname").redirectError(ProcessBuilder.Redirect.DISCARD).start();

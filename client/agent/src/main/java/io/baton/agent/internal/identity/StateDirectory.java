@@ -17,24 +17,36 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A directory that lets a restarted process prove that its predecessors are dead, so that it does not have to wait for their leases to expire (protocol rule 18). <p>The directory holds a file that stays locked for the life of the process. The file lists incarnations, each with the identity that the file had when the entry was added. If a process acquires the lock, all incarnations listed under the file's current identity are dead. A copy of the file, another boot or another machine has a different identity and proves nothing. Neither does a network file system. <p>Each line has the form {@code identity incarnation}, and anything else is ignored. A line is appended and synced before its incarnation is used, so a torn write can lose a proof but never create one.
+ * A directory that lets a restarted process prove that its predecessors are dead, so that it does
+ * not have to wait for their leases to expire (protocol rule 18).
+ *
+ * <p>The directory holds a file that stays locked for the life of the process. The file lists
+ * incarnations, each with the identity that the file had when the entry was added. If a process
+ * acquires the lock, all incarnations listed under the file's current identity are dead. A copy of
+ * the file, another boot or another machine has a different identity and proves nothing. Neither
+ * does a network file system.
+ *
+ * <p>Each line has the form {@code identity incarnation}, and anything else is ignored. A line is
+ * appended and synced before its incarnation is used, so a torn write can lose a proof but never
+ * create one.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
   private static final int MAX_FILE_BYTES = 1 << 20;
 
-  /**
-   * The number of most recent predecessors to report. Any older ones never joined a group.
-   */
+  /** The number of most recent predecessors to report. Any older ones never joined a group. */
   private static final int MAX_PREDECESSORS = 64;
 
   /**
-   * The directories that are open in this process. The set is checked before the file is opened, because closing any descriptor of a file drops the process's locks on it.
+   * The directories that are open in this process. The set is checked before the file is opened,
+   * because closing any descriptor of a file drops the process's locks on it.
    */
   private static final Set<Path> OPEN = new HashSet<>();
 
   /**
-   * Files that are locked elsewhere in this process, for example by another copy of this class or through another link to the directory. They stay open for the life of the process. Closing one would drop that lock, and let another process prove the death of a running member.
+   * Files that are locked elsewhere in this process, for example by another copy of this class or
+   * through another link to the directory. They stay open for the life of the process. Closing one
+   * would drop that lock, and let another process prove the death of a running member.
    */
   private static final List<RandomAccessFile> NEVER_CLOSED = new ArrayList<>();
 
@@ -61,7 +73,9 @@ public final class StateDirectory implements AutoCloseable {
 
   /**
    * Creates the directory if necessary, locks it, and records a new incarnation in it.
-   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them dead
+   *
+   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them
+   *     dead
    * @throws IllegalStateException if another process or agent holds the lock
    */
   public static StateDirectory open(Path path, boolean proveDeath) {
@@ -86,9 +100,7 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Describes an I/O error. The message of some exceptions is only the path.
-   */
+  /** Describes an I/O error. The message of some exceptions is only the path. */
   private static String describe(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "permission denied: " + e.getMessage();
@@ -123,22 +135,19 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Returns the identity of the locked file, or an empty string if the directory cannot prove anything.
+   * Returns the identity of the locked file, or an empty string if the directory cannot prove
+   * anything.
    */
   public String identity() {
     return identity;
   }
 
-  /**
-   * Returns the incarnation id of this process.
-   */
+  /** Returns the incarnation id of this process. */
   public String incarnation() {
     return incarnation;
   }
 
-  /**
-   * Returns the dead incarnations that used this same directory.
-   */
+  /** Returns the dead incarnations that used this same directory. */
   public List<String> predecessors() {
     return predecessors;
   }
@@ -180,7 +189,8 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes the predecessors from the file. Called once the joins that reported them have been acknowledged. Blocks for a disk write.
+   * Removes the predecessors from the file. Called once the joins that reported them have been
+   * acknowledged. Blocks for a disk write.
    */
   public synchronized void forgetPredecessors() {
     if (identity.isEmpty() || predecessors.isEmpty() || !lock.isValid()) {
@@ -198,7 +208,8 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes all incarnations from the file, so that no later start proves this one dead. Blocks for a disk write.
+   * Removes all incarnations from the file, so that no later start proves this one dead. Blocks for
+   * a disk write.
    */
   public synchronized void forgetAll() {
     try {
@@ -213,9 +224,7 @@ public final class StateDirectory implements AutoCloseable {
     file.getFD().sync();
   }
 
-  /**
-   * Releases the lock. All work of this incarnation must have stopped.
-   */
+  /** Releases the lock. All work of this incarnation must have stopped. */
   @Override
   public synchronized void close() {
     synchronized (OPEN) {

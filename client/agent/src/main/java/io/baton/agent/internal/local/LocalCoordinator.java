@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stands in for the coordinators of one agent in local mode, so that the agent runs the same code as with a cluster. The session never expires. Not thread-safe.
+ * Stands in for the coordinators of one agent in local mode, so that the agent runs the same code
+ * as with a cluster. The session never expires. Not thread-safe.
  */
 public final class LocalCoordinator {
-  /**
-   * The address that the agent reports for this coordinator.
-   */
+  /** The address that the agent reports for this coordinator. */
   public static final String ADDRESS = "local";
 
   static final long SESSION = 1;
@@ -22,9 +21,7 @@ public final class LocalCoordinator {
   /** One day, so that a breakpoint or a sleeping laptop does not cost the lease. */
   static final long TTL_MILLIS = 86_400_000;
 
-  /**
-   * A constant revision is enough, because messages are delivered in order and are never stale.
-   */
+  /** A constant revision is enough, because messages are delivered in order and are never stale. */
   static final long REVISION = 1;
 
   private final Map<String, LocalGroup> groups = new LinkedHashMap<>();
@@ -42,9 +39,7 @@ public final class LocalCoordinator {
     return locks.expire(nowNanos);
   }
 
-  /**
-   * Returns when the next {@link #tick} is due, or {@code Long.MAX_VALUE} if none is.
-   */
+  /** Returns when the next {@link #tick} is due, or {@code Long.MAX_VALUE} if none is. */
   public long nextWakeNanos() {
     return locks.nextExpiryNanos();
   }

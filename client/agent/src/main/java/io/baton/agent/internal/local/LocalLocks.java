@@ -15,7 +15,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of an agent in local mode. The rules are those of a cluster: claims are granted in order of arrival, and the smallest number of permits among the holders applies.
+ * The locks of an agent in local mode. The rules are those of a cluster: claims are granted in
+ * order of arrival, and the smallest number of permits among the holders applies.
  */
 final class LocalLocks {
   private static final LockClaim.Refusal TAKEN = new LockClaim.Refusal(true, "the lock is taken");
@@ -26,7 +27,8 @@ final class LocalLocks {
   private record ClaimId(String group, long number) {}
 
   /**
-   * A claim that is waiting (epoch 0), is held, or was released before its minimum hold time had passed.
+   * A claim that is waiting (epoch 0), is held, or was released before its minimum hold time had
+   * passed.
    */
   private static final class Entry {
     final OutboundMessage.Acquire request;
@@ -83,9 +85,7 @@ final class LocalLocks {
     return responses;
   }
 
-  /**
-   * Frees the locks whose minimum hold time has passed, and returns the resulting grants.
-   */
+  /** Frees the locks whose minimum hold time has passed, and returns the resulting grants. */
   List<InboundMessage> expire(long nowNanos) {
     List<InboundMessage> grants = new ArrayList<>();
     while (nextExpiryNanos() <= nowNanos) {
@@ -99,9 +99,7 @@ final class LocalLocks {
     return next == null ? Long.MAX_VALUE : next.expiresNanos;
   }
 
-  /**
-   * Returns the claims that are held or waiting.
-   */
+  /** Returns the claims that are held or waiting. */
   List<InboundMessage.ClaimState> states() {
     return claims.values().stream().map(Entry::state).toList();
   }

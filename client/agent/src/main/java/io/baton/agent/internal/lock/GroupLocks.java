@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Locks} for one group. Each call submits a claim to the protocol core, and waits for the outcome on the caller's thread.
+ * Implements {@link Locks} for one group. Each call submits a claim to the protocol core, and waits
+ * for the outcome on the caller's thread.
  */
 public final class GroupLocks implements Locks {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -45,7 +46,8 @@ public final class GroupLocks implements Locks {
       if (waited >= timeoutNanos && (refusal == null ? claim.isQueued() : refusal.taken())) {
         return Optional.empty();
       }
-      if (engine.isClosing() || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
+      if (engine.isClosing()
+          || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
         throw new LocksUnavailableException(request.name(), unavailableReason(refusal));
       }
       if (refusal != null) {
@@ -55,7 +57,8 @@ public final class GroupLocks implements Locks {
   }
 
   /**
-   * Waits for the lock, and returns whether it was granted. Otherwise the claim is withdrawn. A free lock is acquired even if the wait timeout is shorter than a round trip.
+   * Waits for the lock, and returns whether it was granted. Otherwise the claim is withdrawn. A
+   * free lock is acquired even if the wait timeout is shorter than a round trip.
    */
   private static boolean awaitGrant(LockGrant grant, long startNanos, long timeoutNanos)
       throws InterruptedException {
@@ -80,7 +83,9 @@ public final class GroupLocks implements Locks {
     if (engine.isClosing()) {
       return "the agent is closed";
     }
-    return refusal != null ? refusal.reason() : engine.problem().orElse("no coordinator has responded");
+    return refusal != null
+        ? refusal.reason()
+        : engine.problem().orElse("no coordinator has responded");
   }
 
   @Override
@@ -89,7 +94,8 @@ public final class GroupLocks implements Locks {
   }
 
   /**
-   * Acquires a lock despite interrupts. An interrupt loses the place in the queue. The thread's interrupt flag is restored afterwards.
+   * Acquires a lock despite interrupts. An interrupt loses the place in the queue. The thread's
+   * interrupt flag is restored afterwards.
    */
   Optional<HeldLock> acquireUninterruptibly(LockRequest request) {
     boolean interrupted = Thread.interrupted();

@@ -10,9 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/**
- * Implements {@link HeldLock} on top of a claim. Only one thread at a time may wait on it.
- */
+/** Implements {@link HeldLock} on top of a claim. Only one thread at a time may wait on it. */
 final class LockGrant implements HeldLock {
   /**
    * How long a caller waits for a response, or for an outage to end. It is longer than an election.
@@ -25,9 +23,7 @@ final class LockGrant implements HeldLock {
   private final AtomicBoolean released = new AtomicBoolean();
   private final LockClaim claim;
 
-  /**
-   * Submits a claim for the lock.
-   */
+  /** Submits a claim for the lock. */
   LockGrant(AgentEngine engine, String group, LockRequest request) {
     this.engine = engine;
     this.group = group;
@@ -41,9 +37,7 @@ final class LockGrant implements HeldLock {
     this.claim = engine.driveAndGet((core, now) -> core.claim(now, group, terms, changes::release));
   }
 
-  /**
-   * Converts a duration to nanoseconds, saturating at {@code Long.MAX_VALUE}.
-   */
+  /** Converts a duration to nanoseconds, saturating at {@code Long.MAX_VALUE}. */
   static long nanos(Duration time) {
     return TimeUnit.NANOSECONDS.convert(time);
   }
@@ -55,9 +49,11 @@ final class LockGrant implements HeldLock {
   /**
    * Waits until the condition holds, or until the timeout has passed since the given start time.
    */
-  void await(Predicate<LockClaim> condition, long timeoutNanos, long startNanos) throws InterruptedException {
+  void await(Predicate<LockClaim> condition, long timeoutNanos, long startNanos)
+      throws InterruptedException {
     while (!condition.test(claim)) {
-      if (!changes.tryAcquire(timeoutNanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS)) {
+      if (!changes.tryAcquire(
+          timeoutNanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS)) {
         return;
       }
     }
@@ -75,15 +71,15 @@ final class LockGrant implements HeldLock {
   }
 
   /**
-   * Returns how much longer a response is worth waiting for. An outage that began before the call counts from its own start, so that callers do not each wait in vain during a long outage.
+   * Returns how much longer a response is worth waiting for. An outage that began before the call
+   * counts from its own start, so that callers do not each wait in vain during a long outage.
    */
   long responseTimeLeft(long startNanos) {
-    return RESPONSE_TIMEOUT_NANOS - Math.max(System.nanoTime() - startNanos, engine.outageNanos(group));
+    return RESPONSE_TIMEOUT_NANOS
+        - Math.max(System.nanoTime() - startNanos, engine.outageNanos(group));
   }
 
-  /**
-   * Releases or withdraws the claim, without waiting for the cluster.
-   */
+  /** Releases or withdraws the claim, without waiting for the cluster. */
   void releaseAsync() {
     if (claim.phase() != LockClaim.Phase.OVER) {
       engine.drive((core, now) -> core.release(now, group, claim));

@@ -13,21 +13,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 
 /**
- * Makes the locks of a group reentrant, by tracking which thread holds which lock and how many times. Each thread has its own claim, so the threads of one process wait in the same queue as those of other processes.
+ * Makes the locks of a group reentrant, by tracking which thread holds which lock and how many
+ * times. Each thread has its own claim, so the threads of one process wait in the same queue as
+ * those of other processes.
  */
 final class ThreadLocks {
   private record Owner(Thread thread, String name) {}
 
-  /**
-   * One thread's hold on a lock. Only that thread accesses it.
-   */
+  /** One thread's hold on a lock. Only that thread accesses it. */
   private static final class Hold {
     final HeldLock grant;
     final int permits;
 
-    /**
-     * The hold counts, keyed by the permits of the lock mode (read or write).
-     */
+    /** The hold counts, keyed by the permits of the lock mode (read or write). */
     final Map<Integer, Integer> holdCounts = new HashMap<>();
 
     Hold(HeldLock grant, int permits) {
@@ -91,7 +89,9 @@ final class ThreadLocks {
       }
       if (hold.permits > request.permits()) {
         throw new IllegalMonitorStateException(
-            "cannot upgrade the read lock " + request.name() + " to a write lock; release it first");
+            "cannot upgrade the read lock "
+                + request.name()
+                + " to a write lock; release it first");
       }
       hold.grant.assertHeld();
       hold.holdCounts.merge(request.permits(), 1, Integer::sum);
@@ -132,7 +132,8 @@ final class ThreadLocks {
     private Hold requireHold() {
       Hold hold = holds.get(owner());
       if (hold == null || !hold.holdCounts.containsKey(request.permits())) {
-        throw new IllegalMonitorStateException("lock " + request.name() + " is not held by the current thread");
+        throw new IllegalMonitorStateException(
+            "lock " + request.name() + " is not held by the current thread");
       }
       return hold;
     }

@@ -3,9 +3,7 @@ package io.baton.agent.internal.port;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/**
- * Encodes strings as JSON.
- */
+/** Encodes strings as JSON. */
 final class JsonStrings {
   private static final char FIRST_PRINTABLE = ' ';
 

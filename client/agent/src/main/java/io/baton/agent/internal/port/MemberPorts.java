@@ -20,7 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the agent's optional listening ports: the peer port for other members, and the HTTP port for role probes and metrics.
+ * Owns the agent's optional listening ports: the peer port for other members, and the HTTP port for
+ * role probes and metrics.
  */
 public final class MemberPorts implements AutoCloseable {
   private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
@@ -32,6 +33,7 @@ public final class MemberPorts implements AutoCloseable {
 
   /**
    * Opens all configured ports, or none of them.
+   *
    * @throws UncheckedIOException if a port cannot be opened
    */
   public MemberPorts(
@@ -47,7 +49,8 @@ public final class MemberPorts implements AutoCloseable {
         settings.http().isEmpty() ? null : CoordinatorEndpoint.parse(settings.http());
     PageAuthorizer.Readers readers =
         (name, page) ->
-            roleEndpoints.groupsOn(page).stream().allMatch(group -> watch.policy().mayRead(name, group));
+            roleEndpoints.groupsOn(page).stream()
+                .allMatch(group -> watch.policy().mayRead(name, group));
     this.watch = watch;
     this.peers =
         settings.peers() == null
@@ -71,7 +74,9 @@ public final class MemberPorts implements AutoCloseable {
   }
 
   /**
-   * Warns if the access policy rejects this agent's own certificate. The coordinators may authenticate the agent by a token, but peers see only its certificate, so the mismatch would otherwise show up only in an outage.
+   * Warns if the access policy rejects this agent's own certificate. The coordinators may
+   * authenticate the agent by a token, but peers see only its certificate, so the mismatch would
+   * otherwise show up only in an outage.
    */
   private static void warnIfOwnCertificateRejected(
       AgentSettings settings, SharedRuntime runtime, PortAccessPolicy policy) {
@@ -88,15 +93,14 @@ public final class MemberPorts implements AutoCloseable {
                   runtime
                       .log()
                       .warn(
-                          "group=%s peers will reject this member's promise requests: the certificate name %s is not authorized to act as member %s".formatted(group.group(), name, group.member())));
+                          "group=%s peers will reject this member's promise requests: the certificate name %s is not authorized to act as member %s"
+                              .formatted(group.group(), name, group.member())));
     } catch (CertificateException e) {
       runtime.log().warn("peers will reject this member's promise requests: " + e.getMessage());
     }
   }
 
-  /**
-   * Serves the metrics to callers that may read the roles of all of the agent's groups.
-   */
+  /** Serves the metrics to callers that may read the roles of all of the agent's groups. */
   private static MetricsPage serveMetrics(
       HttpServerPort port, PageAuthorizer authorizer, MetricsPage.Source meters, AsyncLog log) {
     MetricsPage page =
@@ -109,7 +113,10 @@ public final class MemberPorts implements AutoCloseable {
       CoordinatorEndpoint bind, PageAuthorizer authorizer, RoleEndpoints roleEndpoints) {
     try {
       return new HttpServerPort(
-          new InetSocketAddress(bind.host(), bind.port()), HTTP_TIMEOUT, authorizer, roleEndpoints::respond);
+          new InetSocketAddress(bind.host(), bind.port()),
+          HTTP_TIMEOUT,
+          authorizer,
+          roleEndpoints::respond);
     } catch (IOException e) {
       close();
       throw new UncheckedIOException(

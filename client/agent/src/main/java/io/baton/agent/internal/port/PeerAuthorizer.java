@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Authenticates and authorizes calls on the peer port. Once this process uses TLS, a caller may request a promise in a member's name only if its certificate is authorized to act as that member.
+ * Authenticates and authorizes calls on the peer port. Once this process uses TLS, a caller may
+ * request a promise in a member's name only if its certificate is authorized to act as that member.
  */
 record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> policy, Audit audit)
     implements ServerInterceptor {
@@ -46,7 +47,8 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> policy
   }
 
   /**
-   * Returns the error status if the current thread's call may not act as the given member, or empty if it may.
+   * Returns the error status if the current thread's call may not act as the given member, or empty
+   * if it may.
    */
   Optional<Status> checkAccess(String group, String member) {
     Caller caller = CALLER.get();
@@ -55,7 +57,10 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> policy
     }
     String reason = "the access policy does not allow " + caller.name() + " to act as that member";
     audit.refused(
-        caller.name(), caller.remoteHost(), "request a promise in " + group + " as " + member, reason);
+        caller.name(),
+        caller.remoteHost(),
+        "request a promise in " + group + " as " + member,
+        reason);
     return Optional.of(Status.PERMISSION_DENIED.withDescription(reason));
   }
 }

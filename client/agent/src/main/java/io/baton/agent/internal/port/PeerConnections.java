@@ -18,15 +18,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the connections to the peer port, because they use the service's file descriptors. <p>A connection is unverified until it has received a response, which requires approval by the {@link PeerAuthorizer}. Unverified connections have a short timeout and a separate limit, so they never displace a member's connection. Thread-safe.
+ * Limits the connections to the peer port, because they use the service's file descriptors.
+ *
+ * <p>A connection is unverified until it has received a response, which requires approval by the
+ * {@link PeerAuthorizer}. Unverified connections have a short timeout and a separate limit, so they
+ * never displace a member's connection. Thread-safe.
  */
 final class PeerConnections implements ServerInterceptor {
   static final int MAX_UNVERIFIED = 256;
   static final int MAX_VERIFIED = 1_024;
 
-  /**
-   * The time allowed from accepting a connection until its first response.
-   */
+  /** The time allowed from accepting a connection until its first response. */
   static final Duration VERIFICATION_TIMEOUT = Duration.ofSeconds(10);
 
   private final ConnectionLimiter<Connection> unverified;
@@ -35,9 +37,7 @@ final class PeerConnections implements ServerInterceptor {
   private final Audit audit;
   private final Map<AddressPair, Connection> open = new ConcurrentHashMap<>();
 
-  /**
-   * The two addresses of a connection, which are all that a gRPC call exposes about it.
-   */
+  /** The two addresses of a connection, which are all that a gRPC call exposes about it. */
   private record AddressPair(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
   private record Connection(Channel channel, String remoteHost) {}
@@ -49,9 +49,7 @@ final class PeerConnections implements ServerInterceptor {
     this.audit = audit;
   }
 
-  /**
-   * Registers a newly accepted connection. Must be called on the connection's event loop.
-   */
+  /** Registers a newly accepted connection. Must be called on the connection's event loop. */
   void admit(Channel channel) {
     AddressPair addresses = new AddressPair(channel.remoteAddress(), channel.localAddress());
     Connection connection = new Connection(channel, Audit.host(addresses.remote()));
@@ -62,7 +60,10 @@ final class PeerConnections implements ServerInterceptor {
     Future<?> timeoutTask =
         channel
             .eventLoop()
-            .schedule(() -> onVerificationTimeout(connection), verificationTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            .schedule(
+                () -> onVerificationTimeout(connection),
+                verificationTimeout.toMillis(),
+                TimeUnit.MILLISECONDS);
     var unused =
         channel
             .closeFuture()
@@ -94,7 +95,8 @@ final class PeerConnections implements ServerInterceptor {
   }
 
   /**
-   * Closes a connection from the head of its pipeline, because gRPC would wait for the other side to finish its calls.
+   * Closes a connection from the head of its pipeline, because gRPC would wait for the other side
+   * to finish its calls.
    */
   private void reject(Connection connection, String reason) {
     audit.refused("", connection.remoteHost(), "connect to the peer port", reason);

@@ -15,12 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Sends promise requests to other members. A request times out quickly and is not retried here, because the protocol core sends new ones periodically.
+ * Sends promise requests to other members. A request times out quickly and is not retried here,
+ * because the protocol core sends new ones periodically.
  */
 public final class PeerRequester {
-  /**
-   * Half the duration of a promise. A later response would be of little use.
-   */
+  /** Half the duration of a promise. A later response would be of little use. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
   private final CoordinatorChannels channels;
@@ -33,7 +32,8 @@ public final class PeerRequester {
   }
 
   /**
-   * Sends a request without blocking. If a response arrives, the callback receives the promised milliseconds.
+   * Sends a request without blocking. If a response arrives, the callback receives the promised
+   * milliseconds.
    */
   public void requestPromise(Peer peer, PromiseRequest request, LongConsumer onResponse) {
     String peerLabel = "group=" + request.group() + " peer=" + peer.member() + "@" + peer.address();
@@ -65,9 +65,7 @@ public final class PeerRequester {
             });
   }
 
-  /**
-   * Logs a peer's refusal, unless the reason is the same as last time.
-   */
+  /** Logs a peer's refusal, unless the reason is the same as last time. */
   private void logRefusal(String peerLabel, String refusal) {
     if (refusal.isEmpty()) {
       refusals.remove(peerLabel);

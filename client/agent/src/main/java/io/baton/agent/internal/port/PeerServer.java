@@ -20,9 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * The gRPC server that handles promise requests from other members of the agent's groups.
- */
+/** The gRPC server that handles promise requests from other members of the agent's groups. */
 final class PeerServer implements AutoCloseable {
   private static final int MAX_MESSAGE_BYTES = 64 * 1024;
   private static final int MAX_CALLS_PER_CONNECTION = 64;
@@ -37,6 +35,7 @@ final class PeerServer implements AutoCloseable {
 
   /**
    * Starts the server.
+   *
    * @throws UncheckedIOException if the port cannot be opened
    */
   static PeerServer start(
@@ -49,7 +48,8 @@ final class PeerServer implements AutoCloseable {
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new InvalidSettingException(
           "peers",
-          "other members connect with TLS, so this member needs a certificate for " + settings.address());
+          "other members connect with TLS, so this member needs a certificate for "
+              + settings.address());
     }
     if (!credentials.isSecure()) {
       settings.requirePlaintextAllowed();
@@ -79,7 +79,8 @@ final class PeerServer implements AutoCloseable {
     private final PeerAuthorizer authorizer;
     private final Function<PromiseRequest, PromiseResponse> promiseHandler;
 
-    PeerEndpoint(PeerAuthorizer authorizer, Function<PromiseRequest, PromiseResponse> promiseHandler) {
+    PeerEndpoint(
+        PeerAuthorizer authorizer, Function<PromiseRequest, PromiseResponse> promiseHandler) {
       this.authorizer = authorizer;
       this.promiseHandler = promiseHandler;
     }
@@ -109,9 +110,7 @@ final class PeerServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Shuts the server down, and returns immediately.
-   */
+  /** Shuts the server down, and returns immediately. */
   @Override
   public void close() {
     server.shutdownNow();

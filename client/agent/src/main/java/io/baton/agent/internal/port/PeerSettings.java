@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 
 /**
  * The settings of the port on which an agent serves other members.
+ *
  * @param bind the host:port to listen on
  * @param address the host:port that other members connect to
  * @param insecure whether the port may be reachable from other machines without TLS
@@ -17,14 +18,14 @@ public record PeerSettings(String bind, String address, boolean insecure) {
     CoordinatorEndpoint.parse(address);
   }
 
-  /**
-   * Throws {@link InvalidSettingException} unless the port may be opened without a certificate.
-   */
+  /** Throws {@link InvalidSettingException} unless the port may be opened without a certificate. */
   void requirePlaintextAllowed() {
     if (!insecure && !isLoopback(CoordinatorEndpoint.parse(bind).host())) {
       throw new InvalidSettingException(
           "peers",
-          bind + " is reachable from other machines without TLS; configure a certificate, or set insecurePeers(true) to allow this");
+          bind
+              + " is reachable from other machines without TLS; configure a certificate, or set"
+              + " insecurePeers(true) to allow this");
     }
   }
 

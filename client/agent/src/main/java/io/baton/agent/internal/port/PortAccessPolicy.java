@@ -6,26 +6,21 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The cluster's access list, which determines the callers that a member serves on its own ports. Immutable.
+ * The cluster's access list, which determines the callers that a member serves on its own ports.
+ * Immutable.
  */
 public record PortAccessPolicy(String version, boolean enforced, List<Account> accounts) {
-  /**
-   * Denies every caller. It applies until the cluster has sent a policy.
-   */
+  /** Denies every caller. It applies until the cluster has sent a policy. */
   static final PortAccessPolicy DENY_ALL = new PortAccessPolicy("", true, List.of());
 
-  /**
-   * Returns whether the authenticated name may read the state of the group.
-   */
+  /** Returns whether the authenticated name may read the state of the group. */
   boolean mayRead(String name, String group) {
     return allows(
         name,
         account -> account.getRole() == AccessRole.ACCESS_ROLE_VIEWER || isAgent(account, group));
   }
 
-  /**
-   * Returns whether the authenticated name may act as the given member.
-   */
+  /** Returns whether the authenticated name may act as the given member. */
   public boolean mayActAs(String name, String group, String member) {
     return allows(
         name,
@@ -51,7 +46,8 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
   }
 
   /**
-   * Matches a name against a pattern with {@code *} wildcards. Only the most recent wildcard is backtracked, so no name can make matching slow.
+   * Matches a name against a pattern with {@code *} wildcards. Only the most recent wildcard is
+   * backtracked, so no name can make matching slow.
    */
   private static boolean matchesGlob(String pattern, String name) {
     int patternIndex = 0;
@@ -62,7 +58,8 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
       if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == '*') {
         starIndex = patternIndex++;
         starMatchEnd = nameIndex;
-      } else if (patternIndex < pattern.length() && pattern.charAt(patternIndex) == name.charAt(nameIndex)) {
+      } else if (patternIndex < pattern.length()
+          && pattern.charAt(patternIndex) == name.charAt(nameIndex)) {
         patternIndex++;
         nameIndex++;
       } else if (starIndex >= 0) {

@@ -18,14 +18,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the leader to keep an agent's {@link PortAccessPolicy} current. <p>The last policy stays in force while no coordinator responds, because that is when members need each other. If a coordinator denies this agent, the agent can no longer receive policy changes, so it rejects all callers. Thread-safe.
+ * Polls the leader to keep an agent's {@link PortAccessPolicy} current.
+ *
+ * <p>The last policy stays in force while no coordinator responds, because that is when members
+ * need each other. If a coordinator denies this agent, the agent can no longer receive policy
+ * changes, so it rejects all callers. Thread-safe.
  */
 public final class PortAccessWatch implements AutoCloseable {
   private static final long POLL_INTERVAL_SECONDS = 2;
   private static final long REQUEST_TIMEOUT_SECONDS = 5;
 
   /**
-   * The number of consecutive failures at which a warning is logged. Fewer are normal during a leader change.
+   * The number of consecutive failures at which a warning is logged. Fewer are normal during a
+   * leader change.
    */
   private static final int FAILURES_BEFORE_WARNING = 3;
 
@@ -40,7 +45,9 @@ public final class PortAccessWatch implements AutoCloseable {
 
   /**
    * Creates a watch that does not poll yet.
-   * @param leader supplies the address of the coordinator that serves the agent's session, if there is one
+   *
+   * @param leader supplies the address of the coordinator that serves the agent's session, if there
+   *     is one
    */
   public PortAccessWatch(SharedRuntime runtime, Supplier<Optional<String>> leader) {
     this.runtime = runtime;
@@ -52,7 +59,8 @@ public final class PortAccessWatch implements AutoCloseable {
   }
 
   /**
-   * Starts polling if the process has credentials. It also polls while the process still uses plaintext, so that the ports are protected from the moment that it switches to TLS.
+   * Starts polling if the process has credentials. It also polls while the process still uses
+   * plaintext, so that the ports are protected from the moment that it switches to TLS.
    */
   void start(Consumer<PortAccessPolicy> listener) {
     onChange = listener;
@@ -60,19 +68,19 @@ public final class PortAccessWatch implements AutoCloseable {
       timer =
           runtime
               .io()
-              .scheduleWithFixedDelay(this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
+              .scheduleWithFixedDelay(
+                  this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
   }
 
-  /**
-   * Returns whether polling has started, but no policy is in force.
-   */
+  /** Returns whether polling has started, but no policy is in force. */
   public boolean isAwaitingPolicy() {
     return timer != null && policy.equals(PortAccessPolicy.DENY_ALL);
   }
 
   /**
-   * Requests the current policy. Never blocks or throws, because an exception would cancel the timer.
+   * Requests the current policy. Never blocks or throws, because an exception would cancel the
+   * timer.
    */
   public void poll() {
     if (!requestInFlight.compareAndSet(false, true)) {
@@ -87,7 +95,8 @@ public final class PortAccessWatch implements AutoCloseable {
   }
 
   /**
-   * Discards the policy if the status of a coordinator call, or of the session stream, shows that this agent is denied.
+   * Discards the policy if the status of a coordinator call, or of the session stream, shows that
+   * this agent is denied.
    */
   public void clearIfDenied(Status status) {
     Status.Code code = status.getCode();
@@ -96,13 +105,12 @@ public final class PortAccessWatch implements AutoCloseable {
       runtime
           .log()
           .warn(
-              "the coordinator denied this agent; rejecting all callers on the agent's ports: " + StatusText.ofCoordinator(status));
+              "the coordinator denied this agent; rejecting all callers on the agent's ports: "
+                  + StatusText.ofCoordinator(status));
     }
   }
 
-  /**
-   * Discards the policy, and returns whether there was one.
-   */
+  /** Discards the policy, and returns whether there was one. */
   private synchronized boolean clearPolicy() {
     boolean hadPolicy = !policy.equals(PortAccessPolicy.DENY_ALL);
     policy = PortAccessPolicy.DENY_ALL;
@@ -111,13 +119,17 @@ public final class PortAccessWatch implements AutoCloseable {
   }
 
   /**
-   * Applies a response, and returns whether the policy changed. A response to a request from before a denial is ignored: it may only mean "unchanged", and its empty policy would allow every caller.
+   * Applies a response, and returns whether the policy changed. A response to a request from before
+   * a denial is ignored: it may only mean "unchanged", and its empty policy would allow every
+   * caller.
    */
   private synchronized boolean applyResponse(GetAudienceResponse response, int denialsBefore) {
     if (denials.get() != denialsBefore || response.getVersion().equals(policy.version())) {
       return false;
     }
-    policy = new PortAccessPolicy(response.getVersion(), response.getEnforced(), response.getAccountsList());
+    policy =
+        new PortAccessPolicy(
+            response.getVersion(), response.getEnforced(), response.getAccountsList());
     return true;
   }
 
@@ -143,7 +155,8 @@ public final class PortAccessWatch implements AutoCloseable {
                   runtime
                       .log()
                       .warn(
-                          "cannot fetch the access list for the agent's ports: " + StatusText.ofCoordinator(Status.fromThrowable(failure)));
+                          "cannot fetch the access list for the agent's ports: "
+                              + StatusText.ofCoordinator(Status.fromThrowable(failure)));
                 }
               }
 

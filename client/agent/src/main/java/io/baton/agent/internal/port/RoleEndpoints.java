@@ -10,7 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Serves the HTTP endpoints that load balancers and orchestrators use to probe a member. Being active and being ready are separate probes: a rollout waits for members to be ready, and would wait forever if only the active member were.
+ * Serves the HTTP endpoints that load balancers and orchestrators use to probe a member. Being
+ * active and being ready are separate probes: a rollout waits for members to be ready, and would
+ * wait forever if only the active member were.
  */
 public final class RoleEndpoints {
   private static final int OK = 200;
@@ -19,13 +21,12 @@ public final class RoleEndpoints {
   private static final int UNAVAILABLE = 503;
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-  /**
-   * The path prefix that selects one of several groups.
-   */
+  /** The path prefix that selects one of several groups. */
   private static final String GROUPS = "/groups/";
 
   /**
-   * With this query, {@code /active} returns 404 while the member is stopping, which makes HAProxy drain its connections.
+   * With this query, {@code /active} returns 404 while the member is stopping, which makes HAProxy
+   * drain its connections.
    */
   private static final String DRAINING = "draining=404";
 
@@ -34,6 +35,7 @@ public final class RoleEndpoints {
 
   /**
    * Creates the endpoints.
+   *
    * @param snapshots returns the current state of the member in a group
    */
   public RoleEndpoints(Set<String> groups, Function<String, RoleSnapshot> snapshots) {
@@ -61,9 +63,7 @@ public final class RoleEndpoints {
         .orElseGet(this::groupRequired);
   }
 
-  /**
-   * Returns the groups whose state the given page reveals.
-   */
+  /** Returns the groups whose state the given page reveals. */
   Set<String> groupsOn(URI page) {
     return groupInPath(String.valueOf(page.getPath()))
         .filter(groups::contains)
@@ -85,8 +85,11 @@ public final class RoleEndpoints {
   private static JsonResponse respond(String page, boolean draining, RoleSnapshot snapshot) {
     return switch (page) {
       case "/active", "/primary", "/leader" ->
-          snapshot.stopping() && draining ? response(NOT_FOUND, snapshot) : response(snapshot.isActive(), snapshot);
-      case "/passive", "/replica" -> response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
+          snapshot.stopping() && draining
+              ? response(NOT_FOUND, snapshot)
+              : response(snapshot.isActive(), snapshot);
+      case "/passive", "/replica" ->
+          response(snapshot.isReady() && !snapshot.isActive() && !snapshot.stopping(), snapshot);
       case "/ready", "/readyz" -> response(snapshot.isReady(), snapshot);
       case "/live", "/livez" -> response(!snapshot.stuck(), snapshot);
       case "/role" -> response(OK, snapshot);

@@ -6,11 +6,14 @@ import java.util.List;
 
 /**
  * The state of a member in one group at a point in time.
+ *
  * @param epoch the lease's epoch, or 0 if the member is not active
  * @param remainingMillis how long the lease is guaranteed to stay valid
  * @param stopping whether the member was active, and its {@code onPassive} has not returned yet
- * @param joined whether the member has joined since the agent started, even if it is disconnected now
- * @param stuck whether a callback is still running after it was interrupted, so that only a restart helps
+ * @param joined whether the member has joined since the agent started, even if it is disconnected
+ *     now
+ * @param stuck whether a callback is still running after it was interrupted, so that only a restart
+ *     helps
  * @param reason the reason for the readiness
  * @param activeMembers all active members of the group
  */
@@ -30,9 +33,7 @@ public record RoleSnapshot(
     return epoch != 0;
   }
 
-  /**
-   * Returns whether the member is active, or could become active.
-   */
+  /** Returns whether the member is active, or could become active. */
   boolean isReady() {
     return joined && (isActive() || readiness == Readiness.READY);
   }

@@ -1,6 +1,4 @@
-/**
- * The agent's own ports: the HTTP role endpoints, and promise requests between members.
- */
+/** The agent's own ports: the HTTP role endpoints, and promise requests between members. */
 @NullMarked
 package io.baton.agent.internal.port;
 

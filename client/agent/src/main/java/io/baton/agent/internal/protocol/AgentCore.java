@@ -10,7 +10,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's side of the lease protocol, as a state machine without I/O, threads or a clock. It manages the session, the stream to the leader, and the member's state in each group. It implements protocol rules 11 to 18, which cover local deadlines, suspensions, stale messages, and the ending, granting and takeover of leases. <p>Not thread-safe: the caller holds a lock around each call. Each input takes an {@link AgentInstant} that was read inside that lock. The core handles the input, and then does everything else that is due. A {@link #tick} is therefore harmless at any time, and a tick at or soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
+ * The agent's side of the lease protocol, as a state machine without I/O, threads or a clock. It
+ * manages the session, the stream to the leader, and the member's state in each group. It
+ * implements protocol rules 11 to 18, which cover local deadlines, suspensions, stale messages, and
+ * the ending, granting and takeover of leases.
+ *
+ * <p>Not thread-safe: the caller holds a lock around each call. Each input takes an {@link
+ * AgentInstant} that was read inside that lock. The core handles the input, and then does
+ * everything else that is due. A {@link #tick} is therefore harmless at any time, and a tick at or
+ * soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
  */
 public final class AgentCore {
   private static final int MAX_LISTED = 5;
@@ -29,9 +37,7 @@ public final class AgentCore {
   private boolean running;
   private AgentInstant now = new AgentInstant(0, 0);
 
-  /**
-   * Creates a core, which does nothing until {@link #start}.
-   */
+  /** Creates a core, which does nothing until {@link #start}. */
   public AgentCore(CoreConfig config, RandomGenerator random, CoreEffects effects) {
     context =
         new CoreContext(
@@ -61,7 +67,8 @@ public final class AgentCore {
   }
 
   /**
-   * Performs whatever is due at the given time. A failure in one group does not affect the other groups.
+   * Performs whatever is due at the given time. A failure in one group does not affect the other
+   * groups.
    */
   public void tick(AgentInstant at) {
     try {
@@ -71,9 +78,7 @@ public final class AgentCore {
     }
   }
 
-  /**
-   * Handles a message from a coordinator. It is ignored unless it arrived on the newest stream.
-   */
+  /** Handles a message from a coordinator. It is ignored unless it arrived on the newest stream. */
   public void onMessage(AgentInstant at, long streamNumber, InboundMessage message) {
     beginInput(at);
     if (stream.isNewest(streamNumber)) {
@@ -82,9 +87,7 @@ public final class AgentCore {
     evaluate();
   }
 
-  /**
-   * Handles the closing of a stream by either side.
-   */
+  /** Handles the closing of a stream by either side. */
   public void onStreamClosed(AgentInstant at, long streamNumber, StreamCloseReason reason) {
     beginInput(at);
     if (stream.isNewest(streamNumber)) {
@@ -114,9 +117,7 @@ public final class AgentCore {
     members.values().forEach(member -> member.sessionGone(now.nanos()));
   }
 
-  /**
-   * Handles a leader hint, which may arrive on any connection.
-   */
+  /** Handles a leader hint, which may arrive on any connection. */
   public void onLeaderHint(AgentInstant at, LeaderHint hint) {
     beginInput(at);
     stream.onLeaderHint(hint, at.nanos());
@@ -124,7 +125,8 @@ public final class AgentCore {
   }
 
   /**
-   * Handles another member's request for a promise not to become active. A promise in the response is binding.
+   * Handles another member's request for a promise not to become active. A promise in the response
+   * is binding.
    */
   public PromiseResponse onPromiseRequest(AgentInstant at, PromiseRequest request) {
     beginInput(at);
@@ -145,6 +147,7 @@ public final class AgentCore {
 
   /**
    * Handles another member's response to a promise request.
+   *
    * @param millis the duration of the promise, or 0 if the member refused
    */
   public void onPromiseResponse(AgentInstant at, String group, long number, long millis) {
@@ -155,6 +158,7 @@ public final class AgentCore {
 
   /**
    * Handles the return of a callback.
+   *
    * @param error a description of the callback's exception, or null if it returned normally
    */
   public void onCallbackReturned(
@@ -169,27 +173,21 @@ public final class AgentCore {
     evaluate();
   }
 
-  /**
-   * Handles the return of an {@code onPassive} that had to stop the service by force.
-   */
+  /** Handles the return of an {@code onPassive} that had to stop the service by force. */
   public void onStoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
     beginInput(at);
     member(group).stoppedByForce(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
-  /**
-   * Records whether the service can take a lease, and the reason if it cannot.
-   */
+  /** Records whether the service can take a lease, and the reason if it cannot. */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
     beginInput(at);
     member(group).setReadiness(readiness, detail);
     evaluate();
   }
 
-  /**
-   * Records the service's position and resync progress, which are sent with the next keepalive.
-   */
+  /** Records the service's position and resync progress, which are sent with the next keepalive. */
   public void setProgress(AgentInstant at, String group, MemberProgress progress) {
     beginInput(at);
     member(group).setProgress(progress);
@@ -198,7 +196,9 @@ public final class AgentCore {
 
   /**
    * Releases the leases held in a group.
-   * @param failed whether the service failed, in which case the member's candidacy backs off exponentially
+   *
+   * @param failed whether the service failed, in which case the member's candidacy backs off
+   *     exponentially
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
     beginInput(at);
@@ -206,18 +206,14 @@ public final class AgentCore {
     evaluate();
   }
 
-  /**
-   * Releases only the lease with the given epoch. Does nothing if that lease has ended.
-   */
+  /** Releases only the lease with the given epoch. Does nothing if that lease has ended. */
   public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
     beginInput(at);
     member(group).resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
-  /**
-   * Ends the leases held in a group immediately, and reports that the service has failed.
-   */
+  /** Ends the leases held in a group immediately, and reports that the service has failed. */
   public void fail(AgentInstant at, String group, String reason) {
     beginInput(at);
     member(group).fail(reason, at.nanos());
@@ -226,6 +222,7 @@ public final class AgentCore {
 
   /**
    * Requests one of a group's locks.
+   *
    * @param onChange called on each change of the claim; must not block or call the core
    */
   public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable onChange) {
@@ -246,9 +243,7 @@ public final class AgentCore {
     return valid;
   }
 
-  /**
-   * Releases a lock, or stops waiting for it.
-   */
+  /** Releases a lock, or stops waiting for it. */
   public void release(AgentInstant at, String group, LockClaim claim) {
     beginInput(at);
     member(group).claims().release(claim);
@@ -268,7 +263,9 @@ public final class AgentCore {
   }
 
   /**
-   * Begins a graceful shutdown that keeps renewing until the work has stopped, however long that takes.
+   * Begins a graceful shutdown that keeps renewing until the work has stopped, however long that
+   * takes.
+   *
    * @param interruptAfterNanos the time after which running work is interrupted
    */
   public void closeWithoutTimeout(AgentInstant at, long interruptAfterNanos) {
@@ -288,7 +285,8 @@ public final class AgentCore {
 
   private void closeMembers() {
     try {
-      forEachMember((member, at) -> member.close(at, shutdown.interruptAt(), shutdown.isUnbounded()));
+      forEachMember(
+          (member, at) -> member.close(at, shutdown.interruptAt(), shutdown.isUnbounded()));
     } finally {
       evaluate();
     }
@@ -297,7 +295,8 @@ public final class AgentCore {
   // ------------------------------------------------------------------ queries
 
   /**
-   * Returns the agent time at which the next {@link #tick} is due, or {@code Long.MAX_VALUE} if none is.
+   * Returns the agent time at which the next {@link #tick} is due, or {@code Long.MAX_VALUE} if
+   * none is.
    */
   public long nextWakeNanos() {
     if (!running) {
@@ -305,22 +304,23 @@ public final class AgentCore {
     }
     boolean mayJoin = stream.isSynced() && !shutdown.finished();
     long wake =
-        shutdown.finished() ? NanoTimes.NEVER : Math.min(stream.nextWake(timing()), shutdown.nextWake());
+        shutdown.finished()
+            ? NanoTimes.NEVER
+            : Math.min(stream.nextWake(timing()), shutdown.nextWake());
     for (GroupMemberState member : members.values()) {
       wake = Math.min(wake, member.nextWake(now.nanos(), mayJoin));
     }
     return wake;
   }
 
-  /**
-   * Returns the close timeout. Valid only after {@link #close}.
-   */
+  /** Returns the close timeout. Valid only after {@link #close}. */
   public long closeTimeoutNanos() {
     return shutdown.timeout();
   }
 
   /**
-   * Describes the leases and locks that are still in use. Returns an empty string if there are none.
+   * Describes the leases and locks that are still in use. Returns an empty string if there are
+   * none.
    */
   public String describeUnfinished() {
     List<String> all = new ArrayList<>();
@@ -329,9 +329,7 @@ public final class AgentCore {
     return all.size() > MAX_LISTED ? first + " and " + (all.size() - MAX_LISTED) + " more" : first;
   }
 
-  /**
-   * Returns every lease that the agent still tracks, ordered by group and epoch.
-   */
+  /** Returns every lease that the agent still tracks, ordered by group and epoch. */
   public List<LeaseLifecycle> leases() {
     List<LeaseLifecycle> all = new ArrayList<>();
     for (GroupMemberState member : members.values()) {
@@ -342,16 +340,12 @@ public final class AgentCore {
     return all;
   }
 
-  /**
-   * Returns what prevents the member from becoming active in the group.
-   */
+  /** Returns what prevents the member from becoming active in the group. */
   public ReadinessBlocker readinessBlocker(String group) {
     return member(group).readinessBlocker();
   }
 
-  /**
-   * Returns whether the agent has a current membership in the group.
-   */
+  /** Returns whether the agent has a current membership in the group. */
   public boolean isJoined(String group) {
     return member(group).current() != null;
   }
@@ -363,9 +357,7 @@ public final class AgentCore {
     return member(group).outage().lengthAt(at.nanos());
   }
 
-  /**
-   * Returns whether no callback is running or pending for any current lease.
-   */
+  /** Returns whether no callback is running or pending for any current lease. */
   public boolean isQuiescent() {
     for (GroupMemberState member : members.values()) {
       if (!member.isQuiescent()) {
@@ -375,30 +367,25 @@ public final class AgentCore {
     return true;
   }
 
-  /**
-   * Returns whether a stream is open and has delivered its complete set of assignments.
-   */
+  /** Returns whether a stream is open and has delivered its complete set of assignments. */
   public boolean isConnected() {
     return stream.isSynced();
   }
 
   /**
-   * Returns the address of the newest stream's coordinator, or an empty string before the first stream.
+   * Returns the address of the newest stream's coordinator, or an empty string before the first
+   * stream.
    */
   public String streamAddress() {
     return stream.address();
   }
 
-  /**
-   * Returns the addresses of all known coordinators, including the configured ones.
-   */
+  /** Returns the addresses of all known coordinators, including the configured ones. */
   public Collection<String> coordinators() {
     return stream.coordinators();
   }
 
-  /**
-   * Returns the session id, or 0 if there is no session.
-   */
+  /** Returns the session id, or 0 if there is no session. */
   public long session() {
     return session.id();
   }
@@ -435,7 +422,8 @@ public final class AgentCore {
   // ------------------------------------------------------------------ steps of every input
 
   /**
-   * Applies deadlines before an input is handled, so that no message can revive an expired lease or lock.
+   * Applies deadlines before an input is handled, so that no message can revive an expired lease or
+   * lock.
    */
   private void beginInput(AgentInstant at) {
     long before = now.nanos();
@@ -454,10 +442,12 @@ public final class AgentCore {
       unmeasuredSuspensions = at.unmeasuredSuspensions();
       stream.onSuspension(at.nanos());
       members.values().forEach(member -> member.onSuspension(before, at.nanos(), unmeasured));
-      context.effects()
+      context
+          .effects()
           .log(
               unmeasured
-                  ? "the machine may have been paused; leases are invalid until a coordinator confirms them"
+                  ? "the machine may have been paused; leases are invalid until a coordinator"
+                        + " confirms them"
                   : "the machine was suspended");
     }
   }
@@ -490,16 +480,12 @@ public final class AgentCore {
     }
   }
 
-  /**
-   * An action on the member's state in one group.
-   */
+  /** An action on the member's state in one group. */
   private interface MemberAction {
     void run(GroupMemberState member, long now);
   }
 
-  /**
-   * Runs the action for every group, and only then rethrows a failure.
-   */
+  /** Runs the action for every group, and only then rethrows a failure. */
   private void forEachMember(MemberAction action) {
     RuntimeException failure = null;
     Error error = null;
@@ -533,7 +519,8 @@ public final class AgentCore {
   }
 
   /**
-   * Sends a group's pending messages. A message that failed to send is already marked as sent, so after a failure everything is resent, as on a new stream.
+   * Sends a group's pending messages. A message that failed to send is already marked as sent, so
+   * after a failure everything is resent, as on a new stream.
    */
   private void sendPendingFor(GroupMemberState member, long at) {
     try {
@@ -556,7 +543,8 @@ public final class AgentCore {
     if (!shutdown.begun()) {
       return;
     }
-    boolean quiescent = isQuiescent() && members.values().stream().noneMatch(member -> member.claims().holdsLock());
+    boolean quiescent =
+        isQuiescent() && members.values().stream().noneMatch(member -> member.claims().holdsLock());
     boolean allSent = members.values().stream().allMatch(member -> member.claims().isAllSent());
     if (shutdown.endIfDue(at, quiescent, session.id() != 0)) {
       stream.shutDown();
@@ -573,14 +561,13 @@ public final class AgentCore {
 
   // ------------------------------------------------------------------ messages
 
-  /**
-   * Handles the messages of the newest stream, at the time in {@link #now}.
-   */
+  /** Handles the messages of the newest stream, at the time in {@link #now}. */
   private final class MessageHandler implements InboundMessage.Handler {
     @Override
     public void welcome(InboundMessage.Welcome message) {
       if (!session.acceptsCluster(message.clusterId())) {
-        stream.closeForeign("the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
+        stream.closeForeign(
+            "the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
         return;
       }
       if (session.id() != 0 && session.id() != message.session()) {
@@ -599,7 +586,8 @@ public final class AgentCore {
       boolean current = gate.admit(message.revision());
       if (current) {
         for (GroupMemberState member : members.values()) {
-          member.completeSet(assignmentsFor(message.assignments(), member.config().group()), now.nanos());
+          member.completeSet(
+              assignmentsFor(message.assignments(), member.config().group()), now.nanos());
         }
       }
       List<InboundMessage.ClaimState> claims = current ? message.claims() : List.of();

@@ -3,7 +3,8 @@ package io.baton.agent.internal.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * Exponential backoff with full jitter. Each delay is random between the minimum and a limit that doubles up to the maximum. Not thread-safe.
+ * Exponential backoff with full jitter. Each delay is random between the minimum and a limit that
+ * doubles up to the maximum. Not thread-safe.
  */
 public final class Backoff {
   private final RandomGenerator random;

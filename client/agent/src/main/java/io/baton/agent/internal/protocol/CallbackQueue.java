@@ -9,12 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the calls to one group's listener: one at a time, in pairs, and stops before starts. A call covers one lease or, in batch mode, all leases that wait for the same call. Leases with a frozen deadline are stopped before those that are released gracefully, and never in the same call.
+ * Schedules the calls to one group's listener: one at a time, in pairs, and stops before starts. A
+ * call covers one lease or, in batch mode, all leases that wait for the same call. Leases with a
+ * frozen deadline are stopped before those that are released gracefully, and never in the same
+ * call.
  */
 final class CallbackQueue {
-  /**
-   * The order of a call's leases. It allows a binary search, because there may be thousands.
-   */
+  /** The order of a call's leases. It allows a binary search, because there may be thousands. */
   private static final Comparator<LeaseLifecycle> BY_EPOCH =
       Comparator.comparingLong(LeaseLifecycle::epoch);
 
@@ -33,9 +34,7 @@ final class CallbackQueue {
     return running.isEmpty();
   }
 
-  /**
-   * Records that the running call was interrupted because an ended lease is waiting for it.
-   */
+  /** Records that the running call was interrupted because an ended lease is waiting for it. */
   void interrupted(String reason) {
     interrupted = true;
     if (runningType == CallbackType.ON_PASSIVE) {
@@ -43,36 +42,34 @@ final class CallbackQueue {
     }
   }
 
-  /**
-   * Returns whether the running call covers the lease.
-   */
+  /** Returns whether the running call covers the lease. */
   boolean isRunning(LeaseLifecycle lease) {
     return Collections.binarySearch(running, lease, BY_EPOCH) >= 0;
   }
 
-  /**
-   * Returns whether {@code onActive} is running for the lease.
-   */
+  /** Returns whether {@code onActive} is running for the lease. */
   boolean isStarting(LeaseLifecycle lease) {
     return runningType == CallbackType.ON_ACTIVE && isRunning(lease);
   }
 
   /**
-   * Returns whether the running call is the {@code onPassive} of a graceful release, which may take a long time.
+   * Returns whether the running call is the {@code onPassive} of a graceful release, which may take
+   * a long time.
    */
   boolean isReleasing() {
-    return runningType == CallbackType.ON_PASSIVE && !isIdle() && running.get(0).isReleaseRequested();
+    return runningType == CallbackType.ON_PASSIVE
+        && !isIdle()
+        && running.get(0).isReleaseRequested();
   }
 
-  /**
-   * Returns whether the running call, or the last one if none is running, was interrupted.
-   */
+  /** Returns whether the running call, or the last one if none is running, was interrupted. */
   boolean wasInterrupted() {
     return interrupted;
   }
 
   /**
-   * Starts the next call if none is running. Only leases of the current membership are activated, and not before {@code startFrom}.
+   * Starts the next call if none is running. Only leases of the current membership are activated,
+   * and not before {@code startFrom}.
    */
   void dispatchNext(
       List<GroupMembership> past, @Nullable GroupMembership current, long now, long startFrom) {
@@ -124,7 +121,8 @@ final class CallbackQueue {
   }
 
   /**
-   * Dispatches a call. If dispatching fails, the listener was not called and no return will arrive, so the queue becomes idle and the next evaluation retries.
+   * Dispatches a call. If dispatching fails, the listener was not called and no return will arrive,
+   * so the queue becomes idle and the next evaluation retries.
    */
   private void dispatch(Runnable effect) {
     try {
@@ -142,7 +140,8 @@ final class CallbackQueue {
   }
 
   /**
-   * Returns the leases that the next call covers, given their phase and whether they are still renewed.
+   * Returns the leases that the next call covers, given their phase and whether they are still
+   * renewed.
    */
   private List<LeaseLifecycle> waiting(GroupMembership membership, Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
@@ -158,7 +157,8 @@ final class CallbackQueue {
   }
 
   /**
-   * Marks the running call as finished, and returns its leases. A call is identified by its first lease. Returns an empty list if the given call is not the running one.
+   * Marks the running call as finished, and returns its leases. A call is identified by its first
+   * lease. Returns an empty list if the given call is not the running one.
    */
   List<LeaseLifecycle> finishCall(int slot, long epoch, CallbackType callback) {
     if (isIdle() || runningType != callback) {

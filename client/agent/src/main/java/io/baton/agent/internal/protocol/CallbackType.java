@@ -1,8 +1,6 @@
 package io.baton.agent.internal.protocol;
 
-/**
- * The two callbacks of a listener.
- */
+/** The two callbacks of a listener. */
 public enum CallbackType {
   ON_ACTIVE,
   ON_PASSIVE

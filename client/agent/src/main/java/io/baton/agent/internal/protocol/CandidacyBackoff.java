@@ -3,15 +3,14 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Readiness;
 
 /**
- * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each time, and 1 s after it resigns. The member always becomes a candidate again afterwards.
+ * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each
+ * time, and 1 s after it resigns. The member always becomes a candidate again afterwards.
  */
 final class CandidacyBackoff {
   private static final long MIN_DELAY = NanoTimes.SECOND;
   private static final long MAX_DELAY = 30 * NanoTimes.SECOND;
 
-  /**
-   * A lease that was active for this long resets the backoff.
-   */
+  /** A lease that was active for this long resets the backoff. */
   private static final long RESET_AFTER = 60 * NanoTimes.SECOND;
 
   private long until = NanoTimes.DISTANT_PAST;
@@ -19,9 +18,7 @@ final class CandidacyBackoff {
   private long delay = MIN_DELAY;
   private Readiness override = Readiness.SYNCING;
 
-  /**
-   * Records a failure. Leases that fail at the same instant count as one failure.
-   */
+  /** Records a failure. Leases that fail at the same instant count as one failure. */
   void recordFailure(long now, long activeFor) {
     if (now == failedAt) {
       return;
@@ -36,7 +33,8 @@ final class CandidacyBackoff {
   }
 
   /**
-   * Records a resignation. If the backoff of a failure is still running, the member continues to report UNHEALTHY.
+   * Records a resignation. If the backoff of a failure is still running, the member continues to
+   * report UNHEALTHY.
    */
   void recordResignation(long now) {
     if (now >= until) {
@@ -45,9 +43,7 @@ final class CandidacyBackoff {
     until = Math.max(until, now + MIN_DELAY);
   }
 
-  /**
-   * Returns the readiness to report, which replaces READY during the backoff.
-   */
+  /** Returns the readiness to report, which replaces READY during the backoff. */
   Readiness apply(Readiness readiness, long now) {
     return readiness == Readiness.READY && now < until ? override : readiness;
   }

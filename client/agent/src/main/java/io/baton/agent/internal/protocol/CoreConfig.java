@@ -6,11 +6,14 @@ import java.util.Set;
 
 /**
  * The configuration of an {@link AgentCore}.
+ *
  * @param agentId an id that is unique to the agent instance
  * @param endpoints the coordinators' API addresses as host:port; at least one
  * @param members the member's configuration for each group; no group may appear twice
- * @param marginNanos how much earlier than the coordinator's deadline the agent stops, or 0 for max(250 ms, TTL / 10)
- * @param haltWhenStuck whether to halt the process as the last resort against a callback that overruns its lease
+ * @param marginNanos how much earlier than the coordinator's deadline the agent stops, or 0 for
+ *     max(250 ms, TTL / 10)
+ * @param haltWhenStuck whether to halt the process as the last resort against a callback that
+ *     overruns its lease
  * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE_TIMEOUT}
  * @param expectsRestart whether the process is expected to restart after the agent is closed
  */
@@ -22,19 +25,13 @@ public record CoreConfig(
     boolean haltWhenStuck,
     long closeNanos,
     boolean expectsRestart) {
-  /**
-   * The minimum margin. Thread scheduling delays reach tens of milliseconds under load.
-   */
+  /** The minimum margin. Thread scheduling delays reach tens of milliseconds under load. */
   public static final long MIN_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
-  /**
-   * Selects a close timeout of max(15 s, the longest demote deadline + 5 s).
-   */
+  /** Selects a close timeout of max(15 s, the longest demote deadline + 5 s). */
   public static final long DEFAULT_CLOSE_TIMEOUT = -1;
 
-  /**
-   * Creates the configuration of an agent that is not expected to restart.
-   */
+  /** Creates the configuration of an agent that is not expected to restart. */
   public CoreConfig(
       String agentId,
       List<String> endpoints,

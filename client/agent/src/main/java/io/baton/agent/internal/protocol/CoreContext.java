@@ -2,9 +2,7 @@ package io.baton.agent.internal.protocol;
 
 import java.util.random.RandomGenerator;
 
-/**
- * The collaborators and settings that all parts of an {@link AgentCore} share.
- */
+/** The collaborators and settings that all parts of an {@link AgentCore} share. */
 record CoreContext(
     CoreEffects effects,
     LeaseDurations durations,

@@ -6,7 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side effects that an {@link AgentCore} requests. The methods are called while the core's caller holds its lock, so they must not block, and must not call back into the core before they return.
+ * The side effects that an {@link AgentCore} requests. The methods are called while the core's
+ * caller holds its lock, so they must not block, and must not call back into the core before they
+ * return.
  */
 public interface CoreEffects {
   /**
@@ -19,123 +21,117 @@ public interface CoreEffects {
    */
   void send(long number, OutboundMessage message);
 
-  /**
-   * Closes a stream. Any messages that still arrive on it are ignored.
-   */
+  /** Closes a stream. Any messages that still arrive on it are ignored. */
   void closeStream(long number);
 
   /**
-   * Closes a stream that has stopped responding. The next stream to that coordinator must use a new connection, because the current one may be silently broken.
+   * Closes a stream that has stopped responding. The next stream to that coordinator must use a new
+   * connection, because the current one may be silently broken.
    */
   default void abandonStream(long number) {
     closeStream(number);
   }
 
   /**
-   * Calls {@code onActive} for the given leases, of which there is at least one. The result must be passed to {@link AgentCore#onCallbackReturned}, identified by the first lease. Only one call per group runs at a time.
+   * Calls {@code onActive} for the given leases, of which there is at least one. The result must be
+   * passed to {@link AgentCore#onCallbackReturned}, identified by the first lease. Only one call
+   * per group runs at a time.
    */
   void runOnActive(List<LeaseLifecycle> leases);
 
   /**
-   * Calls {@code onPassive} for the given leases. The result is reported as for {@link #runOnActive}.
+   * Calls {@code onPassive} for the given leases. The result is reported as for {@link
+   * #runOnActive}.
    */
   void runOnPassive(List<LeaseLifecycle> leases, Cause cause);
 
-  /**
-   * Interrupts the callback that is running in the lease's group, if there is one.
-   */
+  /** Interrupts the callback that is running in the lease's group, if there is one. */
   void interrupt(LeaseLifecycle lease);
 
-  /**
-   * Interrupts the tasks that run under the lease, but no callback.
-   */
+  /** Interrupts the tasks that run under the lease, but no callback. */
   default void interruptTasks(LeaseLifecycle lease) {}
 
   /**
-   * Returns whether {@code runIfActive} tasks are running under a lease that is being released. The return of the last task must be followed by an {@link AgentCore#tick}.
+   * Returns whether {@code runIfActive} tasks are running under a lease that is being released. The
+   * return of the last task must be followed by an {@link AgentCore#tick}.
    */
   default boolean hasTasksInFlight(LeaseLifecycle lease) {
     return false;
   }
 
   /**
-   * Called when {@link LeaseLifecycle#isReleaseRequested} has changed while the lease is still valid.
+   * Called when {@link LeaseLifecycle#isReleaseRequested} has changed while the lease is still
+   * valid.
    */
   default void admissionChanged(LeaseLifecycle lease) {}
 
   /**
-   * Runs the user's emergency hook, because a callback is still running after its interrupt and the lease is about to move.
+   * Runs the user's emergency hook, because a callback is still running after its interrupt and the
+   * lease is about to move.
    */
   void runEmergencyHook(LeaseLifecycle lease);
 
-  /**
-   * Halts the process, as the last resort to prevent two holders.
-   */
+  /** Halts the process, as the last resort to prevent two holders. */
   void halt(LeaseLifecycle lease);
 
   /**
-   * Sends a promise request to another member. A response, if one arrives, must be passed to {@link AgentCore#onPromiseResponse} with the same number.
+   * Sends a promise request to another member. A response, if one arrives, must be passed to {@link
+   * AgentCore#onPromiseResponse} with the same number.
    */
   void requestPromise(long number, Peer peer, PromiseRequest request);
 
   /**
    * Called when the member has failed under a lease, which makes it back off from further leases.
-   * @return the reason to report to the cluster until an activation succeeds, or an empty string for none
+   *
+   * @return the reason to report to the cluster until an activation succeeds, or an empty string
+   *     for none
    */
   default String leaseFailed(LeaseLifecycle lease, String reason) {
     return "";
   }
 
-  /**
-   * Called when a keepalive is acknowledged, with the time since it was sent.
-   */
+  /** Called when a keepalive is acknowledged, with the time since it was sent. */
   default void keepAliveAcknowledged(long latencyNanos) {}
 
-  /**
-   * Called when a lease has entered its current phase.
-   */
+  /** Called when a lease has entered its current phase. */
   void phaseChanged(LeaseLifecycle lease);
 
   /**
-   * Called when the group has been joined. The proof that the member's predecessors are dead is no longer needed for it.
+   * Called when the group has been joined. The proof that the member's predecessors are dead is no
+   * longer needed for it.
    */
   void groupJoined(String group);
 
-  /**
-   * Called when the membership of a group has ended. Another join follows.
-   */
+  /** Called when the membership of a group has ended. Another join follows. */
   default void membershipEnded(String group) {}
 
   /**
-   * Called when the health checks in the group's spec have changed. If there are new ones, the member counts as SYNCING until its readiness is set again.
+   * Called when the health checks in the group's spec have changed. If there are new ones, the
+   * member counts as SYNCING until its readiness is set again.
    */
   default void checksChanged(String group, List<GroupCheck> checks) {}
 
-  /**
-   * Called when a group's active members, or its number of slots, have changed.
-   */
+  /** Called when a group's active members, or its number of slots, have changed. */
   void viewChanged(String group, int slots, List<ActiveMember> active);
 
   /**
    * Reports what prevents the agent, or one of its memberships, from working.
+   *
    * @param group the affected group, or null for the whole agent
    * @param text the problem, or null if it has been resolved
    */
   void reportProblem(@Nullable String group, @Nullable String text);
 
-  /**
-   * Logs a state change and its cause.
-   */
+  /** Logs a state change and its cause. */
   void log(String line);
 
   /**
    * Called when the close timeout has passed and the agent stops renewing. {@link #closed} follows.
+   *
    * @param unfinished a description of the leases and locks that are still in use
    */
   default void closeTimedOut(String unfinished) {}
 
-  /**
-   * Called when the agent has shut down. No further stream is opened.
-   */
+  /** Called when the agent has shut down. No further stream is opened. */
   void closed();
 }

@@ -1,11 +1,14 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Tracks this process's promises to the group's active members not to start any lease for a while. The process measures a promise on its own clock, from the time of its response. The active member measures from the time of its request, which is earlier.
+ * Tracks this process's promises to the group's active members not to start any lease for a while.
+ * The process measures a promise on its own clock, from the time of its response. The active member
+ * measures from the time of its request, which is earlier.
  */
 final class GivenPromises {
   /**
-   * The duration of a promise. It is shorter than any realistic failover, and spans four request intervals.
+   * The duration of a promise. It is shorter than any realistic failover, and spans four request
+   * intervals.
    */
   static final long PROMISE_MILLIS = 2_000;
 
@@ -19,7 +22,8 @@ final class GivenPromises {
   }
 
   /**
-   * Records the start of the process. Its predecessors are dead, so their promises expire within one promise duration.
+   * Records the start of the process. Its predecessors are dead, so their promises expire within
+   * one promise duration.
    */
   void onProcessStart(long now) {
     predecessorsUntil = now + durations.maxLocalNanos(PROMISE_MILLIS);
@@ -30,26 +34,25 @@ final class GivenPromises {
     return PromiseResponse.of(PROMISE_MILLIS);
   }
 
-  /**
-   * Sets whether the promises of this member's earlier processes must be honored too.
-   */
+  /** Sets whether the promises of this member's earlier processes must be honored too. */
   void honorPredecessors(boolean honor) {
     honorPredecessors = honor;
   }
 
-  /**
-   * Returns the earliest time at which a lease may be started.
-   */
+  /** Returns the earliest time at which a lease may be started. */
   long expiresAt() {
     return honorPredecessors ? Math.max(until, predecessorsUntil) : until;
   }
 
   /**
-   * Restarts the promises that had not expired before the clock jumped forward. The jump may have been a real suspension of the machine, or may only have looked like one.
+   * Restarts the promises that had not expired before the clock jumped forward. The jump may have
+   * been a real suspension of the machine, or may only have looked like one.
    */
   void onSuspension(long before, long now) {
     until = before < until ? now + durations.maxLocalNanos(PROMISE_MILLIS) : until;
     predecessorsUntil =
-        before < predecessorsUntil ? now + durations.maxLocalNanos(PROMISE_MILLIS) : predecessorsUntil;
+        before < predecessorsUntil
+            ? now + durations.maxLocalNanos(PROMISE_MILLIS)
+            : predecessorsUntil;
   }
 }

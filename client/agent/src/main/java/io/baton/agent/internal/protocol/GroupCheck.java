@@ -4,7 +4,9 @@ import java.util.List;
 
 /**
  * A health check as defined in the group's spec. The core only passes it on.
- * @param target the URL for HTTP; host:port for TCP; host:port and the service name, which may be empty, for GRPC; the path for DISK; the command and its arguments for COMMAND
+ *
+ * @param target the URL for HTTP; host:port for TCP; host:port and the service name, which may be
+ *     empty, for GRPC; the path for DISK; the command and its arguments for COMMAND
  * @param minFreeBytes the required free space, for DISK
  */
 public record GroupCheck(
@@ -20,18 +22,14 @@ public record GroupCheck(
     target = List.copyOf(target);
   }
 
-  /**
-   * The type of a check.
-   */
+  /** The type of a check. */
   public enum Kind {
     HTTP,
     TCP,
     GRPC,
     DISK,
     COMMAND,
-    /**
-     * A type that was added in a later version.
-     */
+    /** A type that was added in a later version. */
     UNKNOWN
   }
 }

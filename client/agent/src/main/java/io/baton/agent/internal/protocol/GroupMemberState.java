@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's state in one group: its memberships, leases, locks, callbacks and promises. It handles the inputs from the cluster, from other members, from the service and from the clock, and decides which messages to send.
+ * The agent's state in one group: its memberships, leases, locks, callbacks and promises. It
+ * handles the inputs from the cluster, from other members, from the service and from the clock, and
+ * decides which messages to send.
  */
 final class GroupMemberState {
   private final MemberConfig config;
@@ -41,9 +43,7 @@ final class GroupMemberState {
     this.claims = new LockClaims(config.group());
   }
 
-  /**
-   * Records the start of the process.
-   */
+  /** Records the start of the process. */
   void onProcessStart(long now) {
     promises.onProcessStart(now);
   }
@@ -63,7 +63,8 @@ final class GroupMemberState {
       if (membership != null) {
         applyAssignment(membership, assignment);
       } else if (assignment.ended() == null) {
-        applyAssignment(beginMembership(assignment.joinRevision(), assignment.ttlMillis(), now), assignment);
+        applyAssignment(
+            beginMembership(assignment.joinRevision(), assignment.ttlMillis(), now), assignment);
       } else {
         trackEndedMembership(assignment);
       }
@@ -80,7 +81,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Handles an assignment. One that arrives before the response to its join is kept until the membership is known.
+   * Handles an assignment. One that arrives before the response to its join is kept until the
+   * membership is known.
    */
   void assignment(Assignment assignment) {
     promises.honorPredecessors(assignment.peers().afterPromises());
@@ -104,7 +106,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Tracks a membership that ended before the agent learned of it, because the cluster still waits for its leases to be reported as stopped.
+   * Tracks a membership that ended before the agent learned of it, because the cluster still waits
+   * for its leases to be reported as stopped.
    */
   private void trackEndedMembership(Assignment assignment) {
     GroupMembership membership =
@@ -173,16 +176,15 @@ final class GroupMemberState {
 
   // ------------------------------------------------------------------ inputs from peers
 
-  /**
-   * Handles an active member's request for a promise not to start any lease for a while.
-   */
+  /** Handles an active member's request for a promise not to start any lease for a while. */
   PromiseResponse onPromiseRequest(PromiseRequest request, long now) {
     String refusalReason = refusalReason(request);
     return refusalReason == null ? promises.give(now) : PromiseResponse.refused(refusalReason);
   }
 
   private @Nullable String refusalReason(PromiseRequest request) {
-    if (!request.peer().equals(config.member()) || !request.incarnation().equals(config.incarnation())) {
+    if (!request.peer().equals(config.member())
+        || !request.incarnation().equals(config.incarnation())) {
       return "the request is for another member or incarnation";
     }
     if (closing) {
@@ -191,12 +193,12 @@ final class GroupMemberState {
     if (!isQuiescent()) {
       return "the peer is active, starting or still stopping";
     }
-    return usedEpochs.highest() > request.epoch() ? "the peer has been granted a later epoch: " + usedEpochs.highest() : null;
+    return usedEpochs.highest() > request.epoch()
+        ? "the peer has been granted a later epoch: " + usedEpochs.highest()
+        : null;
   }
 
-  /**
-   * Requests promises from the peers if the lease is about to depend on them.
-   */
+  /** Requests promises from the peers if the lease is about to depend on them. */
   void requestPromises(AgentInstant now, String clusterId) {
     GroupMembership current = memberships.current();
     if (current != null) {
@@ -213,6 +215,7 @@ final class GroupMemberState {
 
   /**
    * Handles a suspension of the machine.
+   *
    * @param unmeasured whether the length of the suspension is unknown
    */
   void onSuspension(long before, long now, boolean unmeasured) {
@@ -237,9 +240,7 @@ final class GroupMemberState {
     reportedState.progress(next);
   }
 
-  /**
-   * Releases all started leases. After a failure the member backs off for longer.
-   */
+  /** Releases all started leases. After a failure the member backs off for longer. */
   void resign(boolean failed, String detail, long now) {
     GroupMembership membership = memberships.current();
     if (membership != null) {
@@ -250,7 +251,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Releases only the lease with the given epoch, so that a late call for an ended lease does not affect the current one.
+   * Releases only the lease with the given epoch, so that a late call for an ended lease does not
+   * affect the current one.
    */
   void resign(long epoch, boolean failed, String detail, long now) {
     for (GroupMembership membership : memberships.all()) {
@@ -275,9 +277,7 @@ final class GroupMemberState {
     membership.relinquish(lease, Cause.RESIGNED, detail, now, false);
   }
 
-  /**
-   * Ends all started leases immediately, and records a failure of the service.
-   */
+  /** Ends all started leases immediately, and records a failure of the service. */
   void fail(String reason, long now) {
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle lease : membership.leases()) {
@@ -289,15 +289,14 @@ final class GroupMemberState {
     }
   }
 
-  void onCallbackReturned(int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
+  void onCallbackReturned(
+      int slot, long epoch, CallbackType callback, @Nullable String error, long now) {
     for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, callback)) {
       onCallbackReturned(lease, callback, error, now);
     }
   }
 
-  /**
-   * Handles the return of an {@code onPassive} that stopped the service by force.
-   */
+  /** Handles the return of an {@code onPassive} that stopped the service by force. */
   void stoppedByForce(int slot, long epoch, String reason, long now) {
     for (LeaseLifecycle lease : callbacks.finishCall(slot, epoch, CallbackType.ON_PASSIVE)) {
       lease.markForcedByService(reason);
@@ -316,11 +315,13 @@ final class GroupMemberState {
         lease.markForced("onPassive failed: " + error);
       }
       if (lease.isReleaseRequested() && lease.cause() == Cause.RESIGNED) {
-        reportedState.recordResignation(now); // back off from now, or the lease could come right back
+        reportedState.recordResignation(
+            now); // back off from now, or the lease could come right back
       }
       holder.onStopped(lease);
       if (error != null) {
-        reportedState.recordStopFailure(context.effects().leaseFailed(lease, "onPassive failed: " + error));
+        reportedState.recordStopFailure(
+            context.effects().leaseFailed(lease, "onPassive failed: " + error));
       }
     } else if (lease.phase() == Phase.STARTING) {
       if (error == null) {
@@ -336,9 +337,11 @@ final class GroupMemberState {
   }
 
   /**
-   * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop does not count as a failure of the member.
+   * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop
+   * does not count as a failure of the member.
    */
-  private void onActivationFailed(GroupMembership holder, LeaseLifecycle lease, String error, long now) {
+  private void onActivationFailed(
+      GroupMembership holder, LeaseLifecycle lease, String error, long now) {
     if (callbacks.wasInterrupted()) {
       reportedState.recordResignation(now);
       holder.end(lease, Cause.RESIGNED, error, now);
@@ -355,6 +358,7 @@ final class GroupMemberState {
 
   /**
    * Releases every lease, and takes no new grants or locks. Idempotent.
+   *
    * @param interruptAt the time at which work that has not stopped is interrupted
    * @param alwaysGraceful whether to keep renewing even in a cluster below feature level 3
    */
@@ -369,16 +373,12 @@ final class GroupMemberState {
     }
   }
 
-  /**
-   * Freezes the remaining deadlines, because the agent is closed and no longer renews.
-   */
+  /** Freezes the remaining deadlines, because the agent is closed and no longer renews. */
   void closed(long now) {
     memberships.all().forEach(membership -> membership.endAll(Cause.CLOSING, now));
   }
 
-  /**
-   * Describes each lease and lock that is still in use.
-   */
+  /** Describes each lease and lock that is still in use. */
   List<String> describeUnfinished() {
     List<String> all = new ArrayList<>();
     for (GroupMembership membership : memberships.all()) {
@@ -392,9 +392,7 @@ final class GroupMemberState {
     return all;
   }
 
-  /**
-   * Returns whether no callback is running or pending.
-   */
+  /** Returns whether no callback is running or pending. */
   boolean isQuiescent() {
     return callbacks.isIdle() && memberships.areAllLeasesStopped();
   }
@@ -419,7 +417,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Abandons promotions that take too long, and escalates against callbacks that overrun an ended lease (protocol rule 15).
+   * Abandons promotions that take too long, and escalates against callbacks that overrun an ended
+   * lease (protocol rule 15).
    */
   private void enforceCallbackDeadlines(GroupMembership membership, long now) {
     for (LeaseLifecycle lease : membership.leases()) {
@@ -442,7 +441,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Ends a lease that missed its promote deadline. If it was only waiting for another lease's graceful stop, it is released without counting as a failure.
+   * Ends a lease that missed its promote deadline. If it was only waiting for another lease's
+   * graceful stop, it is released without counting as a failure.
    */
   private void promotionTimedOut(GroupMembership membership, LeaseLifecycle lease, long now) {
     if (lease.phase() == Phase.WAITING && callbacks.isReleasing()) {
@@ -459,7 +459,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Returns whether the promote deadline applies. A release does not lift it for an {@code onActive} that is still running.
+   * Returns whether the promote deadline applies. A release does not lift it for an {@code
+   * onActive} that is still running.
    */
   private boolean isPromotion(LeaseLifecycle lease) {
     return lease.phase() == Phase.WAITING
@@ -467,9 +468,7 @@ final class GroupMemberState {
         || callbacks.isStarting(lease);
   }
 
-  /**
-   * Moves an ended membership to the past ones, and schedules a new join.
-   */
+  /** Moves an ended membership to the past ones, and schedules a new join. */
   private void retireEndedMembership(long now) {
     if (memberships.retire()) {
       joinAttempts.scheduleRejoin(now);
@@ -494,9 +493,7 @@ final class GroupMemberState {
 
   // ------------------------------------------------------------------ outgoing messages
 
-  /**
-   * Prepares for a new stream, on which a pending join and all reports are sent again.
-   */
+  /** Prepares for a new stream, on which a pending join and all reports are sent again. */
   void onNewStream(long now) {
     joinAttempts.abandonPending(now);
     reportedState.onNewStream();
@@ -504,7 +501,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Returns the progress for the next keepalive, unless it was already sent on this stream under this membership.
+   * Returns the progress for the next keepalive, unless it was already sent on this stream under
+   * this membership.
    */
   Optional<MemberProgress> takeProgress() {
     return memberships.current() == null ? Optional.empty() : reportedState.takeProgress();
@@ -518,12 +516,17 @@ final class GroupMemberState {
     for (GroupMembership membership : memberships.all()) {
       membership
           .takeReport(
-              now.nanos(), reportedState.reportedReadiness(), reportedState.reason(), stoppedEpoch(), closing && context.expectsRestart())
+              now.nanos(),
+              reportedState.reportedReadiness(),
+              reportedState.reason(),
+              stoppedEpoch(),
+              closing && context.expectsRestart())
           .forEach(out);
     }
     claims.sendPending(memberships.current(), now.nanos(), out);
     if (mayJoin()) {
-      OutboundMessage.Join join = joinAttempts.takeDueJoin(now, joinIds, reportedState.reportedReadiness(), stoppedEpoch());
+      OutboundMessage.Join join =
+          joinAttempts.takeDueJoin(now, joinIds, reportedState.reportedReadiness(), stoppedEpoch());
       if (join != null) {
         out.accept(join);
       }
@@ -531,7 +534,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Returns whether a join may be sent. A join implies that all work that relied on peers' promises has stopped, so it must wait for that.
+   * Returns whether a join may be sent. A join implies that all work that relied on peers' promises
+   * has stopped, so it must wait for that.
    */
   private boolean mayJoin() {
     return memberships.current() == null && !closing && !memberships.mayStillRelyOnPeers();
@@ -563,7 +567,8 @@ final class GroupMemberState {
   }
 
   /**
-   * Returns what prevents the member from becoming active. A member that is closing reports nothing.
+   * Returns what prevents the member from becoming active. A member that is closing reports
+   * nothing.
    */
   ReadinessBlocker readinessBlocker() {
     return closing ? ReadinessBlocker.NONE : reportedState.readinessBlocker();
@@ -573,22 +578,19 @@ final class GroupMemberState {
     return memberships.current();
   }
 
-  /**
-   * Returns all memberships, past ones first.
-   */
+  /** Returns all memberships, past ones first. */
   List<GroupMembership> memberships() {
     return memberships.all();
   }
 
-  /**
-   * Returns whether the member holds a lease that a late reconnection would cost it.
-   */
+  /** Returns whether the member holds a lease that a late reconnection would cost it. */
   boolean holdsLease() {
     return memberships.holdsLease();
   }
 
   /**
-   * Returns the next time at which something is due without a message. Outgoing messages count only if they can be sent.
+   * Returns the next time at which something is due without a message. Outgoing messages count only
+   * if they can be sent.
    */
   long nextWake(long now, boolean canSend) {
     long wake = Math.min(reportedState.nextWake(now), claims.nextWake());

@@ -2,8 +2,8 @@ package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,11 +14,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One membership in a group, from a join until it ends. It owns the leases that were granted under it, their shared local deadline (protocol rule 11), and the reports about them.
+ * One membership in a group, from a join until it ends. It owns the leases that were granted under
+ * it, their shared local deadline (protocol rule 11), and the reports about them.
  */
 final class GroupMembership {
   /**
-   * How long the report of a release is delayed. A service that stops within this time needs one report and one round instead of two.
+   * How long the report of a release is delayed. A service that stops within this time needs one
+   * report and one round instead of two.
    */
   static final long REPORT_DELAY = 10 * NanoTimes.MILLI;
 
@@ -57,9 +59,7 @@ final class GroupMembership {
     return joinRevision;
   }
 
-  /**
-   * Returns the keepalive interval and connect timeout that this membership needs.
-   */
+  /** Returns the keepalive interval and connect timeout that this membership needs. */
   SessionTiming timing(boolean usesLocks) {
     if (keepaliveMillis != 0) {
       return new SessionTiming(
@@ -73,14 +73,16 @@ final class GroupMembership {
   }
 
   /**
-   * Returns the safety margin, which is also how long a lease waits for confirmation after a suspension of unknown length.
+   * Returns the safety margin, which is also how long a lease waits for confirmation after a
+   * suspension of unknown length.
    */
   long margin() {
     return context.durations().margin(ttlMillis);
   }
 
   /**
-   * Returns why the configured margin cannot work with the group's TTL, or an empty string if it can.
+   * Returns why the configured margin cannot work with the group's TTL, or an empty string if it
+   * can.
    */
   String marginProblem() {
     return context.durations().marginProblem(ttlMillis, timing(true).keepAlive());
@@ -94,31 +96,26 @@ final class GroupMembership {
     return leases.values();
   }
 
-  /**
-   * Returns whether the membership has ended, so that acknowledgements no longer cover it.
-   */
+  /** Returns whether the membership has ended, so that acknowledgements no longer cover it. */
   boolean ended() {
     return ended;
   }
 
-  /**
-   * Returns whether the membership has ended and has no leases left to track.
-   */
+  /** Returns whether the membership has ended and has no leases left to track. */
   boolean isFinished() {
     return ended && leases.isEmpty();
   }
 
   // ------------------------------------------------------------------ the deadline
 
-  /**
-   * Returns when the lease's deadline next needs handling.
-   */
+  /** Returns when the lease's deadline next needs handling. */
   long nextDeadline(LeaseLifecycle lease) {
     return unconfirmed ? NanoTimes.NEVER : lease.expiryTime();
   }
 
   /**
-   * Extends the deadline by the granted TTL, counted from the time at which the acknowledged message was sent (protocol rule 11). A renewal never moves the deadline back.
+   * Extends the deadline by the granted TTL, counted from the time at which the acknowledged
+   * message was sent (protocol rule 11). A renewal never moves the deadline back.
    */
   void renew(long sentAt, long grantedTtlMillis) {
     if (ended) {
@@ -134,7 +131,8 @@ final class GroupMembership {
   }
 
   /**
-   * Handles a suspension of unknown length. No lease is valid until it is confirmed again, and a lease ends if that does not happen within the margin.
+   * Handles a suspension of unknown length. No lease is valid until it is confirmed again, and a
+   * lease ends if that does not happen within the margin.
    */
   void requireReconfirmation(long now) {
     deadline = Math.min(deadline, now);
@@ -147,7 +145,8 @@ final class GroupMembership {
   // ------------------------------------------------------------------ peers
 
   /**
-   * Returns when to start requesting promises: half a TTL before the deadline, so that the responses arrive in time.
+   * Returns when to start requesting promises: half a TTL before the deadline, so that the
+   * responses arrive in time.
    */
   private long promiseRequestsFrom() {
     return deadline - ttlMillis * NanoTimes.MILLI / 2;
@@ -162,9 +161,7 @@ final class GroupMembership {
     return null;
   }
 
-  /**
-   * Returns when the next promise requests are due.
-   */
+  /** Returns when the next promise requests are due. */
   long nextPromiseRequestAt() {
     return leaseEligibleForPromises() == null
         ? NanoTimes.NEVER
@@ -178,7 +175,8 @@ final class GroupMembership {
           now,
           numbers,
           (number, peer) ->
-              context.effects()
+              context
+                  .effects()
                   .requestPromise(
                       number,
                       peer,
@@ -193,7 +191,8 @@ final class GroupMembership {
   }
 
   /**
-   * Records a peer's response. Once all peers have promised, their promises extend the one lease that they are for, as a renewal would.
+   * Records a peer's response. Once all peers have promised, their promises extend the one lease
+   * that they are for, as a renewal would.
    */
   void onPromiseResponse(long number, long millis, AgentInstant now) {
     agreement.onResponse(number, millis, now);
@@ -213,16 +212,15 @@ final class GroupMembership {
     reportDue |= agreement.acknowledge(reliedUntil);
   }
 
-  /**
-   * Returns whether work that relied on peers' promises may still be running.
-   */
+  /** Returns whether work that relied on peers' promises may still be running. */
   boolean mayStillRelyOnPeers() {
     return agreement.hasEverRelied()
         && leases.values().stream().anyMatch(lease -> lease.phase() != Phase.STOPPED);
   }
 
   /**
-   * Ends the leases whose deadline has passed, unless the group's policy lets them continue (protocol rule 15). This runs before anything else that the core does.
+   * Ends the leases whose deadline has passed, unless the group's policy lets them continue
+   * (protocol rule 15). This runs before anything else that the core does.
    */
   void expire(long now) {
     if (now < deadline) {
@@ -243,12 +241,22 @@ final class GroupMembership {
     if (now < lease.expiryTime()) {
       if (!relyingOnPeers) {
         relyingOnPeers = true;
-        context.effects().log(lease + ": no coordinator has confirmed the lease; continuing on the peers' promises");
+        context
+            .effects()
+            .log(
+                lease
+                    + ": no coordinator has confirmed the lease; continuing on the peers'"
+                    + " promises");
       }
     } else if (!holdIfFenced) {
       end(lease, Cause.DEADLINE, "", now);
     } else if (!unconfirmed) {
-      context.effects().log(lease + ": no coordinator has confirmed the lease in time; continuing under hold-if-fenced");
+      context
+          .effects()
+          .log(
+              lease
+                  + ": no coordinator has confirmed the lease in time; continuing under"
+                  + " hold-if-fenced");
     }
   }
 
@@ -275,7 +283,8 @@ final class GroupMembership {
   }
 
   /**
-   * Ends the membership because it is missing from a complete set (protocol rule 13), or because the session is gone. The cluster expects no more reports about it.
+   * Ends the membership because it is missing from a complete set (protocol rule 13), or because
+   * the session is gone. The cluster expects no more reports about it.
    */
   void markLost(long now) {
     ended = true;
@@ -292,7 +301,11 @@ final class GroupMembership {
   }
 
   /**
-   * Reconciles the leases with the latest assignment. Level-triggered. <p>The assignment may list a lease that was held under an earlier membership in the same group, and has yet to stop. Such a lease is adopted from the past membership, or it would be reported as stopped while its callbacks are still running.
+   * Reconciles the leases with the latest assignment. Level-triggered.
+   *
+   * <p>The assignment may list a lease that was held under an earlier membership in the same group,
+   * and has yet to stop. Such a lease is adopted from the past membership, or it would be reported
+   * as stopped while its callbacks are still running.
    */
   void reconcile(long now, long startFrom, boolean closing, List<GroupMembership> past) {
     acknowledgePeers();
@@ -319,7 +332,8 @@ final class GroupMembership {
   }
 
   /**
-   * Ends a revoked lease. If the lease was being released, the revocation means that its time is up, so its work is interrupted.
+   * Ends a revoked lease. If the lease was being released, the revocation means that its time is
+   * up, so its work is interrupted.
    */
   private void revoke(LeaseLifecycle lease, Cause cause, boolean requested, long now) {
     if (requested || lease.isReleaseRequested()) {
@@ -328,9 +342,7 @@ final class GroupMembership {
     end(lease, cause, "", now);
   }
 
-  /**
-   * Begins or withdraws a requested release. A lease that is stopping is never revived.
-   */
+  /** Begins or withdraws a requested release. A lease that is stopping is never revived. */
   private void applyReleaseRequest(LeaseLifecycle lease, @Nullable Cause request, long now) {
     LeaseRelease release = lease.release();
     if (release == null && request != null) {
@@ -368,7 +380,11 @@ final class GroupMembership {
   private void acceptGrant(AssignedLease assigned, long now, long startFrom, boolean closing) {
     LeaseLifecycle lease =
         new LeaseLifecycle(
-            group, assigned.slot(), assigned.epoch(), Math.max(now, startFrom) + promoteNanos, terms());
+            group,
+            assigned.slot(),
+            assigned.epoch(),
+            Math.max(now, startFrom) + promoteNanos,
+            terms());
     leases.put(assigned.epoch(), lease);
     if (assigned.revoked() != null) {
       end(lease, assigned.revoked(), "", now);
@@ -416,10 +432,14 @@ final class GroupMembership {
   }
 
   /**
-   * Releases a lease on the agent's own initiative: gracefully if the cluster supports that, and immediately otherwise. Does nothing if the lease has already ended.
-   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that. The cluster then learns of the release only when the work has stopped
+   * Releases a lease on the agent's own initiative: gracefully if the cluster supports that, and
+   * immediately otherwise. Does nothing if the lease has already ended.
+   *
+   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that.
+   *     The cluster then learns of the release only when the work has stopped
    */
-  void relinquish(LeaseLifecycle lease, Cause cause, String detail, long now, boolean alwaysGraceful) {
+  void relinquish(
+      LeaseLifecycle lease, Cause cause, String detail, long now, boolean alwaysGraceful) {
     LeaseRelease existing = lease.release();
     if (!lease.isLive() || (existing != null && existing.byHolder())) {
       return;
@@ -443,7 +463,8 @@ final class GroupMembership {
   }
 
   /**
-   * Performs the second step of a release: the lease becomes invalid, and {@code onPassive} may begin.
+   * Performs the second step of a release: the lease becomes invalid, and {@code onPassive} may
+   * begin.
    */
   void stopGracefully(LeaseLifecycle lease) {
     lease.stopGracefully();
@@ -451,7 +472,9 @@ final class GroupMembership {
   }
 
   /**
-   * Invalidates a lease and freezes its deadline. The end is reported until the cluster takes the lease back (protocol rule 14), and the lease moves once it has stopped or expired (protocol rule 16). Does nothing if the deadline is already frozen.
+   * Invalidates a lease and freezes its deadline. The end is reported until the cluster takes the
+   * lease back (protocol rule 14), and the lease moves once it has stopped or expired (protocol
+   * rule 16). Does nothing if the deadline is already frozen.
    */
   void end(LeaseLifecycle lease, Cause cause, String detail, long now) {
     if (lease.phase() == Phase.WAITING) {
@@ -462,9 +485,14 @@ final class GroupMembership {
       boolean wasStopping = lease.phase() == Phase.STOPPING;
       long demoteBy = now + demoteNanos;
       long frozen = frozenDeadline(lease, cause, now, demoteBy);
-      long stopBy = cause == Cause.LOST || lease.isAwaitingReconfirmation(now) ? NanoTimes.DISTANT_PAST : frozen;
+      long stopBy =
+          cause == Cause.LOST || lease.isAwaitingReconfirmation(now)
+              ? NanoTimes.DISTANT_PAST
+              : frozen;
       long margin =
-          context.durations().margin(lease.expiryTime() > deadline ? GivenPromises.PROMISE_MILLIS : ttlMillis);
+          context
+              .durations()
+              .margin(lease.expiryTime() > deadline ? GivenPromises.PROMISE_MILLIS : ttlMillis);
       lease.end(cause, detail, new OverrunEscalation(frozen, now, margin, demoteBy), stopBy);
       if (wasStopping) {
         reportDue = true;
@@ -485,7 +513,8 @@ final class GroupMembership {
   }
 
   /**
-   * Returns the deadline for stopping. A lease that continued past its deadline under {@code hold-if-fenced} does not delay a successor, so it gets the full demote deadline.
+   * Returns the deadline for stopping. A lease that continued past its deadline under {@code
+   * hold-if-fenced} does not delay a successor, so it gets the full demote deadline.
    */
   private long frozenDeadline(LeaseLifecycle lease, Cause cause, long now, long demoteBy) {
     if (holdIfFenced && now >= deadline) {
@@ -517,7 +546,9 @@ final class GroupMembership {
   }
 
   /**
-   * Schedules the reports that are repeated with every keepalive. An ended lease is reported until the cluster removes it from the assignment (protocol rule 14). The stopped epoch is reported for as long as some member may still be working on its peers' promises.
+   * Schedules the reports that are repeated with every keepalive. An ended lease is reported until
+   * the cluster removes it from the assignment (protocol rule 14). The stopped epoch is reported
+   * for as long as some member may still be working on its peers' promises.
    */
   void repeatEndReports() {
     reportDue |= latestAssignment != null && latestAssignment.peers().afterPromises();
@@ -526,15 +557,14 @@ final class GroupMembership {
     }
   }
 
-  /**
-   * Returns when the pending report may be sent, or {@link NanoTimes#NEVER} if none is pending.
-   */
+  /** Returns when the pending report may be sent, or {@link NanoTimes#NEVER} if none is pending. */
   long nextReport() {
     return reportDue && !lost ? reportFrom : NanoTimes.NEVER;
   }
 
   /**
-   * Returns the report, split into parts if necessary, and marks it as sent. Returns an empty list if no report is due.
+   * Returns the report, split into parts if necessary, and marks it as sent. Returns an empty list
+   * if no report is due.
    */
   List<OutboundMessage.Report> takeReport(
       long now, Readiness readiness, String detail, long stoppedEpoch, boolean expectsRestart) {

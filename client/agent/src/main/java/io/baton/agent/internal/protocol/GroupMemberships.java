@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memberships of a member in one group: the current one, and past ones that still have leases to stop or report.
+ * The memberships of a member in one group: the current one, and past ones that still have leases
+ * to stop or report.
  */
 final class GroupMemberships {
   private final List<GroupMembership> past = new ArrayList<>();
@@ -14,9 +15,7 @@ final class GroupMemberships {
 
   // ------------------------------------------------------------------ changes
 
-  /**
-   * Makes the given membership the current one, and marks its predecessor, if any, as lost.
-   */
+  /** Makes the given membership the current one, and marks its predecessor, if any, as lost. */
   void begin(GroupMembership next, long now) {
     GroupMembership before = current;
     if (before != null) {
@@ -26,15 +25,14 @@ final class GroupMemberships {
     current = next;
   }
 
-  /**
-   * Adds a membership that ended before the agent learned of it.
-   */
+  /** Adds a membership that ended before the agent learned of it. */
   void addEnded(GroupMembership ended) {
     past.add(ended);
   }
 
   /**
-   * Moves the current membership to the past ones if it has ended, and drops finished ones. Returns whether the current membership had ended.
+   * Moves the current membership to the past ones if it has ended, and drops finished ones. Returns
+   * whether the current membership had ended.
    */
   boolean retire() {
     GroupMembership latest = current;
@@ -67,9 +65,7 @@ final class GroupMemberships {
     return past;
   }
 
-  /**
-   * Returns all memberships, past ones first. The list is copied only if there are past ones.
-   */
+  /** Returns all memberships, past ones first. The list is copied only if there are past ones. */
   List<GroupMembership> all() {
     GroupMembership latest = current;
     if (past.isEmpty()) {
@@ -100,9 +96,7 @@ final class GroupMemberships {
     return null;
   }
 
-  /**
-   * Returns whether every lease has stopped.
-   */
+  /** Returns whether every lease has stopped. */
   boolean areAllLeasesStopped() {
     for (GroupMembership membership : all()) {
       for (LeaseLifecycle lease : membership.leases()) {
@@ -114,9 +108,7 @@ final class GroupMemberships {
     return true;
   }
 
-  /**
-   * Returns whether the current membership has a lease that a late reconnection would cost.
-   */
+  /** Returns whether the current membership has a lease that a late reconnection would cost. */
   boolean holdsLease() {
     GroupMembership latest = current;
     if (latest != null) {
@@ -129,9 +121,7 @@ final class GroupMemberships {
     return false;
   }
 
-  /**
-   * Returns whether work of a past membership may still rely on peers' promises.
-   */
+  /** Returns whether work of a past membership may still rely on peers' promises. */
   boolean mayStillRelyOnPeers() {
     return past.stream().anyMatch(GroupMembership::mayStillRelyOnPeers);
   }

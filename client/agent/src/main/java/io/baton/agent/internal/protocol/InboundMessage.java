@@ -5,18 +5,16 @@ import io.baton.agent.Cause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A message from a coordinator on the session stream.
- */
+/** A message from a coordinator on the session stream. */
 public sealed interface InboundMessage {
-  /**
-   * Dispatches this message to the matching method of the handler.
-   */
+  /** Dispatches this message to the matching method of the handler. */
   void accept(Handler handler);
 
   /**
    * Confirms that the coordinator has accepted the stream.
-   * @param devCluster whether the cluster lives only as long as its {@code baton server --dev} process
+   *
+   * @param devCluster whether the cluster lives only as long as its {@code baton server --dev}
+   *     process
    */
   record Welcome(
       String clusterId,
@@ -26,9 +24,7 @@ public sealed interface InboundMessage {
       LeaderHint leader,
       boolean devCluster)
       implements InboundMessage {
-    /**
-     * Creates a welcome from a cluster that is not a development cluster.
-     */
+    /** Creates a welcome from a cluster that is not a development cluster. */
     public Welcome(
         String clusterId,
         long session,
@@ -45,15 +41,15 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * Lists the assignments of all of the session's memberships. A membership that is not listed is lost.
+   * Lists the assignments of all of the session's memberships. A membership that is not listed is
+   * lost.
+   *
    * @param claims the session's lock claims, or null if the coordinator does not support locks
    */
   record CompleteSet(
       long session, long revision, List<Assignment> assignments, @Nullable List<ClaimState> claims)
       implements InboundMessage {
-    /**
-     * Creates the complete set of a session without claims.
-     */
+    /** Creates the complete set of a session without claims. */
     public CompleteSet(long session, long revision, List<Assignment> assignments) {
       this(session, revision, assignments, List.of());
     }
@@ -70,9 +66,11 @@ public sealed interface InboundMessage {
 
   /**
    * The complete current state of one membership, as assigned by the cluster.
+   *
    * @param keepaliveMillis the group's keepalive interval, or 0 if the group does not set one
    * @param peers the peers on whose promises the holder may rely
-   * @param leases the membership's leases. If the membership has ended, these are the leases that have yet to stop
+   * @param leases the membership's leases. If the membership has ended, these are the leases that
+   *     have yet to stop
    * @param ended why the membership has ended, or null if it has not
    * @param checks the health checks in the group's spec
    * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
@@ -106,34 +104,31 @@ public sealed interface InboundMessage {
 
   /**
    * The peers on whose promises an active member may rely while no coordinator confirms its lease.
+   *
    * @param acknowledged the list that the coordinators know the active member to be using
    * @param offered the newest list
-   * @param afterPromises whether another member may be relying on promises. If so, a granted lease must not start until any promises of this member's earlier processes have expired
+   * @param afterPromises whether another member may be relying on promises. If so, a granted lease
+   *     must not start until any promises of this member's earlier processes have expired
    */
   record Peers(PeerList acknowledged, PeerList offered, boolean afterPromises) {
-    /**
-     * No peers.
-     */
+    /** No peers. */
     public static final Peers NONE = new Peers(PeerList.NONE, PeerList.NONE, false);
   }
 
   /**
    * One lease in an assignment.
+   *
    * @param revoked if not null, the holder must stop for this cause, and report that it has stopped
    * @param release if not null, the holder is requested to finish its work and then to stop
    */
   record AssignedLease(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
-    /**
-     * Creates an entry without a release request.
-     */
+    /** Creates an entry without a release request. */
     public AssignedLease(int slot, long epoch, @Nullable Cause revoked) {
       this(slot, epoch, revoked, null);
     }
   }
 
-  /**
-   * Confirms that the renewal for the keepalive with the given {@code number} has been applied.
-   */
+  /** Confirms that the renewal for the keepalive with the given {@code number} has been applied. */
   record Ack(long session, long revision, long number, List<Coverage> covered)
       implements InboundMessage {
     public Ack {
@@ -147,21 +142,19 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * A membership that an acknowledgement covers. Its TTL counts from the time at which the acknowledged message was sent.
+   * A membership that an acknowledgement covers. Its TTL counts from the time at which the
+   * acknowledged message was sent.
+   *
    * @param drained whether an operator has drained the member
    */
   record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /**
-     * Creates the coverage of a member that is not drained.
-     */
+    /** Creates the coverage of a member that is not drained. */
     public Coverage(String group, long joinRevision, long ttlMillis) {
       this(group, joinRevision, ttlMillis, false);
     }
   }
 
-  /**
-   * The response to a join. Exactly one of {@code joined} and {@code refused} is set.
-   */
+  /** The response to a join. Exactly one of {@code joined} and {@code refused} is set. */
   record JoinAnswer(
       long session,
       long revision,
@@ -177,18 +170,15 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * The rejection of a join. Every rejected join is retried, with a backoff that depends on the reason.
+   * The rejection of a join. Every rejected join is retried, with a backoff that depends on the
+   * reason.
    */
   record JoinRefused(Reason reason, String message) {
-    /**
-     * The kind of rejection, which selects the backoff.
-     */
+    /** The kind of rejection, which selects the backoff. */
     public enum Reason {
       NOT_FOUND,
       ALREADY_EXISTS,
-      /**
-       * The request itself is invalid.
-       */
+      /** The request itself is invalid. */
       INVALID,
       /**
        * A temporary condition: the cluster is overloaded or read-only, or the outcome is unknown.
@@ -199,6 +189,7 @@ public sealed interface InboundMessage {
 
   /**
    * Lists the active members of one of the session's groups.
+   *
    * @param slots the group's number of slots, or 0 if the coordinator does not report it
    */
   record GroupView(long session, long revision, String group, int slots, List<ActiveMember> active)
@@ -215,6 +206,7 @@ public sealed interface InboundMessage {
 
   /**
    * The state of a lock claim.
+   *
    * @param epoch the lock's epoch, or 0 unless the claim is held
    * @param refused why the claim does not exist, if this is the response to a rejected request
    */
@@ -232,9 +224,7 @@ public sealed interface InboundMessage {
     }
   }
 
-  /**
-   * Reports that the session no longer exists. This is the last message on the stream.
-   */
+  /** Reports that the session no longer exists. This is the last message on the stream. */
   record SessionGone(long session, long revision, String cause) implements InboundMessage {
     @Override
     public void accept(Handler handler) {
@@ -242,9 +232,7 @@ public sealed interface InboundMessage {
     }
   }
 
-  /**
-   * Reports that another coordinator is the leader.
-   */
+  /** Reports that another coordinator is the leader. */
   record Leader(LeaderHint hint) implements InboundMessage {
     @Override
     public void accept(Handler handler) {
@@ -252,9 +240,7 @@ public sealed interface InboundMessage {
     }
   }
 
-  /**
-   * A visitor with one method per message type.
-   */
+  /** A visitor with one method per message type. */
   interface Handler {
     void welcome(Welcome message);
 

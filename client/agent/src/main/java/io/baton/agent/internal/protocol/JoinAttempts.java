@@ -5,11 +5,13 @@ import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the join requests for one group, one at a time. It retries forever, with a backoff that depends on why the last attempt failed.
+ * Sends the join requests for one group, one at a time. It retries forever, with a backoff that
+ * depends on why the last attempt failed.
  */
 final class JoinAttempts {
   /**
-   * The time after which a join is considered lost. A coordinator may delay a join while it waits for the member's predecessor to go silent (protocol rule 18).
+   * The time after which a join is considered lost. A coordinator may delay a join while it waits
+   * for the member's predecessor to go silent (protocol rule 18).
    */
   private static final long JOIN_TIMEOUT = 10 * NanoTimes.SECOND;
 
@@ -29,8 +31,10 @@ final class JoinAttempts {
     this.config = config;
     this.context = context;
     this.rejoinBackoff = new Backoff(context.random(), 20 * NanoTimes.MILLI, 5 * NanoTimes.SECOND);
-    this.rejectedBackoff = new Backoff(context.random(), NanoTimes.SECOND / 2, 10 * NanoTimes.SECOND);
-    this.missingGroupBackoff = new Backoff(context.random(), NanoTimes.SECOND, 2 * NanoTimes.SECOND);
+    this.rejectedBackoff =
+        new Backoff(context.random(), NanoTimes.SECOND / 2, 10 * NanoTimes.SECOND);
+    this.missingGroupBackoff =
+        new Backoff(context.random(), NanoTimes.SECOND, 2 * NanoTimes.SECOND);
   }
 
   OutboundMessage.@Nullable Join takeDueJoin(
@@ -81,17 +85,13 @@ final class JoinAttempts {
     };
   }
 
-  /**
-   * Schedules a new join after a short backoff, because the membership has ended.
-   */
+  /** Schedules a new join after a short backoff, because the membership has ended. */
   void scheduleRejoin(long now) {
     pending = null;
     nextAt = now + rejoinBackoff.next();
   }
 
-  /**
-   * Abandons the join in flight, because its stream was closed. The join is resent immediately.
-   */
+  /** Abandons the join in flight, because its stream was closed. The join is resent immediately. */
   void abandonPending(long now) {
     if (pending != null) {
       pending = null;

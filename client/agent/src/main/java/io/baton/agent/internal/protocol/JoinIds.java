@@ -1,8 +1,6 @@
 package io.baton.agent.internal.protocol;
 
-/**
- * Generates join ids that are unique across all groups of an agent.
- */
+/** Generates join ids that are unique across all groups of an agent. */
 final class JoinIds {
   private long last;
 

@@ -3,7 +3,8 @@ package io.baton.agent.internal.protocol;
 import java.util.Arrays;
 
 /**
- * Records when each recent keepalive was sent. An acknowledgement echoes the keepalive's number, and the lease deadline counts from the send time (protocol rule 11).
+ * Records when each recent keepalive was sent. An acknowledgement echoes the keepalive's number,
+ * and the lease deadline counts from the send time (protocol rule 11).
  */
 final class KeepAliveSendTimes {
   private static final int CAPACITY = 64;
@@ -18,7 +19,8 @@ final class KeepAliveSendTimes {
   }
 
   /**
-   * Returns when the keepalive was sent, or {@link NanoTimes#DISTANT_PAST} if it is too old or was invalidated.
+   * Returns when the keepalive was sent, or {@link NanoTimes#DISTANT_PAST} if it is too old or was
+   * invalidated.
    */
   long sendTimeOf(long number) {
     int index = (int) Math.floorMod(number, (long) CAPACITY);
@@ -26,7 +28,8 @@ final class KeepAliveSendTimes {
   }
 
   /**
-   * Invalidates all entries, because a keepalive that was sent before a suspension was detected must not confirm a lease (protocol rule 12).
+   * Invalidates all entries, because a keepalive that was sent before a suspension was detected
+   * must not confirm a lease (protocol rule 12).
    */
   void invalidateAll() {
     Arrays.fill(numbers, 0);

@@ -3,7 +3,9 @@ package io.baton.agent.internal.protocol;
 import java.util.List;
 
 /**
- * A coordinator's view of which coordinator is the leader. Within a cluster, the hint with the highest term wins.
+ * A coordinator's view of which coordinator is the leader. Within a cluster, the hint with the
+ * highest term wins.
+ *
  * @param clusterId the leader's cluster, or an empty string if it is unknown
  * @param address the host:port of the leader's API, or an empty string if no leader is known
  * @param revision the revision of the state that {@code coordinators} was taken from
@@ -15,9 +17,7 @@ public record LeaderHint(
     coordinators = List.copyOf(coordinators);
   }
 
-  /**
-   * Creates a hint without a cluster id.
-   */
+  /** Creates a hint without a cluster id. */
   public LeaderHint(long term, String address, List<String> coordinators) {
     this("", term, address, 0, coordinators);
   }

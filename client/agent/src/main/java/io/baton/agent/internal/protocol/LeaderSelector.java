@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses the coordinator to connect to: the leader with the highest term (protocol rule 13), or otherwise each coordinator in turn.
+ * Chooses the coordinator to connect to: the leader with the highest term (protocol rule 13), or
+ * otherwise each coordinator in turn.
  */
 final class LeaderSelector {
   /**
-   * The number of attempts during which an unresponsive coordinator is skipped. Detecting that it is still unresponsive takes two keepalive intervals, which could cost a lease.
+   * The number of attempts during which an unresponsive coordinator is skipped. Detecting that it
+   * is still unresponsive takes two keepalive intervals, which could cost a lease.
    */
   private static final int SKIP_ATTEMPTS = 10;
 
@@ -31,9 +33,7 @@ final class LeaderSelector {
     this.index = random.nextInt(configured.size());
   }
 
-  /**
-   * Applies a hint, and returns whether it names a new leader to connect to.
-   */
+  /** Applies a hint, and returns whether it names a new leader to connect to. */
   boolean learn(LeaderHint hint) {
     learnList(hint);
     boolean newer = hint.term() > term || (hint.term() == term && leader.isEmpty());
@@ -50,7 +50,8 @@ final class LeaderSelector {
   }
 
   /**
-   * Adopts the newest list of coordinators regardless of the term, because the list can change under one leader.
+   * Adopts the newest list of coordinators regardless of the term, because the list can change
+   * under one leader.
    */
   private void learnList(LeaderHint hint) {
     if (!hint.coordinators().isEmpty() && hint.revision() >= listRevision) {
@@ -63,7 +64,8 @@ final class LeaderSelector {
   }
 
   /**
-   * Adopts the hint in a welcome. Only the leader sends a welcome, so it overrides hints with higher terms.
+   * Adopts the hint in a welcome. Only the leader sends a welcome, so it overrides hints with
+   * higher terms.
    */
   void adopt(LeaderHint hint) {
     term = hint.term();
@@ -73,7 +75,8 @@ final class LeaderSelector {
   }
 
   /**
-   * Discards everything learned, because a coordinator of another cluster responded and earlier hints may have come from that cluster.
+   * Discards everything learned, because a coordinator of another cluster responded and earlier
+   * hints may have come from that cluster.
    */
   void reset() {
     term = 0;
@@ -85,7 +88,8 @@ final class LeaderSelector {
   }
 
   /**
-   * Records that a stream to the address was closed. The address is no longer preferred, unless a hint with a higher term names it again.
+   * Records that a stream to the address was closed. The address is no longer preferred, unless a
+   * hint with a higher term names it again.
    */
   void markFailed(String address) {
     if (address.equals(leader)) {
@@ -94,7 +98,8 @@ final class LeaderSelector {
   }
 
   /**
-   * Records that the coordinator has stopped responding. It counts as {@linkplain #markFailed failed}, and is also skipped for a while.
+   * Records that the coordinator has stopped responding. It counts as {@linkplain #markFailed
+   * failed}, and is also skipped for a while.
    */
   void silent(String address) {
     markFailed(address);
@@ -103,16 +108,15 @@ final class LeaderSelector {
   }
 
   /**
-   * Records that a coordinator has been elected, but does not serve requests yet. It stays preferred, because no other coordinator will serve sooner.
+   * Records that a coordinator has been elected, but does not serve requests yet. It stays
+   * preferred, because no other coordinator will serve sooner.
    */
   void onLeaderNotReady(LeaderHint hint) {
     learn(hint);
     leaderUsable = leaderUsable || hint.address().equals(leader);
   }
 
-  /**
-   * Returns whether {@link #next} would return the leader according to the newest hint.
-   */
+  /** Returns whether {@link #next} would return the leader according to the newest hint. */
   boolean hasUsableLeader() {
     return leaderUsable;
   }
@@ -129,9 +133,7 @@ final class LeaderSelector {
     return endpoints.get(index);
   }
 
-  /**
-   * Returns the addresses of all known coordinators, including the configured ones.
-   */
+  /** Returns the addresses of all known coordinators, including the configured ones. */
   List<String> endpoints() {
     return endpoints;
   }

@@ -1,7 +1,8 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Computes how long a lease lasts on the agent's side: the TTL minus the clock drift bound and the margin (protocol rule 11).
+ * Computes how long a lease lasts on the agent's side: the TTL minus the clock drift bound and the
+ * margin (protocol rule 11).
  */
 final class LeaseDurations {
   private static final long MIN_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
@@ -9,9 +10,7 @@ final class LeaseDurations {
   private final long configuredMargin;
   private int driftPermille = 10;
 
-  /**
-   * Creates an instance. A margin of 0 selects max(250 ms, TTL / 10).
-   */
+  /** Creates an instance. A margin of 0 selects max(250 ms, TTL / 10). */
   LeaseDurations(long configuredMarginNanos) {
     this.configuredMargin = configuredMarginNanos;
   }
@@ -26,7 +25,8 @@ final class LeaseDurations {
   }
 
   /**
-   * Returns the longest time, in local nanoseconds, that the given milliseconds on another machine's clock can take.
+   * Returns the longest time, in local nanoseconds, that the given milliseconds on another
+   * machine's clock can take.
    */
   long maxLocalNanos(long millis) {
     long nanos = millis * NanoTimes.MILLI;
@@ -34,7 +34,8 @@ final class LeaseDurations {
   }
 
   /**
-   * Returns a description of the problem if the configured margin lets a lease expire between two renewals, and an empty string otherwise.
+   * Returns a description of the problem if the configured margin lets a lease expire between two
+   * renewals, and an empty string otherwise.
    */
   String marginProblem(long ttlMillis, long keepAliveNanos) {
     long slack = deadline(0, ttlMillis) - keepAliveNanos;

@@ -10,7 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one lease on the agent's side, from the grant until the last callback has returned.
+ * The state machine of one lease on the agent's side, from the grant until the last callback has
+ * returned.
  *
  * <pre>
  * from       to         trigger
@@ -23,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  * STOPPING   STOPPED    onPassive returned
  * </pre>
  *
- * <p>A graceful release keeps the lease in its phase until the tasks in flight have returned, and keeps renewing its deadline while it is STOPPING. Every other way of ending freezes the deadline.
+ * <p>A graceful release keeps the lease in its phase until the tasks in flight have returned, and
+ * keeps renewing its deadline while it is STOPPING. Every other way of ending freezes the deadline.
  *
- * <p>Any thread may call the methods whose names end in {@code At}, as well as {@link #hasEnded}, {@link #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core, and is guarded by the lock of the core's caller.
+ * <p>Any thread may call the methods whose names end in {@code At}, as well as {@link #hasEnded},
+ * {@link #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core, and is
+ * guarded by the lock of the core's caller.
  */
 public final class LeaseLifecycle {
-  /**
-   * The phases of a lease.
-   */
+  /** The phases of a lease. */
   public enum Phase {
     WAITING,
     STARTING,
@@ -87,9 +89,7 @@ public final class LeaseLifecycle {
     return slot;
   }
 
-  /**
-   * Returns the fencing token.
-   */
+  /** Returns the fencing token. */
   public long epoch() {
     return epoch;
   }
@@ -98,29 +98,27 @@ public final class LeaseLifecycle {
     return phase;
   }
 
-  /**
-   * Returns why the lease ended, or null if it has not ended.
-   */
+  /** Returns why the lease ended, or null if it has not ended. */
   public @Nullable Cause cause() {
     return cause;
   }
 
-  /**
-   * Returns why the lease ended. The lease must have ended.
-   */
+  /** Returns why the lease ended. The lease must have ended. */
   Cause requireCause() {
     return Objects.requireNonNull(cause);
   }
 
   /**
-   * Returns whether the lease is valid at the given agent time. Every call compares that time with the deadline, and nothing is cached (protocol rule 11).
+   * Returns whether the lease is valid at the given agent time. Every call compares that time with
+   * the deadline, and nothing is cached (protocol rule 11).
    */
   public boolean isValidAt(long agentNanos) {
     return agentNanos < validUntil;
   }
 
   /**
-   * Returns whether the lease is valid, or has passed its deadline under {@code hold-if-fenced} and has not ended yet.
+   * Returns whether the lease is valid, or has passed its deadline under {@code hold-if-fenced} and
+   * has not ended yet.
    */
   public boolean isHeldAt(long agentNanos) {
     long expiry = validUntil;
@@ -128,14 +126,16 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Returns whether the lease has ended permanently. Meaningful only after the lease was started. Thread-safe.
+   * Returns whether the lease has ended permanently. Meaningful only after the lease was started.
+   * Thread-safe.
    */
   public boolean hasEnded() {
     return validUntil == NanoTimes.DISTANT_PAST;
   }
 
   /**
-   * Returns the nanoseconds of validity that remain at the given agent time, or 0 if the lease is not valid.
+   * Returns the nanoseconds of validity that remain at the given agent time, or 0 if the lease is
+   * not valid.
    */
   public long remainingAt(long agentNanos) {
     long expiry = validUntil;
@@ -143,7 +143,8 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Returns the nanoseconds for which the lease's work may still run if the agent receives nothing more.
+   * Returns the nanoseconds for which the lease's work may still run if the agent receives nothing
+   * more.
    */
   public long remainingToStopAt(long agentNanos) {
     long expiry = stopBy;
@@ -159,43 +160,40 @@ public final class LeaseLifecycle {
     return release != null;
   }
 
-  /**
-   * Returns the group's current demote deadline.
-   */
+  /** Returns the group's current demote deadline. */
   public long demoteNanos() {
     return terms.demoteNanos();
   }
 
-  /**
-   * Returns whether {@code onActive} was called for the lease.
-   */
+  /** Returns whether {@code onActive} was called for the lease. */
   public boolean hasBegun() {
     return begun;
   }
 
-  /**
-   * Returns why the stop was forced, or null if it has not been forced so far.
-   */
+  /** Returns why the stop was forced, or null if it has not been forced so far. */
   public @Nullable String forcedReason() {
     return forcedReason;
   }
 
   /**
-   * Returns whether renewals still extend the deadline, which they do while the lease is starting, active, or stopping gracefully.
+   * Returns whether renewals still extend the deadline, which they do while the lease is starting,
+   * active, or stopping gracefully.
    */
   public boolean isRenewed() {
     return renewed;
   }
 
   /**
-   * Returns when the lease expires unless it is extended. Meaningful only while the lease is renewed.
+   * Returns when the lease expires unless it is extended. Meaningful only while the lease is
+   * renewed.
    */
   long expiryTime() {
     return Math.max(stopBy, reconfirmBy);
   }
 
   /**
-   * Returns whether the lease is invalid after a suspension of unknown length, and expires unless it is confirmed soon.
+   * Returns whether the lease is invalid after a suspension of unknown length, and expires unless
+   * it is confirmed soon.
    */
   boolean isAwaitingReconfirmation(long now) {
     return now >= stopBy && now < reconfirmBy;
@@ -205,9 +203,7 @@ public final class LeaseLifecycle {
     return detail;
   }
 
-  /**
-   * Returns why the agent ended the lease without a graceful release, or null if it did not.
-   */
+  /** Returns why the agent ended the lease without a graceful release, or null if it did not. */
   @Nullable Cause lapse() {
     return lapse;
   }
@@ -216,9 +212,7 @@ public final class LeaseLifecycle {
     return release;
   }
 
-  /**
-   * Returns whether the lease is still stopping for a release request that has been withdrawn.
-   */
+  /** Returns whether the lease is still stopping for a release request that has been withdrawn. */
   boolean isDemoting() {
     return withdrawn && renewed;
   }
@@ -227,9 +221,7 @@ public final class LeaseLifecycle {
     return interruptDue;
   }
 
-  /**
-   * Returns whether the lease ever reached ACTIVE.
-   */
+  /** Returns whether the lease ever reached ACTIVE. */
   boolean wasActive() {
     return wasActive;
   }
@@ -246,16 +238,12 @@ public final class LeaseLifecycle {
     return escalation;
   }
 
-  /**
-   * Returns whether the lease has not ended: it is WAITING, STARTING or ACTIVE.
-   */
+  /** Returns whether the lease has not ended: it is WAITING, STARTING or ACTIVE. */
   boolean isLive() {
     return phase == Phase.WAITING || isStartingOrActive();
   }
 
-  /**
-   * Returns whether the lease is STARTING or ACTIVE.
-   */
+  /** Returns whether the lease is STARTING or ACTIVE. */
   boolean isStartingOrActive() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
@@ -284,7 +272,8 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Invalidates the lease until it is extended again. It expires no later than it otherwise would have.
+   * Invalidates the lease until it is extended again. It expires no later than it otherwise would
+   * have.
    */
   void requireReconfirmation(long now, long timeoutNanos) {
     if (renewed) {
@@ -301,14 +290,16 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Begins a graceful release, or withdraws it if the argument is null. The lease must be STARTING or ACTIVE.
+   * Begins a graceful release, or withdraws it if the argument is null. The lease must be STARTING
+   * or ACTIVE.
    */
   void setRelease(@Nullable LeaseRelease next) {
     release = next;
   }
 
   /**
-   * Records whether the release request that the lease is stopping for has been withdrawn, and returns whether that changed.
+   * Records whether the release request that the lease is stopping for has been withdrawn, and
+   * returns whether that changed.
    */
   boolean withdrawn(boolean value) {
     boolean changed = value != withdrawn;
@@ -316,9 +307,7 @@ public final class LeaseLifecycle {
     return changed;
   }
 
-  /**
-   * Invalidates the lease. Renewals still extend the time that its work has to stop.
-   */
+  /** Invalidates the lease. Renewals still extend the time that its work has to stop. */
   void stopGracefully() {
     LeaseRelease pending = Objects.requireNonNull(release);
     transitionTo(Phase.STOPPING);
@@ -327,7 +316,9 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Invalidates a lease that is still renewed, and freezes its deadline in the escalation. The cluster may move the lease after that deadline (protocol rule 16). A lease that was already stopping gracefully keeps its cause.
+   * Invalidates a lease that is still renewed, and freezes its deadline in the escalation. The
+   * cluster may move the lease after that deadline (protocol rule 16). A lease that was already
+   * stopping gracefully keeps its cause.
    */
   void end(Cause endCause, String endDetail, OverrunEscalation overrun, long frozenStopBy) {
     if (phase != Phase.STOPPING) {
@@ -343,9 +334,7 @@ public final class LeaseLifecycle {
     escalation = overrun;
   }
 
-  /**
-   * Ends a lease for which {@code onActive} was never called.
-   */
+  /** Ends a lease for which {@code onActive} was never called. */
   void cancel(Cause endCause, String endDetail) {
     transitionTo(Phase.STOPPED);
     cause = endCause;
@@ -354,7 +343,8 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Requests an interrupt of the lease's work, which makes the stop forced. Does nothing unless the lease is still renewed.
+   * Requests an interrupt of the lease's work, which makes the stop forced. Does nothing unless the
+   * lease is still renewed.
    */
   void requestInterrupt(String reason) {
     if (renewed) {
@@ -375,7 +365,8 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Marks the stop as forced. The service's reason goes first, because it is more specific than the agent's.
+   * Marks the stop as forced. The service's reason goes first, because it is more specific than the
+   * agent's.
    */
   void markForcedByService(String reason) {
     forcedReason = forcedReason == null ? reason : reason + " (" + forcedReason + ")";

@@ -2,6 +2,7 @@ package io.baton.agent.internal.protocol;
 
 /**
  * The current group settings that a lease exposes to the running service.
+ *
  * @param holdIfFenced whether the group's policy is {@code hold-if-fenced}
  */
 record LeaseTerms(long ttlNanos, long demoteNanos, boolean holdIfFenced) {}

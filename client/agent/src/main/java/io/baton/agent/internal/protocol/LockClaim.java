@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may call the public methods. The others belong to the core.
  */
 public final class LockClaim {
-  /**
-   * The phases of a claim.
-   */
+  /** The phases of a claim. */
   public enum Phase {
     OPEN,
     HELD,
@@ -31,6 +29,7 @@ public final class LockClaim {
 
   /**
    * The parameters of a lock request.
+   *
    * @param atMostNanos the maximum hold time, or {@code Long.MAX_VALUE} for no limit
    * @param waits whether to join the queue if the lock is taken
    */
@@ -39,7 +38,9 @@ public final class LockClaim {
 
   /**
    * The reason why a claim was not granted.
-   * @param taken whether the cluster reported that the lock is unavailable. If false, the lock's state is unknown
+   *
+   * @param taken whether the cluster reported that the lock is unavailable. If false, the lock's
+   *     state is unknown
    */
   public record Refusal(boolean taken, String reason) {}
 
@@ -57,6 +58,7 @@ public final class LockClaim {
 
   /**
    * Creates an open claim.
+   *
    * @param onChange called on each change, under the core's lock
    */
   LockClaim(long number, Terms terms, Runnable onChange) {
@@ -73,36 +75,29 @@ public final class LockClaim {
     return phase;
   }
 
-  /**
-   * Returns whether the cluster has reported that the claim is waiting behind others.
-   */
+  /** Returns whether the cluster has reported that the claim is waiting behind others. */
   public boolean isQueued() {
     return queued;
   }
 
-  /**
-   * Returns the lock's epoch, or 0 until the claim is granted.
-   */
+  /** Returns the lock's epoch, or 0 until the claim is granted. */
   public long epoch() {
     return epoch;
   }
 
-  /**
-   * Returns whether the claim was ever held.
-   */
+  /** Returns whether the claim was ever held. */
   public boolean wasHeld() {
     return validity != null;
   }
 
-  /**
-   * Returns why the claim was rejected, or null if it was not.
-   */
+  /** Returns why the claim was rejected, or null if it was not. */
   public @Nullable Refusal refusal() {
     return refusal;
   }
 
   /**
-   * Returns whether the lock is valid at the given agent time. Every call compares that time with the deadline, and nothing is cached (protocol rule 11).
+   * Returns whether the lock is valid at the given agent time. Every call compares that time with
+   * the deadline, and nothing is cached (protocol rule 11).
    */
   public boolean isValidAt(long now) {
     LockValidityWindow window = validity;
@@ -114,7 +109,8 @@ public final class LockClaim {
   }
 
   /**
-   * Returns the join revision of the membership under which the claim was sent, or 0 if it was never sent.
+   * Returns the join revision of the membership under which the claim was sent, or 0 if it was
+   * never sent.
    */
   long joinRevision() {
     return joinRevision;

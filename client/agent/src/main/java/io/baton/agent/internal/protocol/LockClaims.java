@@ -15,11 +15,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the locks that the agent holds or has requested in one group. There may be thousands, so all of them are scanned only on a new stream or at the end of a session. <p>A lock that has become invalid is not released until the service releases it or its maximum hold time has passed, because the service may still be working under it.
+ * Tracks the locks that the agent holds or has requested in one group. There may be thousands, so
+ * all of them are scanned only on a new stream or at the end of a session.
+ *
+ * <p>A lock that has become invalid is not released until the service releases it or its maximum
+ * hold time has passed, because the service may still be working under it.
  */
 final class LockClaims {
   /**
-   * The limit of requests in flight. It is below a coordinator's limit per stream, so that keepalives never wait behind claims.
+   * The limit of requests in flight. It is below a coordinator's limit per stream, so that
+   * keepalives never wait behind claims.
    */
   private static final int MAX_IN_FLIGHT = 48;
 
@@ -69,9 +74,7 @@ final class LockClaims {
     return true;
   }
 
-  /**
-   * Releases a held claim, or withdraws an open one.
-   */
+  /** Releases a held claim, or withdraws an open one. */
   void release(LockClaim claim) {
     if (claim.phase() == Phase.OPEN && claim.joinRevision() == 0) {
       discard(claim, null);
@@ -106,9 +109,7 @@ final class LockClaims {
     }
   }
 
-  /**
-   * Ends all claims without notifying the cluster, because the agent has shut down.
-   */
+  /** Ends all claims without notifying the cluster, because the agent has shut down. */
   void closed() {
     endValidity();
     all().forEach(claim -> discard(claim, CLOSED));
@@ -117,7 +118,9 @@ final class LockClaims {
   // ------------------------------------------------------------------ inputs from the cluster
 
   /**
-   * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol rule 13), and requests without a response are sent again.
+   * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol
+   * rule 13), and requests without a response are sent again.
+   *
    * @param listed the session's claims, or null if the coordinator does not support locks
    */
   void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
@@ -178,7 +181,8 @@ final class LockClaims {
   // ------------------------------------------------------------------ time
 
   /**
-   * Applies deadlines. This runs before anything else that the core does, so that no message revives an expired lock.
+   * Applies deadlines. This runs before anything else that the core does, so that no message
+   * revives an expired lock.
    */
   void expire(long now) {
     if (validity != null && validity.hasExpired(now)) {
@@ -202,16 +206,15 @@ final class LockClaims {
     }
   }
 
-  /**
-   * Ties the locks to the deadline of the current membership, and of no other. Level-triggered.
-   */
+  /** Ties the locks to the deadline of the current membership, and of no other. Level-triggered. */
   void syncWithMembership(@Nullable GroupMembership current, long now) {
     long joinRevision = current == null ? 0 : current.joinRevision();
     if (validity != null && validity.joinRevision() != joinRevision) {
       endValidity();
     }
     if (current != null && now < current.deadline()) {
-      validity = validity == null ? new LockValidityWindow(joinRevision, current.deadline()) : validity;
+      validity =
+          validity == null ? new LockValidityWindow(joinRevision, current.deadline()) : validity;
       validity.extendTo(current.deadline());
     }
     if (!unconfirmed.isEmpty()) {
@@ -253,29 +256,24 @@ final class LockClaims {
   // ------------------------------------------------------------------ queries
 
   /**
-   * Returns whether the service has ever requested a lock. From then on the agent renews as often as a lease holder.
+   * Returns whether the service has ever requested a lock. From then on the agent renews as often
+   * as a lease holder.
    */
   boolean isInUse() {
     return lastNumber > 0;
   }
 
-  /**
-   * Returns whether the service holds a lock that it has yet to release.
-   */
+  /** Returns whether the service holds a lock that it has yet to release. */
   boolean holdsLock() {
     return !heldByEnd.isEmpty();
   }
 
-  /**
-   * Returns the names of the locks that the service has yet to release.
-   */
+  /** Returns the names of the locks that the service has yet to release. */
   List<String> heldNames() {
     return heldByEnd.stream().map(claim -> claim.terms().name()).toList();
   }
 
-  /**
-   * Returns whether every pending request has been sent.
-   */
+  /** Returns whether every pending request has been sent. */
   boolean isAllSent() {
     return unsent.isEmpty();
   }

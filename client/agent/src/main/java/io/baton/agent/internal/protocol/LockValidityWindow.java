@@ -1,7 +1,9 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * A period during which a membership was confirmed without a gap. All locks that are granted during the period share this object, so the cost of a renewal does not depend on their number. Any thread may call {@link #coversAt}. The other methods belong to the core.
+ * A period during which a membership was confirmed without a gap. All locks that are granted during
+ * the period share this object, so the cost of a renewal does not depend on their number. Any
+ * thread may call {@link #coversAt}. The other methods belong to the core.
  */
 final class LockValidityWindow {
   private final long joinRevision;
@@ -22,7 +24,8 @@ final class LockValidityWindow {
   }
 
   /**
-   * Returns whether the local deadline (protocol rule 11) has passed, so that any confirmation would come too late.
+   * Returns whether the local deadline (protocol rule 11) has passed, so that any confirmation
+   * would come too late.
    */
   boolean hasExpired(long now) {
     return now >= Math.max(validUntil, reconfirmBy);
@@ -36,16 +39,15 @@ final class LockValidityWindow {
   }
 
   /**
-   * Invalidates the window after a suspension of unknown length, until it is extended again (protocol rule 12). It expires no later than it otherwise would have.
+   * Invalidates the window after a suspension of unknown length, until it is extended again
+   * (protocol rule 12). It expires no later than it otherwise would have.
    */
   void requireReconfirmation(long now, long timeoutNanos) {
     reconfirmBy = Math.min(Math.max(validUntil, reconfirmBy), now + timeoutNanos);
     validUntil = Math.min(validUntil, now);
   }
 
-  /**
-   * Invalidates the window permanently. The caller must not extend it afterwards.
-   */
+  /** Invalidates the window permanently. The caller must not extend it afterwards. */
   void end() {
     validUntil = NanoTimes.DISTANT_PAST;
   }

@@ -8,13 +8,18 @@ import java.util.Map;
 
 /**
  * The identity and settings of the agent's member in one group.
+ *
  * @param incarnation the UUID of this start of the member's process
- * @param directory the identity of the locked state directory, or an empty string if it proves nothing
- * @param deadIncarnations the earlier incarnations that used this same directory. They are dead, because this process holds its lock
+ * @param directory the identity of the locked state directory, or an empty string if it proves
+ *     nothing
+ * @param deadIncarnations the earlier incarnations that used this same directory. They are dead,
+ *     because this process holds its lock
  * @param address the address advertised to clients of the service; may be empty
  * @param readiness the initial readiness
- * @param batched whether one callback covers all leases that start, or all that end for the same cause, instead of one lease at a time
- * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness is set again
+ * @param batched whether one callback covers all leases that start, or all that end for the same
+ *     cause, instead of one lease at a time
+ * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness
+ *     is set again
  */
 public record MemberConfig(
     String group,

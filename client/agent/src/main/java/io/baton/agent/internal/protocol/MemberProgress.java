@@ -2,12 +2,13 @@ package io.baton.agent.internal.protocol;
 
 /**
  * A member's data position and resync progress.
- * @param position how much of the service's data the member has, in the service's own unit, or 0 if it is not reported. A higher position is preferred
- * @param resyncPermille the completed part of the resync in thousandths, or -1 if there is no resync
+ *
+ * @param position how much of the service's data the member has, in the service's own unit, or 0 if
+ *     it is not reported. A higher position is preferred
+ * @param resyncPermille the completed part of the resync in thousandths, or -1 if there is no
+ *     resync
  */
 public record MemberProgress(long position, int resyncPermille) {
-  /**
-   * No position and no resync progress.
-   */
+  /** No position and no resync progress. */
   public static final MemberProgress NONE = new MemberProgress(0, -1);
 }

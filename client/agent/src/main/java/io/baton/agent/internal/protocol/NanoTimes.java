@@ -1,17 +1,11 @@
 package io.baton.agent.internal.protocol;
 
-/**
- * Constants and helpers for instants and durations of agent time, in nanoseconds.
- */
+/** Constants and helpers for instants and durations of agent time, in nanoseconds. */
 final class NanoTimes {
-  /**
-   * An instant before every clock reading. As a deadline, it has always passed.
-   */
+  /** An instant before every clock reading. As a deadline, it has always passed. */
   static final long DISTANT_PAST = Long.MIN_VALUE;
 
-  /**
-   * An instant after every clock reading. As a wake-up time, it means that nothing is due.
-   */
+  /** An instant after every clock reading. As a wake-up time, it means that nothing is due. */
   static final long NEVER = Long.MAX_VALUE;
 
   static final long MILLI = 1_000_000L;
@@ -27,15 +21,15 @@ final class NanoTimes {
     return new SessionTiming(holdsLeases ? keepAlive : idleKeepAlive(ttlMillis), 2 * keepAlive);
   }
 
-  /**
-   * Returns the keepalive interval for leases with the given TTL.
-   */
+  /** Returns the keepalive interval for leases with the given TTL. */
   private static long keepAlive(long ttlMillis) {
     return Math.min(ttlMillis * MILLI / 5, 2 * SECOND);
   }
 
   /**
-   * Returns the longer keepalive interval for a member that has no lease to lose. The leader suspects a member that has been silent for half a TTL, so the interval leaves room for a slow round before that.
+   * Returns the longer keepalive interval for a member that has no lease to lose. The leader
+   * suspects a member that has been silent for half a TTL, so the interval leaves room for a slow
+   * round before that.
    */
   private static long idleKeepAlive(long ttlMillis) {
     long ttl = ttlMillis * MILLI;

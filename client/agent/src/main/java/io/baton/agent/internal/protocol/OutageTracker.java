@@ -7,9 +7,7 @@ package io.baton.agent.internal.protocol;
 final class OutageTracker {
   private long since = NanoTimes.NEVER;
 
-  /**
-   * Records the start of an outage. Does nothing if one has already begun.
-   */
+  /** Records the start of an outage. Does nothing if one has already begun. */
   void begin(long at) {
     since = Math.min(since, at);
   }
@@ -18,9 +16,7 @@ final class OutageTracker {
     since = NanoTimes.NEVER;
   }
 
-  /**
-   * Returns the length of the current outage, or 0 if there is none.
-   */
+  /** Returns the length of the current outage, or 0 if there is none. */
   long lengthAt(long now) {
     return now > since ? now - since : 0;
   }

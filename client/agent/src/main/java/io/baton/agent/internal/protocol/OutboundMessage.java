@@ -7,17 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A message from the agent on the session stream.
- */
+/** A message from the agent on the session stream. */
 public sealed interface OutboundMessage {
-  /**
-   * Dispatches this message to the matching method of the handler.
-   */
+  /** Dispatches this message to the matching method of the handler. */
   <R> R accept(Handler<R> handler);
 
   /**
    * Opens or resumes a session. This is the first message on every stream, and is never sent later.
+   *
    * @param session the session to resume, or 0 to open a new one
    * @param clusterId the cluster's id, or an empty string before the first Welcome
    */
@@ -31,6 +28,7 @@ public sealed interface OutboundMessage {
 
   /**
    * Renews the session. The numbers never restart within an agent.
+   *
    * @param progress the progress that has changed since the last keepalive on this stream, by group
    */
   record KeepAlive(long number, Map<String, MemberProgress> progress) implements OutboundMessage {
@@ -46,6 +44,7 @@ public sealed interface OutboundMessage {
 
   /**
    * Requests a membership. The response echoes {@code joinId}.
+   *
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
    */
   record Join(long joinId, MemberConfig member, Readiness readiness, long stoppedEpoch)
@@ -65,7 +64,9 @@ public sealed interface OutboundMessage {
   }
 
   /**
-   * Reports the state of one membership. Reports are level-triggered: each one carries the full state, split into several messages if it is large.
+   * Reports the state of one membership. Reports are level-triggered: each one carries the full
+   * state, split into several messages if it is large.
+   *
    * @param detail a human-readable reason why the member is not READY; may be empty
    * @param peersRevision the revision of the peer list that the member uses, or 0 if there is none
    * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
@@ -104,19 +105,13 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /**
-   * Identifies a lease.
-   */
+  /** Identifies a lease. */
   record SlotEpoch(int slot, long epoch) {}
 
-  /**
-   * A lease whose work was interrupted, or failed to stop cleanly.
-   */
+  /** A lease whose work was interrupted, or failed to stop cleanly. */
   record ForcedStop(int slot, long epoch, String detail) {}
 
-  /**
-   * A lease that the agent ended on its own initiative.
-   */
+  /** A lease that the agent ended on its own initiative. */
   record Lapse(int slot, long epoch, Cause cause, String detail) {
     private static final Set<Cause> CAUSES =
         EnumSet.of(
@@ -129,7 +124,8 @@ public sealed interface OutboundMessage {
             Cause.FAILED);
 
     /**
-     * Returns whether this is a cause for which the agent itself ends a lease, and so must report the end (protocol rule 14).
+     * Returns whether this is a cause for which the agent itself ends a lease, and so must report
+     * the end (protocol rule 14).
      */
     static boolean isLapseCause(Cause cause) {
       return CAUSES.contains(cause);
@@ -138,7 +134,9 @@ public sealed interface OutboundMessage {
 
   /**
    * Requests a lock.
-   * @param minHoldMillis the minimum hold time, during which no other claim is granted if the session ends while the lock is held
+   *
+   * @param minHoldMillis the minimum hold time, during which no other claim is granted if the
+   *     session ends while the lock is held
    */
   record Acquire(
       String group,
@@ -155,9 +153,7 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /**
-   * Releases a lock, or stops waiting for it.
-   */
+  /** Releases a lock, or stops waiting for it. */
   record Release(String group, long number, long minHoldMillis) implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -165,9 +161,7 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /**
-   * Closes the session gracefully.
-   */
+  /** Closes the session gracefully. */
   record CloseSession() implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -175,9 +169,7 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /**
-   * A visitor with one method per message type.
-   */
+  /** A visitor with one method per message type. */
   interface Handler<R> {
     R open(Open message);
 

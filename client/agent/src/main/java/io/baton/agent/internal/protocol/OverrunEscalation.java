@@ -1,7 +1,12 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Escalates against callbacks that overrun an ended lease (protocol rule 15). <p>The callback is interrupted when the demote deadline passes. After the lease's frozen deadline there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook and, if configured, a halt of the process. The leader may grant the slot again only after the whole margin. If a step runs late, the next one still waits for a fifth of the margin.
+ * Escalates against callbacks that overrun an ended lease (protocol rule 15).
+ *
+ * <p>The callback is interrupted when the demote deadline passes. After the lease's frozen deadline
+ * there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook
+ * and, if configured, a halt of the process. The leader may grant the slot again only after the
+ * whole margin. If a step runs late, the next one still waits for a fifth of the margin.
  */
 final class OverrunEscalation {
   static final String OVERRUN_REASON = "the work was interrupted because it did not stop in time";
@@ -18,7 +23,9 @@ final class OverrunEscalation {
   private int step = INTERRUPT;
 
   /**
-   * Creates an escalation that counts from the lease's frozen deadline, or from the end of the lease if that was detected later.
+   * Creates an escalation that counts from the lease's frozen deadline, or from the end of the
+   * lease if that was detected later.
+   *
    * @param demoteBy when {@code onPassive} is overdue, regardless of the lease's remaining time
    */
   OverrunEscalation(long frozenDeadline, long endedAt, long marginNanos, long demoteBy) {
@@ -28,9 +35,7 @@ final class OverrunEscalation {
     this.nextAt = Math.max(frozenDeadline, endedAt) + margin / 5 * 2;
   }
 
-  /**
-   * Takes the steps that are due, and returns whether the group's callback was interrupted.
-   */
+  /** Takes the steps that are due, and returns whether the group's callback was interrupted. */
   boolean run(LeaseLifecycle lease, long now, CoreEffects effects, boolean haltWhenStuck) {
     boolean interrupted = false;
     if (now >= demoteBy) {
@@ -66,9 +71,7 @@ final class OverrunEscalation {
     }
   }
 
-  /**
-   * Returns the midpoint between the end of the lease and its frozen deadline.
-   */
+  /** Returns the midpoint between the end of the lease and its frozen deadline. */
   long halfway() {
     return halfway;
   }

@@ -8,12 +8,16 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the peers on which an active member relies while no coordinator confirms its lease. The member keeps working for as long as each of them has promised not to start a lease. <p>The coordinators grant the slot only to members on the peer list that the active member has acknowledged. The active member cannot know which of its acknowledgements the coordinators have applied. It therefore requests promises from all peers on the last list that it knows to be acknowledged, and on all later lists.
+ * Tracks the peers on which an active member relies while no coordinator confirms its lease. The
+ * member keeps working for as long as each of them has promised not to start a lease.
+ *
+ * <p>The coordinators grant the slot only to members on the peer list that the active member has
+ * acknowledged. The active member cannot know which of its acknowledgements the coordinators have
+ * applied. It therefore requests promises from all peers on the last list that it knows to be
+ * acknowledged, and on all later lists.
  */
 final class PeerAgreementState {
-  /**
-   * The interval between requests. A promise lasts long enough for three requests to be lost.
-   */
+  /** The interval between requests. A promise lasts long enough for three requests to be lost. */
   private static final long REQUEST_INTERVAL = NanoTimes.SECOND / 2;
 
   private final LeaseDurations durations;
@@ -27,9 +31,7 @@ final class PeerAgreementState {
 
   private record PendingRequest(Peer peer, long at, int suspensions) {}
 
-  /**
-   * Sends a numbered promise request to a peer.
-   */
+  /** Sends a numbered promise request to a peer. */
   interface RequestSender {
     void send(long number, Peer peer);
   }
@@ -38,9 +40,7 @@ final class PeerAgreementState {
     this.durations = durations;
   }
 
-  /**
-   * Applies the peer lists of the latest assignment.
-   */
+  /** Applies the peer lists of the latest assignment. */
   void applyPeerLists(InboundMessage.Peers peers) {
     acknowledged = peers.acknowledged();
     hasEverRelied |= mayRely();
@@ -69,11 +69,17 @@ final class PeerAgreementState {
   }
 
   /**
-   * Acknowledges the newest list if that is safe, and returns whether there is a new acknowledgement to send. After the acknowledgement, the slot may be granted to any member on that list, or to any member at all if the list is empty. All of those members must therefore have promised for as long as the active member already relies on promises.
-   * @param reliedUntil the time until which promises extend the lease, or {@link NanoTimes#DISTANT_PAST} if they do not
+   * Acknowledges the newest list if that is safe, and returns whether there is a new
+   * acknowledgement to send. After the acknowledgement, the slot may be granted to any member on
+   * that list, or to any member at all if the list is empty. All of those members must therefore
+   * have promised for as long as the active member already relies on promises.
+   *
+   * @param reliedUntil the time until which promises extend the lease, or {@link
+   *     NanoTimes#DISTANT_PAST} if they do not
    */
   boolean acknowledge(long reliedUntil) {
-    if (acknowledgedRevision == newest().revision() || (reliedUntil != NanoTimes.DISTANT_PAST && reliedUntil > allPromisedUntil())) {
+    if (acknowledgedRevision == newest().revision()
+        || (reliedUntil != NanoTimes.DISTANT_PAST && reliedUntil > allPromisedUntil())) {
       return false;
     }
     acknowledgedRevision = newest().revision();
@@ -81,35 +87,35 @@ final class PeerAgreementState {
   }
 
   /**
-   * Returns the revision of the newest list that this member has acknowledged, or 0 if there is none.
+   * Returns the revision of the newest list that this member has acknowledged, or 0 if there is
+   * none.
    */
   long acknowledgedRevision() {
     return acknowledgedRevision;
   }
 
   /**
-   * Returns whether promises can extend the lease. They cannot until the coordinators are known to enforce a list. They also cannot once the newest list is empty, because an empty list restricts no grant.
+   * Returns whether promises can extend the lease. They cannot until the coordinators are known to
+   * enforce a list. They also cannot once the newest list is empty, because an empty list restricts
+   * no grant.
    */
   boolean mayRely() {
     return !acknowledged.peers().isEmpty() && !newest().peers().isEmpty();
   }
 
-  /**
-   * Returns whether the member has ever been able to rely on promises.
-   */
+  /** Returns whether the member has ever been able to rely on promises. */
   boolean hasEverRelied() {
     return hasEverRelied;
   }
 
-  /**
-   * Returns when the next promise requests are due.
-   */
+  /** Returns when the next promise requests are due. */
   long nextRequestAt() {
     return mayRely() ? nextRequestTime : NanoTimes.NEVER;
   }
 
   /**
-   * Sends a request to every peer if requests are due. Pending requests that are older than a promise's duration are considered lost.
+   * Sends a request to every peer if requests are due. Pending requests that are older than a
+   * promise's duration are considered lost.
    */
   void requestPromises(AgentInstant now, LongSupplier numbers, RequestSender sender) {
     if (now.nanos() < nextRequestTime) {
@@ -133,7 +139,8 @@ final class PeerAgreementState {
   }
 
   /**
-   * Records a response. A promise counts from the time at which its request was sent, and is ignored if the machine was suspended in between.
+   * Records a response. A promise counts from the time at which its request was sent, and is
+   * ignored if the machine was suspended in between.
    */
   void onResponse(long number, long millis, AgentInstant now) {
     PendingRequest sent = pendingRequests.remove(number);
@@ -144,7 +151,8 @@ final class PeerAgreementState {
   }
 
   /**
-   * Discards all promises, because their remaining time is unknown, and requests new ones immediately.
+   * Discards all promises, because their remaining time is unknown, and requests new ones
+   * immediately.
    */
   void discardPromises() {
     promisedUntil.clear();
@@ -152,7 +160,8 @@ final class PeerAgreementState {
   }
 
   /**
-   * Returns the time until which all peers have promised. The result is in the past if a peer has not promised.
+   * Returns the time until which all peers have promised. The result is in the past if a peer has
+   * not promised.
    */
   long allPromisedUntil() {
     if (!mayRely()) {

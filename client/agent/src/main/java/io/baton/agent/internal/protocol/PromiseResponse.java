@@ -2,7 +2,9 @@ package io.baton.agent.internal.protocol;
 
 /**
  * The response to a {@link PromiseRequest}.
- * @param millis how long the requester may rely on the promise, counted from when it sent the request, or 0 if the peer refused
+ *
+ * @param millis how long the requester may rely on the promise, counted from when it sent the
+ *     request, or 0 if the peer refused
  * @param refusal a human-readable reason for the refusal, or an empty string if the peer promised
  */
 public record PromiseResponse(long millis, String refusal) {

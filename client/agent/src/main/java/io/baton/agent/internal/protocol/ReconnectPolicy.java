@@ -3,14 +3,17 @@ package io.baton.agent.internal.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes the delay before a new stream is opened. Retries are quick for about as long as a leader change takes. After that they back off exponentially with full jitter, but never so far that the delay would cost a lease or a session.
+ * Computes the delay before a new stream is opened. Retries are quick for about as long as a leader
+ * change takes. After that they back off exponentially with full jitter, but never so far that the
+ * delay would cost a lease or a session.
  */
 final class ReconnectPolicy {
   private static final int QUICK_ATTEMPTS = 10;
   private static final int REPORT_AFTER_ATTEMPTS = 4;
 
   /**
-   * The reporting threshold while coordinators do respond. A leader change or a cluster start may take this many attempts.
+   * The reporting threshold while coordinators do respond. A leader change or a cluster start may
+   * take this many attempts.
    */
   private static final int REPORT_AFTER_REDIRECTS = 20;
 
@@ -18,19 +21,13 @@ final class ReconnectPolicy {
   private static final long MAX_QUICK_DELAY = 100 * NanoTimes.MILLI;
   private static final long MAX_DELAY = 5 * NanoTimes.SECOND;
 
-  /**
-   * The time without an overload after which the overload backoff resets.
-   */
+  /** The time without an overload after which the overload backoff resets. */
   private static final long OVERLOAD_RESET_AFTER = 60 * NanoTimes.SECOND;
 
-  /**
-   * The most valuable thing that a late reconnection would cost. It caps the delay.
-   */
+  /** The most valuable thing that a late reconnection would cost. It caps the delay. */
   enum Stake {
     LEASE(250 * NanoTimes.MILLI),
-    /**
-     * A session, for which a new leader allows only a short grace period (protocol rule 9).
-     */
+    /** A session, for which a new leader allows only a short grace period (protocol rule 9). */
     SESSION(500 * NanoTimes.MILLI),
     NOTHING(MAX_DELAY);
 
@@ -52,9 +49,7 @@ final class ReconnectPolicy {
     this.random = random;
   }
 
-  /**
-   * Returns the delay before the next attempt, which is 0 after a stream that had worked.
-   */
+  /** Returns the delay before the next attempt, which is 0 after a stream that had worked. */
   long nextDelay(Stake stake) {
     int attempt = failures++;
     if (attempt == 0) {
@@ -68,10 +63,12 @@ final class ReconnectPolicy {
   }
 
   /**
-   * Returns the delay after a coordinator closed a stream because of overload. The delay grows even if the stream had worked until then, because the next stream may cause the same load.
+   * Returns the delay after a coordinator closed a stream because of overload. The delay grows even
+   * if the stream had worked until then, because the next stream may cause the same load.
    */
   long delayAfterOverload(long now, Stake stake) {
-    boolean reset = overloadedAt == NanoTimes.DISTANT_PAST || now - overloadedAt > OVERLOAD_RESET_AFTER;
+    boolean reset =
+        overloadedAt == NanoTimes.DISTANT_PAST || now - overloadedAt > OVERLOAD_RESET_AFTER;
     overloads = reset ? 1 : overloads + 1;
     overloadedAt = now;
     failures = overloads;
@@ -79,9 +76,7 @@ final class ReconnectPolicy {
     return randomBetween(limit / 2, limit);
   }
 
-  /**
-   * Returns the delay after a rejection that needs an operator's intervention.
-   */
+  /** Returns the delay after a rejection that needs an operator's intervention. */
   long delayAfterRejection() {
     failures++;
     problemOpen = true;
@@ -89,21 +84,22 @@ final class ReconnectPolicy {
   }
 
   /**
-   * Allows a few quick attempts again, however long the outage was, because a new leader has been announced and may not be ready yet.
+   * Allows a few quick attempts again, however long the outage was, because a new leader has been
+   * announced and may not be ready yet.
    */
   void onNewLeader() {
     failures = Math.min(failures, REPORT_AFTER_ATTEMPTS);
   }
 
-  /**
-   * Returns a short random delay, for reconnections that many agents make at the same time.
-   */
+  /** Returns a short random delay, for reconnections that many agents make at the same time. */
   long shortJitter() {
     return randomBetween(0, MAX_QUICK_DELAY);
   }
 
   /**
-   * Returns true, once per outage, when enough attempts have failed to report a problem. The recovery is reported only if the problem was.
+   * Returns true, once per outage, when enough attempts have failed to report a problem. The
+   * recovery is reported only if the problem was.
+   *
    * @param redirected whether the last attempt reached a coordinator that is not the leader
    */
   boolean shouldReport(boolean redirected) {
@@ -115,9 +111,7 @@ final class ReconnectPolicy {
     return true;
   }
 
-  /**
-   * Records that a stream works, and returns whether that resolves a reported problem.
-   */
+  /** Records that a stream works, and returns whether that resolves a reported problem. */
   boolean onSuccess() {
     boolean resolved = problemOpen;
     failures = 0;

@@ -4,7 +4,10 @@ import io.baton.agent.Cause;
 import java.util.List;
 
 /**
- * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in flight have returned, and interrupts work that has run out of time. The coordinator enforces the timeout of a release that it requested. The agent enforces the timeout of its own releases, which is the demote deadline or the close timeout.
+ * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in
+ * flight have returned, and interrupts work that has run out of time. The coordinator enforces the
+ * timeout of a release that it requested. The agent enforces the timeout of its own releases, which
+ * is the demote deadline or the close timeout.
  */
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
@@ -23,7 +26,8 @@ final class ReleaseDriver {
   }
 
   /**
-   * Records that the agent is closing, so that its releases are interrupted at the given time instead of at the demote deadline. Idempotent.
+   * Records that the agent is closing, so that its releases are interrupted at the given time
+   * instead of at the demote deadline. Idempotent.
    */
   void close(long interruptAt) {
     if (!closing) {
@@ -32,9 +36,7 @@ final class ReleaseDriver {
     }
   }
 
-  /**
-   * Takes every step that is due. Level-triggered.
-   */
+  /** Takes every step that is due. Level-triggered. */
   void evaluate(List<GroupMembership> memberships, long now) {
     if (now >= closeInterruptAt) {
       memberships.forEach(each -> each.leases().forEach(t -> t.requestInterrupt(CLOSE_TIMED_OUT)));
@@ -60,13 +62,15 @@ final class ReleaseDriver {
     if (now >= resignBy(lease)) {
       lease.requestInterrupt(RESIGN_TIMED_OUT);
       membership.end(lease, Cause.RESIGNED, release.detail(), now);
-    } else if (lease.isStartingOrActive() && (lease.isInterruptDue() || !effects.hasTasksInFlight(lease))) {
+    } else if (lease.isStartingOrActive()
+        && (lease.isInterruptDue() || !effects.hasTasksInFlight(lease))) {
       membership.stopGracefully(lease);
     }
   }
 
   /**
-   * Delivers a pending interrupt. An {@code onPassive} that has not begun is not interrupted, because it has to clean up after the interrupted tasks.
+   * Delivers a pending interrupt. An {@code onPassive} that has not begun is not interrupted,
+   * because it has to clean up after the interrupted tasks.
    */
   private void deliverInterrupt(LeaseLifecycle lease) {
     if (lease.isInterruptDue()) {
@@ -87,7 +91,9 @@ final class ReleaseDriver {
   }
 
   /**
-   * Returns when to interrupt the running call for this lease's sake. Callbacks run one at a time, so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that is. That call is interrupted while half of the waiting lease's time is still left.
+   * Returns when to interrupt the running call for this lease's sake. Callbacks run one at a time,
+   * so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that
+   * is. That call is interrupted while half of the waiting lease's time is still left.
    */
   private long unblockAt(LeaseLifecycle lease) {
     OverrunEscalation escalation = lease.escalation();
@@ -97,9 +103,7 @@ final class ReleaseDriver {
     return callbacks.isRunning(lease) ? NanoTimes.NEVER : escalation.halfway();
   }
 
-  /**
-   * Returns when the next step for the lease is due.
-   */
+  /** Returns when the next step for the lease is due. */
   long nextWake(LeaseLifecycle lease) {
     return Math.min(closeInterruptAt, Math.min(resignBy(lease), unblockAt(lease)));
   }

@@ -10,7 +10,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Splits the report about many leases into parts, because a coordinator closes a stream that carries a message of more than 256 KB. All entries for one lease go into the same part. Splitting is safe, because the coordinator infers nothing from what a report omits.
+ * Splits the report about many leases into parts, because a coordinator closes a stream that
+ * carries a message of more than 256 KB. All entries for one lease go into the same part. Splitting
+ * is safe, because the coordinator infers nothing from what a report omits.
  */
 final class ReportSplitter {
   static final int MAX_LEASES = 1_000;
@@ -23,9 +25,7 @@ final class ReportSplitter {
   private final List<Part> done = new ArrayList<>();
   private Part currentPart = new Part();
 
-  /**
-   * The lists of one report message.
-   */
+  /** The lists of one report message. */
   static final class Part {
     final List<SlotEpoch> started = new ArrayList<>();
     final List<Lapse> lapsed = new ArrayList<>();
@@ -51,9 +51,7 @@ final class ReportSplitter {
 
   private ReportSplitter() {}
 
-  /**
-   * Splits the leases into parts. Returns at least one part, even if there are no leases.
-   */
+  /** Splits the leases into parts. Returns at least one part, even if there are no leases. */
   static List<Part> split(Collection<LeaseLifecycle> leases) {
     ReportSplitter parts = new ReportSplitter();
     leases.forEach(parts::add);

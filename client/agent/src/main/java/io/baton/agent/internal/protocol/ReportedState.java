@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Computes what a member reports about itself: its readiness, the reason for it, and its progress. The readiness is the service's own, unless the member has recently failed or resigned.
+ * Computes what a member reports about itself: its readiness, the reason for it, and its progress.
+ * The readiness is the service's own, unless the member has recently failed or resigned.
  */
 final class ReportedState {
   private final CandidacyBackoff backoff = new CandidacyBackoff();
@@ -27,9 +28,7 @@ final class ReportedState {
 
   // ------------------------------------------------------------------ inputs
 
-  /**
-   * Sets the service's readiness, and returns whether the reason has changed.
-   */
+  /** Sets the service's readiness, and returns whether the reason has changed. */
   boolean readiness(Readiness next, String newDetail) {
     boolean changed = !newDetail.equals(detail);
     readiness = next;
@@ -42,7 +41,8 @@ final class ReportedState {
   }
 
   /**
-   * Sets the health checks of the group's spec, and returns whether they have changed. The member is not ready until new checks have passed.
+   * Sets the health checks of the group's spec, and returns whether they have changed. The member
+   * is not ready until new checks have passed.
    */
   boolean checks(List<GroupCheck> next) {
     if (next.equals(checks)) {
@@ -57,9 +57,7 @@ final class ReportedState {
     return true;
   }
 
-  /**
-   * Changes READY to SYNCING, because the member's data may be outdated.
-   */
+  /** Changes READY to SYNCING, because the member's data may be outdated. */
   void markOutdated() {
     if (readiness == Readiness.READY) {
       readiness = Readiness.SYNCING;
@@ -69,6 +67,7 @@ final class ReportedState {
 
   /**
    * Records a failure, after which the member's candidacy backs off exponentially.
+   *
    * @param activeFor how long the member had been active
    */
   void recordFailure(String description, long now, long activeFor) {
@@ -77,7 +76,8 @@ final class ReportedState {
   }
 
   /**
-   * Sets the configuration error that prevents the member from holding a lease. An empty string clears it.
+   * Sets the configuration error that prevents the member from holding a lease. An empty string
+   * clears it.
    */
   void setMisconfiguration(String text) {
     misconfiguration = text;
@@ -99,22 +99,19 @@ final class ReportedState {
     sentProgress = MemberProgress.NONE;
   }
 
-  /**
-   * Records whether an operator has drained the member.
-   */
+  /** Records whether an operator has drained the member. */
   void drained(boolean value) {
     drained = value;
   }
 
-  /**
-   * Marks the progress as unsent, because a new stream has been opened.
-   */
+  /** Marks the progress as unsent, because a new stream has been opened. */
   void onNewStream() {
     sentProgress = MemberProgress.NONE;
   }
 
   /**
-   * Computes the readiness to report, and returns whether it has changed. A member that failed to start one slot is not a candidate for a while, but keeps its other slots.
+   * Computes the readiness to report, and returns whether it has changed. A member that failed to
+   * start one slot is not a candidate for a while, but keeps its other slots.
    */
   boolean updateReadiness(long now, boolean closing, boolean holdsLease) {
     Readiness next = backoff.apply(readiness, now);
@@ -129,9 +126,7 @@ final class ReportedState {
     return changed;
   }
 
-  /**
-   * Returns the progress for the next keepalive, unless it was already sent.
-   */
+  /** Returns the progress for the next keepalive, unless it was already sent. */
   Optional<MemberProgress> takeProgress() {
     if (progress.equals(sentProgress)) {
       return Optional.empty();
@@ -147,7 +142,8 @@ final class ReportedState {
   }
 
   /**
-   * Returns the reason for the reported readiness. If the service gave none, returns the member's last failure.
+   * Returns the reason for the reported readiness. If the service gave none, returns the member's
+   * last failure.
    */
   String reason() {
     if (!misconfiguration.isEmpty()) {
@@ -156,9 +152,7 @@ final class ReportedState {
     return reportedReadiness == readiness && !detail.isEmpty() ? detail : failure;
   }
 
-  /**
-   * Returns whether there is more to report than the readiness that was sent with the join.
-   */
+  /** Returns whether there is more to report than the readiness that was sent with the join. */
   boolean needsReportAfterJoin(Readiness sentWithJoin) {
     return sentWithJoin != reportedReadiness || !detail.isEmpty() || !checks.isEmpty();
   }

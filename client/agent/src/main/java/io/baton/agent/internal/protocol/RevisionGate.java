@@ -1,7 +1,8 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Tracks the highest revision in any message from the cluster. Assignments and complete sets below that revision are stale, and must be ignored (protocol rule 13).
+ * Tracks the highest revision in any message from the cluster. Assignments and complete sets below
+ * that revision are stale, and must be ignored (protocol rule 13).
  */
 final class RevisionGate {
   private long highest;
@@ -19,7 +20,8 @@ final class RevisionGate {
   }
 
   /**
-   * Returns whether an assignment with this revision may be applied, and records the revision if so.
+   * Returns whether an assignment with this revision may be applied, and records the revision if
+   * so.
    */
   boolean admit(long revision) {
     if (revision < highest) {

@@ -1,8 +1,6 @@
 package io.baton.agent.internal.protocol;
 
-/**
- * Holds the identity of the agent's session and cluster.
- */
+/** Holds the identity of the agent's session and cluster. */
 final class SessionState {
   private final String agentId;
   private final RevisionGate revisions;
@@ -20,9 +18,7 @@ final class SessionState {
     return new OutboundMessage.Open(agentId, streamNumber, id, clusterId, revisions.highest());
   }
 
-  /**
-   * Adopts the session and cluster of a Welcome.
-   */
+  /** Adopts the session and cluster of a Welcome. */
   void welcome(InboundMessage.Welcome welcome) {
     clusterId = welcome.clusterId();
     devCluster = welcome.devCluster();
@@ -30,31 +26,28 @@ final class SessionState {
     defaultTtlMillis = welcome.defaultTtlMillis();
   }
 
-  /**
-   * Returns whether the agent is bound to the given cluster, or not yet bound to any.
-   */
+  /** Returns whether the agent is bound to the given cluster, or not yet bound to any. */
   boolean acceptsCluster(String cluster) {
     return clusterId.isEmpty() || clusterId.equals(cluster);
   }
 
-  /**
-   * Returns whether the hint comes from a different cluster than the session's.
-   */
+  /** Returns whether the hint comes from a different cluster than the session's. */
   boolean isForeign(LeaderHint hint) {
     return !hint.clusterId().isEmpty() && !acceptsCluster(hint.clusterId());
   }
 
   /**
-   * Returns whether the agent may move to another cluster, which is allowed only between development clusters.
-   * @param devClusterId the other cluster's id, or an empty string if it is not a development cluster
+   * Returns whether the agent may move to another cluster, which is allowed only between
+   * development clusters.
+   *
+   * @param devClusterId the other cluster's id, or an empty string if it is not a development
+   *     cluster
    */
   boolean maySwitchTo(String devClusterId) {
     return devCluster && !devClusterId.isEmpty() && !devClusterId.equals(clusterId);
   }
 
-  /**
-   * Binds the agent to another cluster, whose revisions are unrelated to those seen so far.
-   */
+  /** Binds the agent to another cluster, whose revisions are unrelated to those seen so far. */
   void switchTo(String devClusterId) {
     clusterId = devClusterId;
     revisions.reset();
@@ -64,16 +57,12 @@ final class SessionState {
     id = 0;
   }
 
-  /**
-   * Returns the cluster's id, or an empty string before the first Welcome.
-   */
+  /** Returns the cluster's id, or an empty string before the first Welcome. */
   String clusterId() {
     return clusterId;
   }
 
-  /**
-   * Returns the session id, or 0 if there is no session.
-   */
+  /** Returns the session id, or 0 if there is no session. */
   long id() {
     return id;
   }

@@ -1,7 +1,9 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the shutdown ends soon after the work has stopped. A blocking close also ends at the close timeout.
+ * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has
+ * stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the
+ * shutdown ends soon after the work has stopped. A blocking close also ends at the close timeout.
  */
 final class ShutdownTiming {
   private static final long CLOSE_RESPONSE_TIMEOUT = 2 * NanoTimes.SECOND;
@@ -10,7 +12,8 @@ final class ShutdownTiming {
   private static final long AFTER_DEMOTE_DEADLINE = 5 * NanoTimes.SECOND;
 
   /**
-   * The most by which the interrupt precedes the timeout, so that interrupted work can still stop in time.
+   * The most by which the interrupt precedes the timeout, so that interrupted work can still stop
+   * in time.
    */
   private static final long AFTER_INTERRUPT = 2 * NanoTimes.SECOND;
 
@@ -23,7 +26,8 @@ final class ShutdownTiming {
   private boolean wasQuiescent;
 
   /**
-   * Creates an instance with the given close timeout, which may be {@link CoreConfig#DEFAULT_CLOSE_TIMEOUT}.
+   * Creates an instance with the given close timeout, which may be {@link
+   * CoreConfig#DEFAULT_CLOSE_TIMEOUT}.
    */
   ShutdownTiming(long timeoutNanos) {
     this.timeout = timeoutNanos;
@@ -31,6 +35,7 @@ final class ShutdownTiming {
 
   /**
    * Begins a shutdown with the close timeout. Does nothing if a shutdown has begun before.
+   *
    * @param demoteNanos the longest demote deadline of the agent's groups
    */
   void begin(long now, long demoteNanos) {
@@ -53,23 +58,17 @@ final class ShutdownTiming {
     }
   }
 
-  /**
-   * Returns whether the shutdown waits for the work however long that takes.
-   */
+  /** Returns whether the shutdown waits for the work however long that takes. */
   boolean isUnbounded() {
     return timeout == NanoTimes.NEVER;
   }
 
-  /**
-   * Returns the effective close timeout. Valid only after {@link #begin}.
-   */
+  /** Returns the effective close timeout. Valid only after {@link #begin}. */
   long timeout() {
     return timeout;
   }
 
-  /**
-   * Returns when work that has not stopped is interrupted.
-   */
+  /** Returns when work that has not stopped is interrupted. */
   long interruptAt() {
     return interruptAt;
   }
@@ -82,9 +81,7 @@ final class ShutdownTiming {
     return finished;
   }
 
-  /**
-   * Finishes the shutdown if that is due, and returns whether it has finished.
-   */
+  /** Finishes the shutdown if that is due, and returns whether it has finished. */
   boolean endIfDue(long now, boolean quiescent, boolean hasSession) {
     if (quiescent && !wasQuiescent) {
       wasQuiescent = true;
@@ -95,14 +92,16 @@ final class ShutdownTiming {
   }
 
   /**
-   * Makes the request to close the session due again. It is repeated with each keepalive until the session is gone.
+   * Makes the request to close the session due again. It is repeated with each keepalive until the
+   * session is gone.
    */
   void repeatCloseRequest() {
     closeRequestDue = true;
   }
 
   /**
-   * Returns whether the request to close the session is due. It is not due again until {@link #repeatCloseRequest}.
+   * Returns whether the request to close the session is due. It is not due again until {@link
+   * #repeatCloseRequest}.
    */
   boolean takeCloseRequest() {
     boolean due = closeRequestDue;

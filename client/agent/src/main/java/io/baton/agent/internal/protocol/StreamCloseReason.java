@@ -1,29 +1,27 @@
 package io.baton.agent.internal.protocol;
 
-/**
- * The reason why a session stream was closed.
- */
+/** The reason why a session stream was closed. */
 public sealed interface StreamCloseReason {
   /**
-   * The coordinator did not process the request, because it is not serving as the leader. The hint's address is empty if no leader is known.
+   * The coordinator did not process the request, because it is not serving as the leader. The
+   * hint's address is empty if no leader is known.
    */
   record NotLeader(LeaderHint hint) implements StreamCloseReason {
-    /**
-     * Returns whether the coordinator is the leader itself, but does not serve requests yet.
-     */
+    /** Returns whether the coordinator is the leader itself, but does not serve requests yet. */
     boolean namesItself(String address) {
       return hint.address().equals(address);
     }
   }
 
   /**
-   * The coordinator will reject every retry, for example because it belongs to another cluster or has no protocol version in common with the agent.
-   * @param devClusterId the id of the other cluster if it is a development cluster, or an empty string
+   * The coordinator will reject every retry, for example because it belongs to another cluster or
+   * has no protocol version in common with the agent.
+   *
+   * @param devClusterId the id of the other cluster if it is a development cluster, or an empty
+   *     string
    */
   record Refused(String message, String devClusterId) implements StreamCloseReason {
-    /**
-     * Creates a rejection by a cluster that is not a development cluster.
-     */
+    /** Creates a rejection by a cluster that is not a development cluster. */
     public Refused(String message) {
       this(message, "");
     }

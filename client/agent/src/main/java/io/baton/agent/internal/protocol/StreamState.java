@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The state machine of the agent's session stream. Only the newest stream is used, and older ones are ignored (protocol rule 13).
+ * The state machine of the agent's session stream. Only the newest stream is used, and older ones
+ * are ignored (protocol rule 13).
  *
  * <pre>
  * from      to        trigger
@@ -24,14 +25,10 @@ final class StreamState {
     SYNCED
   }
 
-  /**
-   * The minimum time that a stream may take to open before it is abandoned.
-   */
+  /** The minimum time that a stream may take to open before it is abandoned. */
   private static final long MIN_CONNECT_TIMEOUT = 500 * NanoTimes.MILLI;
 
-  /**
-   * A wake-up that is later than this shows that the process was paused.
-   */
+  /** A wake-up that is later than this shows that the process was paused. */
   private static final long PAUSE_THRESHOLD = 100 * NanoTimes.MILLI;
 
   private final CoreContext context;
@@ -66,9 +63,7 @@ final class StreamState {
     return phase == Phase.SYNCED;
   }
 
-  /**
-   * Returns when a stream was last known to work, or when the first one was opened.
-   */
+  /** Returns when a stream was last known to work, or when the first one was opened. */
   long lastWorkingAt() {
     return lastWorkingAt;
   }
@@ -83,9 +78,7 @@ final class StreamState {
 
   // ------------------------------------------------------------------ stream lifecycle
 
-  /**
-   * Abandons the stream if it has timed out, and opens a new one if that is due.
-   */
+  /** Abandons the stream if it has timed out, and opens a new one if that is due. */
   void evaluate(long now, SessionTiming timing, ReconnectPolicy.Stake stake) {
     discountLocalPause(now);
     if (isSynced() || streamNumber == 0) {
@@ -102,7 +95,9 @@ final class StreamState {
   }
 
   /**
-   * Discounts the time during which this process was paused, so that it does not count towards the coordinator's timeout. Only the lateness of the wake-up is discounted. If every long wait were, the timeout would never expire.
+   * Discounts the time during which this process was paused, so that it does not count towards the
+   * coordinator's timeout. Only the lateness of the wake-up is discounted. If every long wait were,
+   * the timeout would never expire.
    */
   private void discountLocalPause(long now) {
     long late = now - wakeAt;
@@ -130,9 +125,7 @@ final class StreamState {
     }
   }
 
-  /**
-   * Handles a Welcome. Its sender is the leader, whichever address was used to reach it.
-   */
+  /** Handles a Welcome. Its sender is the leader, whichever address was used to reach it. */
   void onWelcome(LeaderHint leader, long now) {
     leaders.adopt(leader);
     refusals = 0;
@@ -145,9 +138,7 @@ final class StreamState {
     phase = Phase.SYNCED;
   }
 
-  /**
-   * Handles the closing of the newest stream by the coordinator or the network.
-   */
+  /** Handles the closing of the newest stream by the coordinator or the network. */
   void onClosed(StreamCloseReason closeReason, long now, ReconnectPolicy.Stake stake) {
     recordWorking(now);
     if (closeReason instanceof StreamCloseReason.Refused refusal) {
@@ -157,9 +148,11 @@ final class StreamState {
     phase = Phase.CLOSED;
     refusals = 0;
     leaders.markFailed(address);
-    if (closeReason instanceof StreamCloseReason.NotLeader foreign && session.isForeign(foreign.hint())) {
+    if (closeReason instanceof StreamCloseReason.NotLeader foreign
+        && session.isForeign(foreign.hint())) {
       retry(now, stake, address + " belongs to another cluster: " + foreign.hint().clusterId());
-    } else if (closeReason instanceof StreamCloseReason.NotLeader elected && elected.namesItself(address)) {
+    } else if (closeReason instanceof StreamCloseReason.NotLeader elected
+        && elected.namesItself(address)) {
       leaders.onLeaderNotReady(elected.hint());
       openAt = now + retries.nextDelay(stake);
     } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
@@ -180,7 +173,8 @@ final class StreamState {
   }
 
   private String unreachableMessage(String lastError) {
-    return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s".formatted(String.join(", ", leaders.endpoints()), address, lastError);
+    return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s"
+        .formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
   private void overloaded(long now, ReconnectPolicy.Stake stake, String reason) {
@@ -188,16 +182,15 @@ final class StreamState {
     reportIfPersistent(reason, false);
   }
 
-  /**
-   * Closes a stream that another cluster has accepted, and treats that as a rejection.
-   */
+  /** Closes a stream that another cluster has accepted, and treats that as a rejection. */
   void closeForeign(String reason, long now) {
     context.effects().closeStream(streamNumber);
     onRejected(reason, now);
   }
 
   /**
-   * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves time for an operator to intervene, applies only once all have rejected the agent.
+   * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves
+   * time for an operator to intervene, applies only once all have rejected the agent.
    */
   private void onRejected(String reason, long now) {
     phase = Phase.CLOSED;
@@ -227,8 +220,11 @@ final class StreamState {
 
   private String notLeaderMessage(String leader) {
     return leader.isEmpty()
-        ? "coordinator " + address + " reports no leader; check that a majority of the coordinators is running"
-        : "coordinator %s reports %s as the leader, which does not respond; check that it is reachable at that address".formatted(address, leader);
+        ? "coordinator "
+            + address
+            + " reports no leader; check that a majority of the coordinators is running"
+        : "coordinator %s reports %s as the leader, which does not respond; check that it is reachable at that address"
+            .formatted(address, leader);
   }
 
   private void reportIfPersistent(String reason, boolean redirected) {
@@ -238,7 +234,8 @@ final class StreamState {
   }
 
   /**
-   * Switches immediately to a leader with a higher term. Hints from another cluster are ignored (protocol rule 13).
+   * Switches immediately to a leader with a higher term. Hints from another cluster are ignored
+   * (protocol rule 13).
    */
   void onLeaderHint(LeaderHint hint, long now) {
     if (session.isForeign(hint) || !leaders.learn(hint)) {
@@ -255,9 +252,7 @@ final class StreamState {
     }
   }
 
-  /**
-   * Reconnects to open a new session, after the coordinator has ended the old one.
-   */
+  /** Reconnects to open a new session, after the coordinator has ended the old one. */
   void restartSession(long now) {
     recordWorking(now);
     context.effects().closeStream(streamNumber);
@@ -265,17 +260,13 @@ final class StreamState {
     openAt = now + retries.shortJitter();
   }
 
-  /**
-   * Reconnects to a new cluster, and discards what was learned about the old one.
-   */
+  /** Reconnects to a new cluster, and discards what was learned about the old one. */
   void changeCluster(long now) {
     leaders.reset();
     restartSession(now);
   }
 
-  /**
-   * Closes the stream permanently.
-   */
+  /** Closes the stream permanently. */
   void shutDown() {
     if (phase != Phase.CLOSED) {
       context.effects().closeStream(streamNumber);
@@ -295,14 +286,16 @@ final class StreamState {
   }
 
   /**
-   * Returns when the next keepalive is due. It uses the current interval, because a new membership with a short TTL cannot wait for a long interval to end.
+   * Returns when the next keepalive is due. It uses the current interval, because a new membership
+   * with a short TTL cannot wait for a long interval to end.
    */
   private long keepAliveAt(SessionTiming timing) {
     return keepAliveOwed ? NanoTimes.DISTANT_PAST : keepAliveSentAt + timing.keepAlive();
   }
 
   /**
-   * Sends a keepalive. Its send time is the clock reading from before the message is handed over, so that the deadline is never too late (protocol rule 11).
+   * Sends a keepalive. Its send time is the clock reading from before the message is handed over,
+   * so that the deadline is never too late (protocol rule 11).
    */
   void sendKeepAlive(long now, Map<String, MemberProgress> progress) {
     keepAliveNumber++;
@@ -313,7 +306,8 @@ final class StreamState {
   }
 
   /**
-   * Handles a suspension of the machine. Keepalives that were sent before it was detected no longer confirm anything (protocol rule 12), so a new one is sent immediately.
+   * Handles a suspension of the machine. Keepalives that were sent before it was detected no longer
+   * confirm anything (protocol rule 12), so a new one is sent immediately.
    */
   void onSuspension(long now) {
     sendTimes.invalidateAll();
@@ -322,14 +316,16 @@ final class StreamState {
   }
 
   /**
-   * Records an assignment as a sign of life. Only a committed round produces a new assignment, so the leader must be working.
+   * Records an assignment as a sign of life. Only a committed round produces a new assignment, so
+   * the leader must be working.
    */
   void onAssignment(long now) {
     lastReceivedAt = now;
   }
 
   /**
-   * Handles an acknowledgement, and returns when its keepalive was sent, or {@link NanoTimes#DISTANT_PAST} if that is unknown.
+   * Handles an acknowledgement, and returns when its keepalive was sent, or {@link
+   * NanoTimes#DISTANT_PAST} if that is unknown.
    */
   long onAck(long number, long now) {
     lastReceivedAt = now;

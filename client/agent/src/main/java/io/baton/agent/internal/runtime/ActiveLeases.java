@@ -7,11 +7,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one group's leases whose {@code onActive} has returned and that are not being released, and lets threads wait for such a lease. Thread-safe.
+ * Holds one group's leases whose {@code onActive} has returned and that are not being released, and
+ * lets threads wait for such a lease. Thread-safe.
  */
 final class ActiveLeases {
   /**
-   * The polling interval while a lease is past its deadline, and the core has yet to end or confirm it.
+   * The polling interval while a lease is past its deadline, and the core has yet to end or confirm
+   * it.
    */
   private static final long RECHECK_MILLIS = 5;
 
@@ -27,24 +29,18 @@ final class ActiveLeases {
     leases.remove(lease);
   }
 
-  /**
-   * Wakes all waiting threads, and makes later waits return immediately.
-   */
+  /** Wakes all waiting threads, and makes later waits return immediately. */
   synchronized void close() {
     closed = true;
     notifyAll();
   }
 
-  /**
-   * Returns a lease under which the service may currently work.
-   */
+  /** Returns a lease under which the service may currently work. */
   synchronized Optional<HeldLease> held() {
     return leases.stream().filter(HeldLease::isHeld).findFirst();
   }
 
-  /**
-   * Waits for a held lease. Returns empty if the timeout expires or the agent is closed.
-   */
+  /** Waits for a held lease. Returns empty if the timeout expires or the agent is closed. */
   synchronized Optional<HeldLease> await(long timeoutNanos) throws InterruptedException {
     return Optional.ofNullable(awaitAfter(0, timeoutNanos));
   }

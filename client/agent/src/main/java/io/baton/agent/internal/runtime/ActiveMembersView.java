@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The agent's latest view of a group's active members. Immutable.
- */
+/** The agent's latest view of a group's active members. Immutable. */
 final class ActiveMembersView {
-  /**
-   * The view before the first update from the cluster.
-   */
+  /** The view before the first update from the cluster. */
   static final ActiveMembersView UNKNOWN = new ActiveMembersView(0, List.of());
 
   private final int slots;
@@ -22,6 +18,7 @@ final class ActiveMembersView {
 
   /**
    * Creates a view.
+   *
    * @param slots the group's number of slots, or 0 if it is unknown
    */
   ActiveMembersView(int slots, List<ActiveMember> active) {
@@ -35,7 +32,8 @@ final class ActiveMembersView {
   }
 
   /**
-   * Returns the member that serves a key, or empty if no member does or the number of slots is unknown.
+   * Returns the member that serves a key, or empty if no member does or the number of slots is
+   * unknown.
    */
   Optional<ActiveMember> ownerOf(String key) {
     return slots == 0

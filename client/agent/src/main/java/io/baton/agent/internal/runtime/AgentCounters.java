@@ -11,12 +11,11 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An agent's counters and timers, which are updated whether or not metrics are exported. Thread-safe.
+ * An agent's counters and timers, which are updated whether or not metrics are exported.
+ * Thread-safe.
  */
 final class AgentCounters {
-  /**
-   * The number of samples to keep. It is small, because a process may have thousands of agents.
-   */
+  /** The number of samples to keep. It is small, because a process may have thousands of agents. */
   private static final int RENEWALS_KEPT = 64;
 
   private static final int CALLS_KEPT = 16;
@@ -36,9 +35,7 @@ final class AgentCounters {
     return found;
   }
 
-  /**
-   * The counters of one group. Updating them neither allocates nor throws.
-   */
+  /** The counters of one group. Updating them neither allocates nor throws. */
   static final class GroupCounters {
     final AtomicLong promotions = new AtomicLong();
     final AtomicLong cleanStops = new AtomicLong();

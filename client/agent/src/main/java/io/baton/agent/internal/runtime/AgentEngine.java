@@ -47,17 +47,16 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives an {@link AgentCore} under a single lock, which is this object's monitor. Any thread may submit an input. The lock is held only for microseconds, because the core's effects are handed to other threads or deferred until the lock is released. After every input, the watchdog's alarm is set to the core's next wake-up time.
+ * Drives an {@link AgentCore} under a single lock, which is this object's monitor. Any thread may
+ * submit an input. The lock is held only for microseconds, because the core's effects are handed to
+ * other threads or deferred until the lock is released. After every input, the watchdog's alarm is
+ * set to the core's next wake-up time.
  */
 public final class AgentEngine {
-  /**
-   * The minimum time between two wake-ups, so that the core cannot cause a busy loop.
-   */
+  /** The minimum time between two wake-ups, so that the core cannot cause a busy loop. */
   private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /**
-   * The delay before a retry after a local failure, such as a shortage of threads.
-   */
+  /** The delay before a retry after a local failure, such as a shortage of threads. */
   private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final int PERMILLE_SCALE = 1_000;
@@ -71,7 +70,8 @@ public final class AgentEngine {
   private final AgentCore core;
   private final DeadlineWatchdog.Alarm alarm;
   private final SerialExecutor housekeeping;
-  private final Queue<BiConsumer<AgentCore, AgentInstant>> callbackResults = new ConcurrentLinkedQueue<>();
+  private final Queue<BiConsumer<AgentCore, AgentInstant>> callbackResults =
+      new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> deferredActions = new ConcurrentLinkedQueue<>();
   private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
@@ -140,9 +140,7 @@ public final class AgentEngine {
     return core.isConnected() && !local ? Optional.of(core.streamAddress()) : Optional.empty();
   }
 
-  /**
-   * Returns the member's current state in the group, for the role endpoints and the metrics.
-   */
+  /** Returns the member's current state in the group, for the role endpoints and the metrics. */
   synchronized RoleSnapshot roleSnapshot(String group) {
     GroupRuntime groupRuntime = groupRuntimes.get(group);
     Optional<HeldLease> lease = groupRuntime.active().held();
@@ -170,12 +168,18 @@ public final class AgentEngine {
 
   void start() {
     drive(AgentCore::start);
-    groupRuntimes.names().forEach(group -> updateReadiness(group, evaluator -> evaluator)); // passes the reason to the core as well
+    groupRuntimes
+        .names()
+        .forEach(
+            group ->
+                updateReadiness(
+                    group, evaluator -> evaluator)); // passes the reason to the core as well
     health.values().forEach(MemberHealth::start);
   }
 
   /**
-   * Submits an input to the core. All inputs must go through this method. The alarm is set even if the input fails, so the next tick completes the remaining work.
+   * Submits an input to the core. All inputs must go through this method. The alarm is set even if
+   * the input fails, so the next tick completes the remaining work.
    */
   public void drive(BiConsumer<AgentCore, AgentInstant> input) {
     try {
@@ -185,9 +189,7 @@ public final class AgentEngine {
     }
   }
 
-  /**
-   * Submits an input to the core as {@link #drive} does, and returns the input's result.
-   */
+  /** Submits an input to the core as {@link #drive} does, and returns the input's result. */
   public <T> T driveAndGet(BiFunction<AgentCore, AgentInstant, T> input) {
     AtomicReference<T> result = new AtomicReference<>();
     drive((c, now) -> result.set(input.apply(c, now)));
@@ -218,21 +220,23 @@ public final class AgentEngine {
     }
     listenToCoordinators();
     for (String group : groupRuntimes.names()) {
-      effects.problems().update(group, core.readinessBlocker(group), reason -> causeOf(group, reason), now.nanos());
+      effects
+          .problems()
+          .update(
+              group, core.readinessBlocker(group), reason -> causeOf(group, reason), now.nanos());
     }
     afterInput.run();
   }
 
-  /**
-   * Returns the exception behind a reported problem, or null if there is none.
-   */
+  /** Returns the exception behind a reported problem, or null if there is none. */
   private @Nullable Throwable causeOf(String group, String reason) {
     Throwable ofCheck = healthOf(group).causeOf(reason);
     return ofCheck == null ? groupRuntimes.get(group).causeOf(reason) : ofCheck;
   }
 
   /**
-   * Passes queued callback results to the core. A result stays queued until the core has accepted it, because a lost result would block all further callbacks.
+   * Passes queued callback results to the core. A result stays queued until the core has accepted
+   * it, because a lost result would block all further callbacks.
    */
   private void deliverCallbackResults(AgentInstant now) {
     for (var next = callbackResults.peek(); next != null; next = callbackResults.peek()) {
@@ -242,7 +246,8 @@ public final class AgentEngine {
   }
 
   /**
-   * Reports a callback's result to the core. Throws only if the result cannot be queued. After any other failure, the next tick delivers it.
+   * Reports a callback's result to the core. Throws only if the result cannot be queued. After any
+   * other failure, the next tick delivers it.
    */
   void submitCallbackResult(BiConsumer<AgentCore, AgentInstant> call) {
     callbackResults.add(call);
@@ -254,7 +259,8 @@ public final class AgentEngine {
   }
 
   /**
-   * Runs the deferred actions outside the lock. An action such as an interrupt may run third-party code, which then blocks only this thread.
+   * Runs the deferred actions outside the lock. An action such as an interrupt may run third-party
+   * code, which then blocks only this thread.
    */
   private void runDeferredActions() {
     for (Runnable next = deferredActions.poll(); next != null; next = deferredActions.poll()) {
@@ -274,7 +280,8 @@ public final class AgentEngine {
   }
 
   /**
-   * Performs whatever is due, and runs on the calling thread any callback that no other thread has picked up.
+   * Performs whatever is due, and runs on the calling thread any callback that no other thread has
+   * picked up.
    */
   void tick() {
     drive(AgentCore::tick);
@@ -295,7 +302,8 @@ public final class AgentEngine {
   }
 
   /**
-   * Subscribes to leader hints from all known coordinators. That includes the current stream's coordinator, even if it is not listed.
+   * Subscribes to leader hints from all known coordinators. That includes the current stream's
+   * coordinator, even if it is not listed.
    */
   private void listenToCoordinators() {
     Collection<String> known = core.coordinators();
@@ -355,22 +363,19 @@ public final class AgentEngine {
     return core.outageNanos(runtime.clock().reading(), group);
   }
 
-  /**
-   * Returns whether no callback is running or pending for any current lease.
-   */
+  /** Returns whether no callback is running or pending for any current lease. */
   synchronized boolean isQuiescent() {
     return core.isQuiescent();
   }
 
-  /**
-   * Returns the close timeout. Valid only after {@link #close}.
-   */
+  /** Returns the close timeout. Valid only after {@link #close}. */
   synchronized long closeTimeoutNanos() {
     return core.closeTimeoutNanos();
   }
 
   /**
-   * Describes the leases and locks that are still in use. Returns an empty string if there are none.
+   * Describes the leases and locks that are still in use. Returns an empty string if there are
+   * none.
    */
   synchronized String describeUnfinished() {
     return core.describeUnfinished();
@@ -388,7 +393,9 @@ public final class AgentEngine {
 
   /**
    * Stops the checks and begins the shutdown. Never throws.
-   * @param close the core method that begins the shutdown. It is repeated with every input, in case it fails
+   *
+   * @param close the core method that begins the shutdown. It is repeated with every input, in case
+   *     it fails
    */
   void close(BiConsumer<AgentCore, AgentInstant> close) {
     closeAction = close;
@@ -396,13 +403,19 @@ public final class AgentEngine {
       health.values().forEach(MemberHealth::close);
       drive(close);
     } catch (RuntimeException | Error e) {
-      runtime.log().error("unexpected error in the agent's protocol core; the watchdog will continue the shutdown", e);
+      runtime
+          .log()
+          .error(
+              "unexpected error in the agent's protocol core; the watchdog will continue the"
+                  + " shutdown",
+              e);
     }
     groupRuntimes.all().forEach(groupRuntime -> groupRuntime.active().close());
   }
 
   /**
-   * Frees the engine's resources. Leader hints are unsubscribed after any subscription that is still queued.
+   * Frees the engine's resources. Leader hints are unsubscribed after any subscription that is
+   * still queued.
    */
   void stop() {
     alarm.setTo(Long.MAX_VALUE);
@@ -442,16 +455,20 @@ public final class AgentEngine {
     }
 
     @Override
-    public void callbackReturned(LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error) {
+    public void callbackReturned(
+        LeaseLifecycle lifecycle, CallbackType callback, @Nullable String error) {
       AgentEngine.this.submitCallbackResult(
           (c, now) ->
-              c.onCallbackReturned(now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), callback, error));
+              c.onCallbackReturned(
+                  now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), callback, error));
     }
 
     @Override
     public void stoppedByForce(LeaseLifecycle lifecycle, String reason) {
       AgentEngine.this.submitCallbackResult(
-          (c, now) -> c.onStoppedByForce(now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), reason));
+          (c, now) ->
+              c.onStoppedByForce(
+                  now, lifecycle.group(), lifecycle.slot(), lifecycle.epoch(), reason));
     }
 
     @Override
@@ -460,16 +477,15 @@ public final class AgentEngine {
     }
 
     /**
-     * Called under the lock. Recording is deferred, because the histogram may belong to the service.
+     * Called under the lock. Recording is deferred, because the histogram may belong to the
+     * service.
      */
     @Override
     public void keepAliveAcknowledged(long latencyNanos) {
       deferredActions.add(() -> effects.counters().renewals.record(latencyNanos));
     }
 
-    /**
-     * Called under the lock. The core has already updated its own readiness.
-     */
+    /** Called under the lock. The core has already updated its own readiness. */
     @Override
     public void membershipEnded(String group) {
       GroupRuntime groupRuntime = groupRuntimes.get(group);
@@ -480,17 +496,20 @@ public final class AgentEngine {
     }
 
     /**
-     * Called under the lock, so that no result of the old checks makes the member READY before the new checks have passed.
+     * Called under the lock, so that no result of the old checks makes the member READY before the
+     * new checks have passed.
      */
     @Override
     public void checksChanged(String group, List<GroupCheck> checks) {
       GroupRuntime groupRuntime = groupRuntimes.get(group);
       healthOf(group).setSpecChecks(checks);
-      groupRuntime.readinessEvaluator(healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
+      groupRuntime.readinessEvaluator(
+          healthOf(group).applyChecks(groupRuntime.readinessEvaluator()));
     }
 
     /**
-     * Called under the lock. The predecessors stay in the state directory until the last group has been joined.
+     * Called under the lock. The predecessors stay in the state directory until the last group has
+     * been joined.
      */
     @Override
     public void groupJoined(String group) {
@@ -525,15 +544,16 @@ public final class AgentEngine {
 
   void resyncing(String group, double done) {
     if (!(done >= 0 && done <= 1)) {
-      throw new IllegalArgumentException("the resync progress must be between 0 and 1, but is " + done);
+      throw new IllegalArgumentException(
+          "the resync progress must be between 0 and 1, but is " + done);
     }
     int permille = (int) Math.round(done * PERMILLE_SCALE);
-    drive((c, now) -> c.setProgress(now, group, groupRuntimes.get(group).updateResyncProgress(permille)));
+    drive(
+        (c, now) ->
+            c.setProgress(now, group, groupRuntimes.get(group).updateResyncProgress(permille)));
   }
 
-  /**
-   * Applies the results of health checks and resyncs to the member's readiness.
-   */
+  /** Applies the results of health checks and resyncs to the member's readiness. */
   private final class HealthListener implements MemberHealth.Listener {
     private final String group;
 
@@ -547,7 +567,8 @@ public final class AgentEngine {
     }
 
     /**
-     * Compares the generation under the lock, because a membership can end, and outdate the resync, until the lock is held.
+     * Compares the generation under the lock, because a membership can end, and outdate the resync,
+     * until the lock is held.
      */
     @Override
     public void resynced(long generation) {

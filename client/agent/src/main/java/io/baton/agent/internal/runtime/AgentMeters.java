@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Registers an agent's metrics, both on its own metrics page and in the service's registries. This class references no Micrometer class, so it can be loaded without Micrometer. Guarded by its own monitor, which the agent's threads acquire only at shutdown.
+ * Registers an agent's metrics, both on its own metrics page and in the service's registries. This
+ * class references no Micrometer class, so it can be loaded without Micrometer. Guarded by its own
+ * monitor, which the agent's threads acquire only at shutdown.
  */
 public final class AgentMeters implements MetricsPage.Source {
   private final AgentEngine engine;
@@ -34,9 +36,7 @@ public final class AgentMeters implements MetricsPage.Source {
     this.credentials = credentials;
   }
 
-  /**
-   * Returns the agent's metrics, or empty if the agent is a third-party implementation.
-   */
+  /** Returns the agent's metrics, or empty if the agent is a third-party implementation. */
   public static Optional<AgentMeters> of(Agent agent) {
     return agent instanceof RunningAgent running
         ? Optional.of(running.engine().meters())
@@ -44,7 +44,8 @@ public final class AgentMeters implements MetricsPage.Source {
   }
 
   /**
-   * Registers the meters in one of the service's registries, unless they are already registered there.
+   * Registers the meters in one of the service's registries, unless they are already registered
+   * there.
    */
   public synchronized void registerIn(Object registry, MeterGroup meters) {
     if (!closed && byRegistry.putIfAbsent(registry, meters) == null) {
@@ -52,9 +53,7 @@ public final class AgentMeters implements MetricsPage.Source {
     }
   }
 
-  /**
-   * Adds further meters, such as a supervisor's, to the agent's own metrics page.
-   */
+  /** Adds further meters, such as a supervisor's, to the agent's own metrics page. */
   public synchronized void addToPage(Consumer<MeterGroup> registration) {
     additions.add(registration);
     page.ifPresent(registration);
@@ -67,9 +66,7 @@ public final class AgentMeters implements MetricsPage.Source {
     page = Optional.of(meters);
   }
 
-  /**
-   * Removes the meters from the service's registries.
-   */
+  /** Removes the meters from the service's registries. */
   synchronized void close() {
     closed = true;
     for (MeterGroup meters : byRegistry.values()) { // a method reference would link MeterGroup
@@ -96,9 +93,12 @@ public final class AgentMeters implements MetricsPage.Source {
 
   private static void describeRole(
       MeterGroup meters, GroupRuntime groupRuntime, Supplier<RoleSnapshot> snapshot) {
-    meters.flag("baton_agent_active", "Whether the member is active.", () -> snapshot.get().isActive());
+    meters.flag(
+        "baton_agent_active", "Whether the member is active.", () -> snapshot.get().isActive());
     meters.gauge(
-        "baton_agent_leases", "Number of valid leases that the member holds.", () -> groupRuntime.heldLeases().size());
+        "baton_agent_leases",
+        "Number of valid leases that the member holds.",
+        () -> groupRuntime.heldLeases().size());
     meters.gauge(
         "baton_agent_epoch",
         "Epoch of the member's lease, or 0 if it is not active.",

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of an agent, as collected by its builder.
+ *
  * @param endpoints the coordinators' addresses as host:port; empty in local mode
  * @param stateDirectory the state directory, or null if there is none
  * @param proveDeath whether the state directory may prove that earlier processes are dead
@@ -45,9 +46,7 @@ public record AgentSettings(
     groups = List.copyOf(groups);
   }
 
-  /**
-   * Returns the close timeout in the form that {@link CoreConfig} expects.
-   */
+  /** Returns the close timeout in the form that {@link CoreConfig} expects. */
   long closeNanos() {
     return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE_TIMEOUT : nanos(closeTimeout);
   }
@@ -57,15 +56,15 @@ public record AgentSettings(
     return Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4));
   }
 
-  /**
-   * Returns whether the agent runs without coordinators.
-   */
+  /** Returns whether the agent runs without coordinators. */
   boolean isLocal() {
     return endpoints.isEmpty();
   }
 
   /**
-   * Returns the settings of an agent whose only member is READY from the start, and that uses the given runtime.
+   * Returns the settings of an agent whose only member is READY from the start, and that uses the
+   * given runtime.
+   *
    * @param batched see {@link GroupSettings#batched}
    */
   static AgentSettings of(

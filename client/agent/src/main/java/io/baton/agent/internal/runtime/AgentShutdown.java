@@ -32,6 +32,7 @@ final class AgentShutdown {
 
   /**
    * Creates the shutdown handler of an agent.
+   *
    * @param ownsRuntime whether this agent is the runtime's only user, and so closes it
    */
   AgentShutdown(
@@ -46,9 +47,7 @@ final class AgentShutdown {
     engine.afterInput(this::releaseIfNoWaiters);
   }
 
-  /**
-   * Registers a JVM shutdown hook that closes the agent.
-   */
+  /** Registers a JVM shutdown hook that closes the agent. */
   void registerShutdownHook() {
     Thread hook = new Thread(this::close, "baton-shutdown");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -104,7 +103,8 @@ final class AgentShutdown {
   }
 
   /**
-   * Waits for the shutdown, and drives the engine on this thread in case no other thread does. An interrupt is restored afterwards, because leases and locks have to be released first.
+   * Waits for the shutdown, and drives the engine on this thread in case no other thread does. An
+   * interrupt is restored afterwards, because leases and locks have to be released first.
    */
   private void awaitClosed() {
     long startNanos = System.nanoTime();
@@ -148,9 +148,7 @@ final class AgentShutdown {
     }
   }
 
-  /**
-   * Ticks the engine and only logs a failure, because the next tick may succeed.
-   */
+  /** Ticks the engine and only logs a failure, because the next tick may succeed. */
   private void tick() {
     try {
       engine.tick();
@@ -160,7 +158,9 @@ final class AgentShutdown {
   }
 
   /**
-   * Returns whether all remaining work is blocked in {@link System#exit}. Such a thread waits for the shutdown hooks, one of which may be waiting here. The caller checks twice, so that the final reports of other groups are sent.
+   * Returns whether all remaining work is blocked in {@link System#exit}. Such a thread waits for
+   * the shutdown hooks, one of which may be waiting here. The caller checks twice, so that the
+   * final reports of other groups are sent.
    */
   private boolean isOnlyExitPending() {
     boolean exits = false;
@@ -175,7 +175,8 @@ final class AgentShutdown {
   }
 
   /**
-   * Frees the resources if the shutdown has finished and no thread is waiting in {@code close()}. Called under the lock.
+   * Frees the resources if the shutdown has finished and no thread is waiting in {@code close()}.
+   * Called under the lock.
    */
   private void releaseIfNoWaiters() {
     if (!released && waitingThreads == 0 && engine.effects().isClosed() && engine.isQuiescent()) {
@@ -184,7 +185,10 @@ final class AgentShutdown {
   }
 
   /**
-   * Frees the agent's resources, unless a callback is still running. In that case the watchdog still has work to do, and the state directory must stay locked until the work stops, so the resources are freed when the callback returns.
+   * Frees the agent's resources, unless a callback is still running. In that case the watchdog
+   * still has work to do, and the state directory must stay locked until the work stops, so the
+   * resources are freed when the callback returns.
+   *
    * @param leaving the number of threads that have stopped waiting in {@code close()}
    */
   private void release(int leaving) {
@@ -199,14 +203,19 @@ final class AgentShutdown {
     }
     if (!quiescent) {
       if (!engine.effects().hasCloseTimedOut()) {
-        runtime.log().error("the agent was closed while a callback is still running; its lease is left to expire");
+        runtime
+            .log()
+            .error(
+                "the agent was closed while a callback is still running; its lease is left to"
+                    + " expire");
       }
       return;
     }
     runAndLogFailure(engine::stop);
     if (directory != null) {
       if (engine.effects().hasCloseTimedOut()) {
-        runAndLogFailure(directory::forgetAll); // work under a lock may still run, so allow no proof of death
+        runAndLogFailure(
+            directory::forgetAll); // work under a lock may still run, so allow no proof of death
       }
       runAndLogFailure(directory::close);
     }

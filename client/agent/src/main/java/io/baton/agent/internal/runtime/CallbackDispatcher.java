@@ -5,7 +5,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a thread for each call to one group's listener. It uses the callback pool, and falls back to a spare thread if the call is urgent and the pool rejects it or does not start it in time. An urgent call that no pool starts is stranded, and any thread that detects this may run it. Guarded by the agent's lock.
+ * Finds a thread for each call to one group's listener. It uses the callback pool, and falls back
+ * to a spare thread if the call is urgent and the pool rejects it or does not start it in time. An
+ * urgent call that no pool starts is stranded, and any thread that detects this may run it. Guarded
+ * by the agent's lock.
  */
 final class CallbackDispatcher {
   private static final long START_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -24,16 +27,12 @@ final class CallbackDispatcher {
     this.spare = spare;
   }
 
-  /**
-   * Returns the latest call. Thread-safe.
-   */
+  /** Returns the latest call. Thread-safe. */
   @Nullable CallbackRun currentCall() {
     return currentCall;
   }
 
-  /**
-   * Accepts a call, which the next {@link #dispatch} starts.
-   */
+  /** Accepts a call, which the next {@link #dispatch} starts. */
   void submit(CallbackRun next, long now) {
     since = now;
     queued = false;
@@ -43,7 +42,10 @@ final class CallbackDispatcher {
   }
 
   /**
-   * Tries to start the current call, and returns when to try again. <p>A call that gets no thread counts as slow, not as failed. Otherwise an {@code onPassive} that never ran would be taken to mean that the work has stopped.
+   * Tries to start the current call, and returns when to try again.
+   *
+   * <p>A call that gets no thread counts as slow, not as failed. Otherwise an {@code onPassive}
+   * that never ran would be taken to mean that the work has stopped.
    */
   long dispatch(long now) {
     CallbackRun call = currentCall;
@@ -73,9 +75,7 @@ final class CallbackDispatcher {
     }
   }
 
-  /**
-   * Returns the urgent call that no thread has started in time, or null if there is none.
-   */
+  /** Returns the urgent call that no thread has started in time, or null if there is none. */
   @Nullable CallbackRun strandedCall(long now) {
     CallbackRun call = currentCall;
     return call == null || call.hasBegun() || now < strandedAt ? null : call;

@@ -9,12 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call to a listener. It can be interrupted by other threads, and reports its result when it completes.
+ * One call to a listener. It can be interrupted by other threads, and reports its result when it
+ * completes.
  */
 public final class CallbackRun implements Runnable {
-  /**
-   * The listener invocation to run.
-   */
+  /** The listener invocation to run. */
   interface Call {
     CompletionStage<?> call() throws Exception;
   }
@@ -32,8 +31,10 @@ public final class CallbackRun implements Runnable {
 
   /**
    * Creates a call.
+   *
    * @param urgent returns whether the call must not wait for a thread
-   * @param onResult called once, on an arbitrary thread, with a description of the error, or with null on success
+   * @param onResult called once, on an arbitrary thread, with a description of the error, or with
+   *     null on success
    */
   CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> onResult) {
     this.call = call;
@@ -49,9 +50,7 @@ public final class CallbackRun implements Runnable {
     return begun.get();
   }
 
-  /**
-   * Invokes the listener once, even if this object was submitted to several threads.
-   */
+  /** Invokes the listener once, even if this object was submitted to several threads. */
   @Override
   public void run() {
     if (begun.compareAndSet(false, true)) {
@@ -63,7 +62,9 @@ public final class CallbackRun implements Runnable {
     CompletionStage<?> stage;
     attachThread();
     try {
-      stage = Objects.requireNonNull(call.call(), "the listener returned null instead of a CompletionStage");
+      stage =
+          Objects.requireNonNull(
+              call.call(), "the listener returned null instead of a CompletionStage");
     } catch (Throwable e) {
       detachThread();
       complete(e);
@@ -76,7 +77,8 @@ public final class CallbackRun implements Runnable {
   }
 
   /**
-   * Subscribes to the stage's completion. Returns false if there is not enough memory to subscribe. That reveals nothing about the call's result, so the caller retries.
+   * Subscribes to the stage's completion. Returns false if there is not enough memory to subscribe.
+   * That reveals nothing about the call's result, so the caller retries.
    */
   private boolean trySubscribe(CompletionStage<?> stage) {
     try {
@@ -100,7 +102,8 @@ public final class CallbackRun implements Runnable {
   }
 
   /**
-   * Delivers the result. Returns false if the receiver throws, for example because it is out of memory. The caller retries, because the core makes no progress without the result.
+   * Delivers the result. Returns false if the receiver throws, for example because it is out of
+   * memory. The caller retries, because the core makes no progress without the result.
    */
   private boolean tryDeliver(@Nullable String text) {
     try {
@@ -111,16 +114,12 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  /**
-   * Returns the call's exception, or null if the call has not completed or has succeeded.
-   */
+  /** Returns the call's exception, or null if the call has not completed or has succeeded. */
   @Nullable Throwable thrown() {
     return thrown;
   }
 
-  /**
-   * Describes a user's exception, even if its {@code toString} throws.
-   */
+  /** Describes a user's exception, even if its {@code toString} throws. */
   public static String describe(Throwable error) {
     try {
       return String.valueOf(error.toString());
@@ -137,16 +136,15 @@ public final class CallbackRun implements Runnable {
   }
 
   /**
-   * Detaches the thread and clears its interrupt flag, so that an interrupt of this call cannot affect the thread's next task.
+   * Detaches the thread and clears its interrupt flag, so that an interrupt of this call cannot
+   * affect the thread's next task.
    */
   private synchronized void detachThread() {
     thread = null;
     Thread.interrupted();
   }
 
-  /**
-   * Returns whether the call has completed.
-   */
+  /** Returns whether the call has completed. */
   boolean isCompleted() {
     return completed.get();
   }
@@ -159,9 +157,7 @@ public final class CallbackRun implements Runnable {
     return thread == Thread.currentThread();
   }
 
-  /**
-   * Interrupts the call, either now or as soon as it begins.
-   */
+  /** Interrupts the call, either now or as soon as it begins. */
   synchronized void interrupt() {
     interrupted = true;
     if (thread != null) {

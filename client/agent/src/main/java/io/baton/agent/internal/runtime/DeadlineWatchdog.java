@@ -10,7 +10,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes agents when their deadlines are due. <p>The watchdog must never be blocked (protocol rule 15). It has its own threads at the highest priority, which do no I/O and wait for no lock that is held for more than microseconds. They read the clock at least every 50 ms, because a suspension of the machine brings deadlines forward. One thread would be enough; the second takes over if the first stalls anyway.
+ * Wakes agents when their deadlines are due.
+ *
+ * <p>The watchdog must never be blocked (protocol rule 15). It has its own threads at the highest
+ * priority, which do no I/O and wait for no lock that is held for more than microseconds. They read
+ * the clock at least every 50 ms, because a suspension of the machine brings deadlines forward. One
+ * thread would be enough; the second takes over if the first stalls anyway.
  */
 public final class DeadlineWatchdog implements AutoCloseable {
   private static final int THREADS = 2;
@@ -23,9 +28,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final AtomicBoolean runningStranded = new AtomicBoolean();
 
-  /**
-   * The head of the linked list of alarms that are set.
-   */
+  /** The head of the linked list of alarms that are set. */
   private @Nullable Alarm first;
 
   private int suspensions;
@@ -40,8 +43,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     this.suspensions = clock.reading().suspensions();
   }
 
-  @SuppressWarnings(
-      "ThreadPriorityCheck") // only a hint; correctness does not depend on it
+  @SuppressWarnings("ThreadPriorityCheck") // only a hint; correctness does not depend on it
   DeadlineWatchdog start() {
     for (int i = 1; i <= THREADS; i++) {
       Thread thread = new Thread(this::run, "baton-watchdog-" + i);
@@ -52,9 +54,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     return this;
   }
 
-  /**
-   * The wake-up time of one agent. Setting an alarm does not allocate.
-   */
+  /** The wake-up time of one agent. Setting an alarm does not allocate. */
   public final class Alarm {
     private final Runnable wake;
     private long at = Long.MAX_VALUE;
@@ -66,7 +66,12 @@ public final class DeadlineWatchdog implements AutoCloseable {
     }
 
     /**
-     * Sets the time at which the alarm fires, or disables it for {@code Long.MAX_VALUE}. Thread-safe. <p>A firing alarm's action has finished with its core when it calls this method. From then on another thread may fire the alarm again, however long the first thread is delayed by its remaining work.
+     * Sets the time at which the alarm fires, or disables it for {@code Long.MAX_VALUE}.
+     * Thread-safe.
+     *
+     * <p>A firing alarm's action has finished with its core when it calls this method. From then on
+     * another thread may fire the alarm again, however long the first thread is delayed by its
+     * remaining work.
      */
     public void setTo(long agentNanos) {
       lock.lock();
@@ -101,14 +106,18 @@ public final class DeadlineWatchdog implements AutoCloseable {
 
   /**
    * Creates an alarm that is not set.
-   * @param wake runs on a watchdog thread, and must set the alarm again. If it does not, it runs again after a short delay
+   *
+   * @param wake runs on a watchdog thread, and must set the alarm again. If it does not, it runs
+   *     again after a short delay
    */
   public Alarm alarm(Runnable wake) {
     return new Alarm(wake);
   }
 
   /**
-   * Runs a task that no other thread has picked up on the calling watchdog thread, however long it takes. Does nothing if the other watchdog thread is already running such a task, because one thread must keep checking the clock.
+   * Runs a task that no other thread has picked up on the calling watchdog thread, however long it
+   * takes. Does nothing if the other watchdog thread is already running such a task, because one
+   * thread must keep checking the clock.
    */
   void runStrandedTask(Runnable stranded) {
     if (runningStranded.compareAndSet(false, true)) {
@@ -132,7 +141,8 @@ public final class DeadlineWatchdog implements AutoCloseable {
   }
 
   /**
-   * Pauses after a failure, and logs it. The pause neither allocates nor reacts to interrupts. Never throws, because that would end the watchdog thread.
+   * Pauses after a failure, and logs it. The pause neither allocates nor reacts to interrupts.
+   * Never throws, because that would end the watchdog thread.
    */
   private void pause(Throwable failure) {
     LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
@@ -143,9 +153,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     }
   }
 
-  /**
-   * Fires all alarms that are due.
-   */
+  /** Fires all alarms that are due. */
   void wakeDue() {
     for (Alarm alarm = takeDue(); alarm != null; alarm = takeDue()) {
       alarm.fire();
@@ -189,9 +197,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     removed.next = null;
   }
 
-  /**
-   * Returns the earliest alarm that is not currently firing.
-   */
+  /** Returns the earliest alarm that is not currently firing. */
   private @Nullable Alarm earliest() {
     Alarm earliest = null;
     for (Alarm each = first; each != null; each = each.next) {
@@ -202,9 +208,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     return earliest;
   }
 
-  /**
-   * Blocks until an alarm is due.
-   */
+  /** Blocks until an alarm is due. */
   private void awaitDue() throws InterruptedException {
     lock.lock();
     try {
@@ -223,9 +227,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
 
   private long sleepNanos(long now) {
     Alarm earliest = earliest();
-    return earliest == null
-        ? MAX_SLEEP_NANOS
-        : Math.min(MAX_SLEEP_NANOS, earliest.at - now);
+    return earliest == null ? MAX_SLEEP_NANOS : Math.min(MAX_SLEEP_NANOS, earliest.at - now);
   }
 
   @Override

@@ -17,13 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies at startup that SLF4J, gRPC and protobuf are usable. Classes are loaded lazily, so a missing or incompatible one would otherwise fail repeatedly on a background thread while the service waits for a role.
+ * Verifies at startup that SLF4J, gRPC and protobuf are usable. Classes are loaded lazily, so a
+ * missing or incompatible one would otherwise fail repeatedly on a background thread while the
+ * service waits for a role.
  */
 final class DependencyCheck {
   private DependencyCheck() {}
 
   /**
-   * Creates a logger, serializes and parses a message of each type, and builds a channel without connecting it.
+   * Creates a logger, serializes and parses a message of each type, and builds a channel without
+   * connecting it.
+   *
    * @throws IllegalStateException if any of these steps fails
    */
   static void check() {
@@ -46,7 +50,10 @@ final class DependencyCheck {
       }
     } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
       throw new IllegalStateException(
-          "the agent cannot use its dependencies: " + rootCause(e) + ". io.baton:baton-agent contains shaded copies of gRPC and protobuf; put that jar on the class path unmodified, together with org.slf4j:slf4j-api",
+          "the agent cannot use its dependencies: "
+              + rootCause(e)
+              + ". io.baton:baton-agent contains shaded copies of gRPC and protobuf; put that jar"
+              + " on the class path unmodified, together with org.slf4j:slf4j-api",
           e);
     }
   }

@@ -30,11 +30,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the core's effects by handing each to another thread immediately: network operations to the outbox, callbacks to their pool, and log lines to the logging thread. Each effect is performed before it is logged. Called under the agent's lock.
+ * Carries out the core's effects by handing each to another thread immediately: network operations
+ * to the outbox, callbacks to their pool, and log lines to the logging thread. Each effect is
+ * performed before it is logged. Called under the agent's lock.
  */
 final class EffectDispatcher implements CoreEffects {
   /**
-   * The exit code of a halted process. It is EX_TEMPFAIL, so that a supervisor restarts the process.
+   * The exit code of a halted process. It is EX_TEMPFAIL, so that a supervisor restarts the
+   * process.
    */
   private static final int HALT_EXIT_CODE = 75;
 
@@ -94,7 +97,8 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   /**
-   * Retries the sends and notifications for which no thread was available. Returns false if there still is none.
+   * Retries the sends and notifications for which no thread was available. Returns false if there
+   * still is none.
    */
   boolean retry() {
     boolean done = outbox.retry();
@@ -104,9 +108,7 @@ final class EffectDispatcher implements CoreEffects {
     return done;
   }
 
-  /**
-   * Stops the transport, because the agent has shut down.
-   */
+  /** Stops the transport, because the agent has shut down. */
   void stop() {
     outbox.execute(transport::stop);
   }
@@ -136,7 +138,9 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void requestPromise(long number, Peer peer, PromiseRequest request) {
     outbox.execute(
-        () -> peers.requestPromise(peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
+        () ->
+            peers.requestPromise(
+                peer, request, millis -> inputs.promiseReceived(request.group(), number, millis)));
   }
 
   // ------------------------------------------------------------------ callbacks
@@ -150,18 +154,21 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void runOnPassive(List<LeaseLifecycle> lifecycles, Cause cause) {
     LeaseLifecycle first = lifecycles.get(0);
-    groupRuntime(first).runOnPassive(lifecycles, cause, resultReceiver(first, CallbackType.ON_PASSIVE));
+    groupRuntime(first)
+        .runOnPassive(lifecycles, cause, resultReceiver(first, CallbackType.ON_PASSIVE));
   }
 
   /**
-   * Returns the receiver for the result of a call that is due now. It passes the result to the core first, and then records the call's duration.
+   * Returns the receiver for the result of a call that is due now. It passes the result to the core
+   * first, and then records the call's duration.
    */
   private Consumer<@Nullable String> resultReceiver(LeaseLifecycle first, CallbackType callback) {
     DurationRecorder calls = counters.forGroup(first.group()).callbackDurations(callback);
     long due = clock.nanos();
     return error -> {
       long elapsedNanos = clock.nanos() - due;
-      String forced = callback == CallbackType.ON_PASSIVE ? groupRuntime(first).forcedStopReason() : null;
+      String forced =
+          callback == CallbackType.ON_PASSIVE ? groupRuntime(first).forcedStopReason() : null;
       if (forced == null) {
         inputs.callbackReturned(first, callback, error);
       } else {
@@ -203,7 +210,9 @@ final class EffectDispatcher implements CoreEffects {
     HeldLease lease = groupRuntime(lifecycle).lease(lifecycle);
     groupRuntime(lifecycle).stuck();
     emergencyExecutor.execute(() -> stop(lease));
-    log.error(lifecycle + ": a callback is still running after its interrupt; running the emergency hook");
+    log.error(
+        lifecycle
+            + ": a callback is still running after its interrupt; running the emergency hook");
   }
 
   private void stop(HeldLease lease) {
@@ -214,9 +223,7 @@ final class EffectDispatcher implements CoreEffects {
     }
   }
 
-  /**
-   * Halts the process without logging, because logging might hang.
-   */
+  /** Halts the process without logging, because logging might hang. */
   @Override
   public void halt(LeaseLifecycle lifecycle) {
     Runtime.getRuntime().halt(HALT_EXIT_CODE);
@@ -303,12 +310,14 @@ final class EffectDispatcher implements CoreEffects {
   public void closeTimedOut(String unfinished) {
     gaveUp = true;
     log.error(
-        "close() timed out while these were still in use: " + unfinished + ". They are not released and no longer renewed, so another member can take them once the TTL has expired, even if the work is still running. Raise the close timeout if the work needs more time");
+        "close() timed out while these were still in use: "
+            + unfinished
+            + ". They are not released and no longer renewed, so another member can take them once"
+            + " the TTL has expired, even if the work is still running. Raise the close timeout if"
+            + " the work needs more time");
   }
 
-  /**
-   * Returns whether the close timeout passed while leases or locks were still in use.
-   */
+  /** Returns whether the close timeout passed while leases or locks were still in use. */
   boolean hasCloseTimedOut() {
     return gaveUp;
   }

@@ -3,14 +3,13 @@ package io.baton.agent.internal.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects a thread that is blocked in {@code System.exit}. Such a thread waits for the shutdown hooks and never returns, so {@code close()} must not wait for it.
+ * Detects a thread that is blocked in {@code System.exit}. Such a thread waits for the shutdown
+ * hooks and never returns, so {@code close()} must not wait for it.
  */
 final class ExitDetector {
   private ExitDetector() {}
 
-  /**
-   * Returns whether the thread is inside {@link System#exit}.
-   */
+  /** Returns whether the thread is inside {@link System#exit}. */
   static boolean isInExit(@Nullable Thread thread) {
     if (thread != null) {
       for (StackTraceElement frame : thread.getStackTrace()) {

@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runtime state of one of an agent's groups: the listener, the leases that were passed to it, and the view of the active members. Modified under the agent's lock.
+ * The runtime state of one of an agent's groups: the listener, the leases that were passed to it,
+ * and the view of the active members. Modified under the agent's lock.
  */
 final class GroupRuntime {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -52,9 +53,11 @@ final class GroupRuntime {
 
   /**
    * Creates the state of a group.
+   *
    * @param deferred accepts actions to run once the agent's lock has been released
    * @param health supplies the member's health checks; not called before the first lease starts
-   * @param tasksReturned notifies the core that the last task of a lease that is being released has returned
+   * @param tasksReturned notifies the core that the last task of a lease that is being released has
+   *     returned
    */
   GroupRuntime(
       GroupSettings settings,
@@ -74,7 +77,8 @@ final class GroupRuntime {
         new ReadinessEvaluator(
             settings.readiness(),
             settings.reasonFor(settings.readiness(), ""),
-            healthSettings.whileActive() || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
+            healthSettings.whileActive()
+                    || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
                 ? Verdict.WELL
                 : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
             healthSettings.resync() != null);
@@ -119,22 +123,22 @@ final class GroupRuntime {
     membersView = new ActiveMembersView(slots, activeMembers);
   }
 
-  /**
-   * Returns the slot's lease if it is currently valid and not being released. Thread-safe.
-   */
+  /** Returns the slot's lease if it is currently valid and not being released. Thread-safe. */
   Optional<HeldLease> heldLeases(int slot) {
     return Optional.ofNullable(heldLeases.get(slot)).filter(HeldLease::isActive);
   }
 
   /**
-   * Returns the slot's lease, whether or not it is valid, or null if there is none or it is being released. Thread-safe.
+   * Returns the slot's lease, whether or not it is valid, or null if there is none or it is being
+   * released. Thread-safe.
    */
   @Nullable HeldLease leaseOf(int slot) {
     return heldLeases.get(slot);
   }
 
   /**
-   * Returns the leases that are currently valid and not being released, ordered by slot. Thread-safe.
+   * Returns the leases that are currently valid and not being released, ordered by slot.
+   * Thread-safe.
    */
   List<HeldLease> heldLeases() {
     return heldLeases.values().stream().filter(HeldLease::isActive).toList();
@@ -161,7 +165,8 @@ final class GroupRuntime {
   // ------------------------------------------------------------------ callbacks
 
   /**
-   * Schedules {@code onActive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run.
+   * Schedules {@code onActive}. If this method throws, the listener is not called. Otherwise the
+   * call is guaranteed to run.
    */
   void runOnActive(List<LeaseLifecycle> lifecycles, Consumer<@Nullable String> onResult) {
     List<HeldLease> starting = leases(lifecycles);
@@ -173,12 +178,15 @@ final class GroupRuntime {
   }
 
   /**
-   * Schedules {@code onPassive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run. All memory for the call is allocated here, because running out of memory inside the call would be mistaken for the listener's return.
+   * Schedules {@code onPassive}. If this method throws, the listener is not called. Otherwise the
+   * call is guaranteed to run. All memory for the call is allocated here, because running out of
+   * memory inside the call would be mistaken for the listener's return.
    */
   void runOnPassive(
       List<LeaseLifecycle> lifecycles, Cause cause, Consumer<@Nullable String> onResult) {
     List<HeldLease> ended = leases(lifecycles);
-    List<Lease> toNotify = ended.stream().filter(notifiedLeases::containsKey).map(Lease.class::cast).toList();
+    List<Lease> toNotify =
+        ended.stream().filter(notifiedLeases::containsKey).map(Lease.class::cast).toList();
     run(new CallbackRun(() -> onPassive(ended, toNotify, cause), () -> true, onResult));
   }
 
@@ -195,7 +203,9 @@ final class GroupRuntime {
   }
 
   /**
-   * Calls the listener. Leases that ended before a thread became available are not started, and get no {@code onPassive}. A lease that has not ended is never skipped, because it would count as started. If such a lease is not held, the whole call fails instead.
+   * Calls the listener. Leases that ended before a thread became available are not started, and get
+   * no {@code onPassive}. A lease that has not ended is never skipped, because it would count as
+   * started. If such a lease is not held, the whole call fails instead.
    */
   private CompletionStage<?> onActive(List<HeldLease> starting) throws Exception {
     List<HeldLease> live = starting.stream().filter(lease -> !lease.hasEnded()).toList();
@@ -219,7 +229,8 @@ final class GroupRuntime {
   }
 
   /**
-   * Runs a task on the calling thread if the lease is not null, is held, and is not being released. Returns whether the task ran. {@code onPassive} waits until the task has returned.
+   * Runs a task on the calling thread if the lease is not null, is held, and is not being released.
+   * Returns whether the task ran. {@code onPassive} waits until the task has returned.
    */
   <E extends Exception> boolean runUnder(@Nullable HeldLease lease, LeaseTask<E> task) throws E {
     if (lease == null) {
@@ -248,40 +259,36 @@ final class GroupRuntime {
     return true;
   }
 
-  /**
-   * Records a failure of the member, along with the last call's exception if there is one.
-   */
+  /** Records a failure of the member, along with the last call's exception if there is one. */
   void recordFailure(String reason) {
     failure = reason;
     CallbackRun last = calls.currentCall();
     cause = last == null ? null : last.thrown();
   }
 
-  /**
-   * Returns the exception that caused the given failure, or null if there is none.
-   */
+  /** Returns the exception that caused the given failure, or null if there is none. */
   @Nullable Throwable causeOf(String reason) {
     return reason.equals(failure) ? cause : null;
   }
 
   /**
-   * Returns whether the calling thread is inside the group's listener or one of its tasks. Thread-safe.
+   * Returns whether the calling thread is inside the group's listener or one of its tasks.
+   * Thread-safe.
    */
   boolean runsOnThisThread() {
     CallbackRun call = calls.currentCall();
     return gate.isInTask() || (call != null && call.isOnThisThread());
   }
 
-  /**
-   * Returns whether one of the group's callbacks or tasks is blocked in {@code System.exit}.
-   */
+  /** Returns whether one of the group's callbacks or tasks is blocked in {@code System.exit}. */
   boolean isExiting() {
     CallbackRun call = calls.currentCall();
     return gate.isExiting() || (call != null && call.isExiting());
   }
 
   /**
-   * Returns whether no callback is running, and no started lease still awaits its {@code onPassive}.
+   * Returns whether no callback is running, and no started lease still awaits its {@code
+   * onPassive}.
    */
   boolean isIdle() {
     CallbackRun call = calls.currentCall();
@@ -289,15 +296,14 @@ final class GroupRuntime {
   }
 
   /**
-   * Returns whether the member's leases have ended or are being released, and {@code onPassive} is still outstanding.
+   * Returns whether the member's leases have ended or are being released, and {@code onPassive} is
+   * still outstanding.
    */
   boolean isStopping() {
     return heldLeases.isEmpty() && !notifiedLeases.isEmpty();
   }
 
-  /**
-   * Returns whether a callback is still running after it was interrupted.
-   */
+  /** Returns whether a callback is still running after it was interrupted. */
   boolean isStuck() {
     return stuck && !isIdle();
   }
@@ -307,7 +313,8 @@ final class GroupRuntime {
   }
 
   /**
-   * Interrupts the lease's tasks once the lock has been released, and then runs {@code ifAny} if there were any.
+   * Interrupts the lease's tasks once the lock has been released, and then runs {@code ifAny} if
+   * there were any.
    */
   void interruptTasks(LeaseLifecycle lifecycle, Runnable ifAny) {
     HeldLease lease = lease(lifecycle);

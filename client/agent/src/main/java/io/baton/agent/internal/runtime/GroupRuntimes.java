@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The agent's groups, in the order in which they were configured. Not modified once the agent has started.
+ * The agent's groups, in the order in which they were configured. Not modified once the agent has
+ * started.
  */
 final class GroupRuntimes {
   private final Map<String, GroupRuntime> byName = new LinkedHashMap<>();

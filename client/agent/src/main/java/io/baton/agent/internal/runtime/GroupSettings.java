@@ -8,6 +8,7 @@ import java.util.Map;
 
 /**
  * The validated settings of one of an agent's groups, as collected by the builder.
+ *
  * @param batched whether the listener takes several leases in one call
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  */

@@ -7,9 +7,7 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}.
- */
+/** The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}. */
 final class HeldLease implements Lease {
   private final LeaseLifecycle lifecycle;
   private final AgentClock clock;
@@ -52,7 +50,8 @@ final class HeldLease implements Lease {
   }
 
   /**
-   * Returns whether the lease has ended permanently. A lease that is merely not held may still be confirmed. Meaningful only after the lease was started.
+   * Returns whether the lease has ended permanently. A lease that is merely not held may still be
+   * confirmed. Meaningful only after the lease was started.
    */
   boolean hasEnded() {
     return lifecycle.hasEnded();
@@ -89,15 +88,14 @@ final class HeldLease implements Lease {
   }
 
   /**
-   * Counts a task before the task reads {@link #isReleaseRequested}. The core sets that flag before it reads the count, so at least one side sees the other's write, and the core needs no lock.
+   * Counts a task before the task reads {@link #isReleaseRequested}. The core sets that flag before
+   * it reads the count, so at least one side sees the other's write, and the core needs no lock.
    */
   void taskBegins() {
     tasksInFlight.incrementAndGet();
   }
 
-  /**
-   * Uncounts a task, and returns whether a release may have been waiting for this task alone.
-   */
+  /** Uncounts a task, and returns whether a release may have been waiting for this task alone. */
   boolean taskEnded() {
     return tasksInFlight.decrementAndGet() == 0 && lifecycle.isReleaseRequested();
   }

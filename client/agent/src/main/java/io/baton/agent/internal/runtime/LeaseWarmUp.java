@@ -20,7 +20,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one lease through its whole lifecycle in simulated time, before the first real lease. This loads all classes that are needed to end a lease. Loading them later could fail at the worst moment, if the service's files have been replaced or the process has run out of file descriptors.
+ * Runs one lease through its whole lifecycle in simulated time, before the first real lease. This
+ * loads all classes that are needed to end a lease. Loading them later could fail at the worst
+ * moment, if the service's files have been replaced or the process has run out of file descriptors.
  */
 final class LeaseWarmUp implements AgentClock, RoleListener {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
@@ -34,9 +36,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
 
   private LeaseWarmUp() {}
 
-  /**
-   * Runs the warm-up, but only on the first call in this process.
-   */
+  /** Runs the warm-up, but only on the first call in this process. */
   static void runOnce(CoordinatorChannels channels) {
     if (STARTED.compareAndSet(false, true)) {
       new LeaseWarmUp().run(channels);
@@ -44,7 +44,8 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
   }
 
   /**
-   * Runs the warm-up entirely on the calling thread. Its pools have no threads, and its log is never written.
+   * Runs the warm-up entirely on the calling thread. Its pools have no threads, and its log is
+   * never written.
    */
   private void run(CoordinatorChannels network) {
     ScheduledThreadPoolExecutor noThreads = new ScheduledThreadPoolExecutor(0);

@@ -11,14 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Adapts each listener type to {@link AsyncShardListener}, which takes several leases and returns a stage.
+ * Adapts each listener type to {@link AsyncShardListener}, which takes several leases and returns a
+ * stage.
  */
 public final class ListenerAdapter {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
 
-  /**
-   * A listener that does nothing.
-   */
+  /** A listener that does nothing. */
   public static final AsyncShardListener NO_OP =
       new AsyncShardListener() {
         @Override
@@ -34,9 +33,7 @@ public final class ListenerAdapter {
 
   private ListenerAdapter() {}
 
-  /**
-   * Adapts a non-blocking listener. The result must be called with a single lease at a time.
-   */
+  /** Adapts a non-blocking listener. The result must be called with a single lease at a time. */
   public static AsyncShardListener of(AsyncRoleListener listener) {
     return new AsyncShardListener() {
       @Override
@@ -51,9 +48,7 @@ public final class ListenerAdapter {
     };
   }
 
-  /**
-   * Adapts a blocking listener. The result must be called with a single lease at a time.
-   */
+  /** Adapts a blocking listener. The result must be called with a single lease at a time. */
   public static AsyncShardListener of(RoleListener listener) {
     return new AsyncShardListener() {
       @Override
@@ -70,9 +65,7 @@ public final class ListenerAdapter {
     };
   }
 
-  /**
-   * Adapts a blocking shard listener.
-   */
+  /** Adapts a blocking shard listener. */
   public static AsyncShardListener of(ShardListener listener) {
     return new AsyncShardListener() {
       @Override

@@ -10,7 +10,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the latest view of each group to one observer, one at a time and in order. Views that are superseded while the observer is busy are dropped, so a blocked observer occupies one thread and no queue grows. Submitting a view never blocks.
+ * Delivers the latest view of each group to one observer, one at a time and in order. Views that
+ * are superseded while the observer is busy are dropped, so a blocked observer occupies one thread
+ * and no queue grows. Submitting a view never blocks.
  */
 final class ObserverMailbox {
   private final ActiveObserver observer;
@@ -26,7 +28,8 @@ final class ObserverMailbox {
   }
 
   /**
-   * Submits a view. If no thread is available, the view waits for the next change or {@link #retry}.
+   * Submits a view. If no thread is available, the view waits for the next change or {@link
+   * #retry}.
    */
   void changed(String group, List<ActiveMember> activeMembers) {
     synchronized (pending) {

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the problems that prevent an agent from working, or its members from becoming active. A problem is visible to queries immediately. It is logged once at WARN, and its resolution is logged too. Called under the agent's lock.
+ * Tracks the problems that prevent an agent from working, or its members from becoming active. A
+ * problem is visible to queries immediately. It is logged once at WARN, and its resolution is
+ * logged too. Called under the agent's lock.
  */
 final class ProblemReporter {
-  /**
-   * How long a member may be not ready yet, or drained, before that is logged.
-   */
+  /** How long a member may be not ready yet, or drained, before that is logged. */
   private static final long LOG_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final AsyncLog log;
@@ -31,13 +31,16 @@ final class ProblemReporter {
 
   /**
    * The current problem of the member in one group.
+   *
    * @param logged whether this text has been logged
    * @param anyLogged whether any problem has been logged since the member last had none
    */
   private record Problem(String text, long sinceNanos, boolean logged, boolean anyLogged) {}
 
   /**
-   * Records that the coordinators are unreachable, or have rejected the agent or one of its members.
+   * Records that the coordinators are unreachable, or have rejected the agent or one of its
+   * members.
+   *
    * @param group the affected group, or null for the whole agent
    * @param text the problem, or null if it has been resolved
    */
@@ -56,7 +59,9 @@ final class ProblemReporter {
   }
 
   /**
-   * Updates what prevents the member from becoming active in a group. It may be the same as in the last call.
+   * Updates what prevents the member from becoming active in a group. It may be the same as in the
+   * last call.
+   *
    * @param causes maps the text of a problem to the exception that caused it
    */
   void update(
@@ -108,7 +113,8 @@ final class ProblemReporter {
   }
 
   /**
-   * Returns the problem of the whole agent if there is one, and otherwise the problems of its groups.
+   * Returns the problem of the whole agent if there is one, and otherwise the problems of its
+   * groups.
    */
   Optional<String> text() {
     if (!agentProblem.isEmpty()) {

@@ -21,9 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@link Agent} by delegating to an {@link AgentEngine}.
- */
+/** Implements {@link Agent} by delegating to an {@link AgentEngine}. */
 public final class RunningAgent implements Agent {
   private final AgentEngine engine;
   private final AgentShutdown shutdown;
@@ -83,7 +81,9 @@ public final class RunningAgent implements Agent {
                   + " Use it only for development and tests");
     }
     if (settings.groups().stream().noneMatch(GroupSettings::managed)) {
-      engine.log().info("the agent's threads are daemon threads, so they do not keep the process alive");
+      engine
+          .log()
+          .info("the agent's threads are daemon threads, so they do not keep the process alive");
     }
     return new RunningAgent(engine, shutdown);
   }

@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads, connections and clock that the agents of a process share. Its public subclass is {@link io.baton.agent.runtime.AgentRuntime}.
+ * The threads, connections and clock that the agents of a process share. Its public subclass is
+ * {@link io.baton.agent.runtime.AgentRuntime}.
  */
 public class SharedRuntime implements AutoCloseable {
   private final AgentClock clock;
@@ -34,23 +35,20 @@ public class SharedRuntime implements AutoCloseable {
   private boolean closing;
   private boolean freed;
 
-  /**
-   * The way in which a closing thread waits for an agent to shut down.
-   */
+  /** The way in which a closing thread waits for an agent to shut down. */
   interface CloseWaiter {
     void await(CountDownLatch closed, long millis) throws InterruptedException;
   }
 
   /**
-   * Creates a runtime with at most the given number of callback threads. Further callbacks wait, and the wait counts towards their deadlines. One thread per group is always enough.
+   * Creates a runtime with at most the given number of callback threads. Further callbacks wait,
+   * and the wait counts towards their deadlines. One thread per group is always enough.
    */
   public SharedRuntime(int callbackThreads) {
     this(callbackThreads, Credentials.ofThisProcess(), startLog());
   }
 
-  /**
-   * Creates a runtime that uses the credentials in the given directory.
-   */
+  /** Creates a runtime that uses the credentials in the given directory. */
   protected SharedRuntime(int callbackThreads, Path credentials) {
     this(callbackThreads, Credentials.in(credentials), startLog());
   }
@@ -63,9 +61,7 @@ public class SharedRuntime implements AutoCloseable {
         RuntimeThreads.start(callbackThreads));
   }
 
-  /**
-   * Creates a runtime without credentials that uses the given clock.
-   */
+  /** Creates a runtime without credentials that uses the given clock. */
   protected SharedRuntime(int callbackThreads, LongSupplier nanos) {
     this(callbackThreads, new TestClock(nanos));
   }
@@ -90,7 +86,8 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   /**
-   * Checks the dependencies, and then starts the logging thread. This is the runtime's first thread, so none is left running if the check fails.
+   * Checks the dependencies, and then starts the logging thread. This is the runtime's first
+   * thread, so none is left running if the check fails.
    */
   private static AsyncLog startLog() {
     DependencyCheck.check();
@@ -99,6 +96,7 @@ public class SharedRuntime implements AutoCloseable {
 
   /**
    * Creates a runtime from the given parts.
+   *
    * @param network the channels to use, or null to create plaintext ones
    */
   SharedRuntime(
@@ -138,23 +136,17 @@ public class SharedRuntime implements AutoCloseable {
     return threads.callbacks();
   }
 
-  /**
-   * Returns the pool for urgent tasks that no other thread picks up.
-   */
+  /** Returns the pool for urgent tasks that no other thread picks up. */
   ExecutorService spare() {
     return threads.spare();
   }
 
-  /**
-   * Returns the pool for tasks that may block for a long time.
-   */
+  /** Returns the pool for tasks that may block for a long time. */
   public ExecutorService blocking() {
     return threads.blocking();
   }
 
-  /**
-   * Returns the unbounded pool for observers, which may block indefinitely.
-   */
+  /** Returns the unbounded pool for observers, which may block indefinitely. */
   public ExecutorService observers() {
     return threads.observers();
   }
@@ -173,9 +165,7 @@ public class SharedRuntime implements AutoCloseable {
 
   // ------------------------------------------------------------------ shutdown
 
-  /**
-   * Registers an agent that uses this runtime.
-   */
+  /** Registers an agent that uses this runtime. */
   synchronized void add(AgentShutdown agent) {
     if (closing) {
       throw new IllegalStateException("the runtime is closed");
@@ -183,9 +173,7 @@ public class SharedRuntime implements AutoCloseable {
     agents.add(agent);
   }
 
-  /**
-   * Unregisters an agent, and frees the runtime if it is closed and this was the last agent.
-   */
+  /** Unregisters an agent, and frees the runtime if it is closed and this was the last agent. */
   void remove(AgentShutdown agent) {
     synchronized (this) {
       agents.remove(agent);
@@ -194,7 +182,9 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   /**
-   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then stops the threads and closes the connections. If a callback is still running, they stay until it returns, because they guard its lease.
+   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then
+   * stops the threads and closes the connections. If a callback is still running, they stay until
+   * it returns, because they guard its lease.
    */
   @Override
   public void close() {

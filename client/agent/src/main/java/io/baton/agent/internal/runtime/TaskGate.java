@@ -6,20 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties tasks to the lease that they run under. A task starts only while its lease is held, and {@code onPassive} waits until the lease's tasks have returned. Thread-safe.
+ * Ties tasks to the lease that they run under. A task starts only while its lease is held, and
+ * {@code onPassive} waits until the lease's tasks have returned. Thread-safe.
  */
 final class TaskGate {
-  /**
-   * The innermost task of the current thread, in any group. Tasks may be nested.
-   */
+  /** The innermost task of the current thread, in any group. Tasks may be nested. */
   private static final ThreadLocal<@Nullable Task> INNERMOST = new ThreadLocal<>();
 
   private final List<Task> tasks = new ArrayList<>();
   private boolean reserved;
 
-  /**
-   * A running task.
-   */
+  /** A running task. */
   static final class Task {
     private final Lease lease;
     private final boolean endless;
@@ -33,16 +30,15 @@ final class TaskGate {
     }
   }
 
-  /**
-   * Reserves the gate for the calling thread's {@code runWhileActive} loop.
-   */
+  /** Reserves the gate for the calling thread's {@code runWhileActive} loop. */
   synchronized void reserve(String group) {
     if (isInTask()) {
       throw new IllegalStateException(
           "runWhileActive cannot be called from within a task of group " + group);
     }
     if (reserved) {
-      throw new IllegalStateException("another thread is already in runWhileActive for group " + group);
+      throw new IllegalStateException(
+          "another thread is already in runWhileActive for group " + group);
     }
     reserved = true;
   }
@@ -52,8 +48,11 @@ final class TaskGate {
   }
 
   /**
-   * Registers a task on the calling thread. Returns null if the lease is not held, or is being released.
-   * @param endless whether the task runs until it is interrupted, and so must be interrupted as soon as its lease ends
+   * Registers a task on the calling thread. Returns null if the lease is not held, or is being
+   * released.
+   *
+   * @param endless whether the task runs until it is interrupted, and so must be interrupted as
+   *     soon as its lease ends
    */
   synchronized @Nullable Task enter(Lease held, boolean endless) {
     if (!held.isHeld() || held.isReleaseRequested()) {
@@ -66,7 +65,8 @@ final class TaskGate {
   }
 
   /**
-   * Unregisters a task, on the task's thread, and returns whether this gate interrupted it. That interrupt is cleared, but one that was meant for an enclosing task is kept.
+   * Unregisters a task, on the task's thread, and returns whether this gate interrupted it. That
+   * interrupt is cleared, but one that was meant for an enclosing task is kept.
    */
   synchronized boolean exit(Task task) {
     tasks.remove(task);
@@ -87,29 +87,27 @@ final class TaskGate {
     return task.interrupted;
   }
 
-  /**
-   * Returns whether a task is running on the calling thread.
-   */
+  /** Returns whether a task is running on the calling thread. */
   synchronized boolean isInTask() {
     return tasks.stream().anyMatch(task -> task.worker == Thread.currentThread());
   }
 
-  /**
-   * Returns whether a task is blocked in {@code System.exit}.
-   */
+  /** Returns whether a task is blocked in {@code System.exit}. */
   synchronized boolean isExiting() {
     return tasks.stream().anyMatch(task -> ExitDetector.isInExit(task.worker));
   }
 
   /**
-   * Interrupts the endless task of a lease that has ended or is being released, at most once. Does not wait.
+   * Interrupts the endless task of a lease that has ended or is being released, at most once. Does
+   * not wait.
    */
   synchronized void interruptEndless(Lease lease) {
     interruptTasks(lease, true);
   }
 
   /**
-   * Interrupts every task that runs under the lease, and returns whether there is any. Does not wait.
+   * Interrupts every task that runs under the lease, and returns whether there is any. Does not
+   * wait.
    */
   synchronized boolean interruptAll(Lease lease) {
     interruptTasks(lease, false);
@@ -117,7 +115,9 @@ final class TaskGate {
   }
 
   /**
-   * Waits until no task runs under the lease. An interrupt of the waiting thread is meant for the tasks and is forwarded to them, so {@code onPassive} starts without a pending interrupt. Does not allocate.
+   * Waits until no task runs under the lease. An interrupt of the waiting thread is meant for the
+   * tasks and is forwarded to them, so {@code onPassive} starts without a pending interrupt. Does
+   * not allocate.
    */
   synchronized void awaitExit(Lease endedLease) {
     while (hasTask(endedLease)) {

@@ -7,11 +7,13 @@ import io.baton.agent.internal.concurrent.AsyncLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code runWhileActive}: runs a task on the calling thread under each successive lease, until the agent is closed.
+ * Implements {@code runWhileActive}: runs a task on the calling thread under each successive lease,
+ * until the agent is closed.
  */
 final class TaskLoop {
   /**
-   * Releases the lease of a task that finished before the lease ended. Does nothing if the lease has ended since.
+   * Releases the lease of a task that finished before the lease ended. Does nothing if the lease
+   * has ended since.
    */
   interface Resignation {
     void resign(Lease lease, boolean failed, String detail);
@@ -41,7 +43,8 @@ final class TaskLoop {
   }
 
   /**
-   * Runs the task once. Returns false if the task may have to run again under the same lease: a lease that is past its deadline may still be confirmed, and a release request may be withdrawn.
+   * Runs the task once. Returns false if the task may have to run again under the same lease: a
+   * lease that is past its deadline may still be confirmed, and a release request may be withdrawn.
    */
   private boolean runUnder(HeldLease lease, ActiveTask task) throws InterruptedException {
     TaskGate.Task entered = groupRuntime.gate().enter(lease, true);
@@ -64,16 +67,19 @@ final class TaskLoop {
   }
 
   /**
-   * Returns whether the exception is a failure. An interrupt and a {@link NotActiveException} are the expected ways for a task to stop.
+   * Returns whether the exception is a failure. An interrupt and a {@link NotActiveException} are
+   * the expected ways for a task to stop.
    */
   private static boolean isFailure(Throwable thrown) {
     return !(thrown instanceof InterruptedException) && !(thrown instanceof NotActiveException);
   }
 
   /**
-   * Handles a task that finished by itself. The lease is released first, because the other steps may be slow.
+   * Handles a task that finished by itself. The lease is released first, because the other steps
+   * may be slow.
    */
-  private void onTaskFinished(HeldLease lease, @Nullable Throwable thrown) throws InterruptedException {
+  private void onTaskFinished(HeldLease lease, @Nullable Throwable thrown)
+      throws InterruptedException {
     boolean interrupted = thrown instanceof InterruptedException;
     boolean failed = thrown != null && isFailure(thrown);
     String detail = thrown == null ? "the task returned" : CallbackRun.describe(thrown);

@@ -1,5 +1,6 @@
 /**
- * Runs an agent, by connecting the protocol core to a clock, threads, gRPC streams and the state directory.
+ * Runs an agent, by connecting the protocol core to a clock, threads, gRPC streams and the state
+ * directory.
  */
 @NullMarked
 package io.baton.agent.internal.runtime;

@@ -19,27 +19,25 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Keeps one gRPC channel per coordinator, which all streams of the runtime share.
- */
+/** Keeps one gRPC channel per coordinator, which all streams of the runtime share. */
 public class CoordinatorChannels implements AutoCloseable {
-  /**
-   * Long enough for the response to a lost SYN, which is retransmitted after 1 s.
-   */
+  /** Long enough for the response to a lost SYN, which is retransmitted after 1 s. */
   private static final int CONNECT_TIMEOUT_MILLIS = 1_800;
 
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
   private static final int NETWORK_THREADS = 2;
 
   /**
-   * The shortest ping interval that gRPC allows a client. The coordinators permit two pings per second.
+   * The shortest ping interval that gRPC allows a client. The coordinators permit two pings per
+   * second.
    */
   private static final int PING_SECONDS = 10;
 
   private static final int PING_TIMEOUT_SECONDS = 2;
 
   /**
-   * The minimum time between two reconnections to an unresponsive address. It is shorter than any stream timeout.
+   * The minimum time between two reconnections to an unresponsive address. It is shorter than any
+   * stream timeout.
    */
   private static final long MIN_RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -56,19 +54,19 @@ public class CoordinatorChannels implements AutoCloseable {
   private final Set<ManagedChannel> plaintextChannels = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /**
-   * Creates channels that use plaintext.
-   */
+  /** Creates channels that use plaintext. */
   public CoordinatorChannels(Executor executor, Executor resolverExecutor) {
     this(executor, resolverExecutor, Credentials.NONE);
   }
 
   /**
    * Creates channels that use the given credentials.
+   *
    * @param executor runs the listeners of calls; must not be blocked
    * @param resolverExecutor runs DNS lookups, which may be slow
    */
-  public CoordinatorChannels(Executor executor, Executor resolverExecutor, Credentials credentials) {
+  public CoordinatorChannels(
+      Executor executor, Executor resolverExecutor, Credentials credentials) {
     this.credentials = credentials;
     this.dialer = new Dialer(credentials);
     this.executor = executor;
@@ -80,7 +78,9 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * Returns the channel to the address, ready to connect immediately. A channel that is backing off after a failure is reset. After {@link #close}, calls on the returned channel fail, because there are no threads to connect it.
+   * Returns the channel to the address, ready to connect immediately. A channel that is backing off
+   * after a failure is reset. After {@link #close}, calls on the returned channel fail, because
+   * there are no threads to connect it.
    */
   public ManagedChannel channelTo(String address) {
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
@@ -98,7 +98,8 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * Reconnects because a stream to the address has timed out. If many agents report that at once, they get a single new connection, because the coordinator may merely be overloaded by them.
+   * Reconnects because a stream to the address has timed out. If many agents report that at once,
+   * they get a single new connection, because the coordinator may merely be overloaded by them.
    */
   void reconnectAfterTimeout(String address, long now) {
     ManagedChannel channel = channels.get(address);
@@ -107,15 +108,14 @@ public class CoordinatorChannels implements AutoCloseable {
       return; // on a busy machine, a handshake that keeps restarting never completes
     }
 
-    if (lastReconnectAt.merge(address, now, (last, next) -> next - last < MIN_RECONNECT_INTERVAL_NANOS ? last : next)
+    if (lastReconnectAt.merge(
+            address, now, (last, next) -> next - last < MIN_RECONNECT_INTERVAL_NANOS ? last : next)
         == now) {
       resetConnection(address);
     }
   }
 
-  /**
-   * Makes later calls to the address use a new connection. Existing calls stay on theirs.
-   */
+  /** Makes later calls to the address use a new connection. Existing calls stay on theirs. */
   private void resetConnection(String address) {
     ManagedChannel channel = channels.get(address);
     if (channel != null) {
@@ -124,7 +124,8 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * Stops gRPC's automatic reconnection after a failure, until the address is requested again. It waits for the state change, because calls fail shortly before the channel reports the failure.
+   * Stops gRPC's automatic reconnection after a failure, until the address is requested again. It
+   * waits for the state change, because calls fail shortly before the channel reports the failure.
    */
   public void stopReconnecting(String address) {
     ManagedChannel channel = channels.get(address);
@@ -139,17 +140,13 @@ public class CoordinatorChannels implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether gRPC is reconnecting automatically after a failure.
-   */
+  /** Returns whether gRPC is reconnecting automatically after a failure. */
   boolean isReconnecting(String address) {
     ManagedChannel channel = channels.get(address);
     return channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
   }
 
-  /**
-   * Closes the connection once its current calls have finished.
-   */
+  /** Closes the connection once its current calls have finished. */
   void drop(String address) {
     lastReconnectAt.remove(address);
     dropped.removeIf(ManagedChannel::isTerminated);
@@ -185,7 +182,8 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * Cancels all calls, and waits briefly for their listeners to be notified, even if the thread was already interrupted.
+   * Cancels all calls, and waits briefly for their listeners to be notified, even if the thread was
+   * already interrupted.
    */
   @Override
   public void close() {

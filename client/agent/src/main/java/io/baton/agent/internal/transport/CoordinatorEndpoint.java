@@ -2,9 +2,7 @@ package io.baton.agent.internal.transport;
 
 /** A coordinator's API address. */
 public record CoordinatorEndpoint(String host, int port) {
-  /**
-   * Parses {@code host:port}. An IPv6 host must be in brackets.
-   */
+  /** Parses {@code host:port}. An IPv6 host must be in brackets. */
   public static CoordinatorEndpoint parse(String address) {
     int colon = address.lastIndexOf(':');
     if (colon <= 0) {
@@ -24,8 +22,10 @@ public record CoordinatorEndpoint(String host, int port) {
         return port;
       }
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("endpoint " + address + ": " + text + " is not a valid port", e);
+      throw new IllegalArgumentException(
+          "endpoint " + address + ": " + text + " is not a valid port", e);
     }
-    throw new IllegalArgumentException("endpoint " + address + ": " + text + " is not a valid port");
+    throw new IllegalArgumentException(
+        "endpoint " + address + ": " + text + " is not a valid port");
   }
 }

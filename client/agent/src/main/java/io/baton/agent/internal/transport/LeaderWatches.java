@@ -21,14 +21,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a leader watch open to every coordinator that any agent of the runtime uses, so that each agent learns of a leader change from whichever coordinator detects it first. <p>An unreachable coordinator is retried with exponential backoff, and immediately when a new leader is announced. The connection to an address is closed once no agent uses it. Thread-safe. Listeners are called outside the lock.
+ * Keeps a leader watch open to every coordinator that any agent of the runtime uses, so that each
+ * agent learns of a leader change from whichever coordinator detects it first.
+ *
+ * <p>An unreachable coordinator is retried with exponential backoff, and immediately when a new
+ * leader is announced. The connection to an address is closed once no agent uses it. Thread-safe.
+ * Listeners are called outside the lock.
  */
 public final class LeaderWatches implements AutoCloseable {
   private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /**
-   * The maximum backoff, which limits the retries to a removed coordinator or a wrong address.
-   */
+  /** The maximum backoff, which limits the retries to a removed coordinator or a wrong address. */
   private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final CoordinatorChannels channels;
@@ -42,7 +45,8 @@ public final class LeaderWatches implements AutoCloseable {
   }
 
   /**
-   * Subscribes a listener to the hints of the given coordinators, and replaces its previous subscriptions.
+   * Subscribes a listener to the hints of the given coordinators, and replaces its previous
+   * subscriptions.
    */
   public void subscribe(Consumer<LeaderHint> listener, Set<String> addresses) {
     Set<Watch> replay = new HashSet<>();
@@ -69,9 +73,7 @@ public final class LeaderWatches implements AutoCloseable {
     subscribe(listener, Set.of());
   }
 
-  /**
-   * Returns whether there are no subscriptions.
-   */
+  /** Returns whether there are no subscriptions. */
   public synchronized boolean isEmpty() {
     return watches.isEmpty();
   }
@@ -97,9 +99,7 @@ public final class LeaderWatches implements AutoCloseable {
     watches.clear();
   }
 
-  /**
-   * The leader watch on one coordinator.
-   */
+  /** The leader watch on one coordinator. */
   private final class Watch {
     private final String address;
     private final Set<Consumer<LeaderHint>> listeners = new HashSet<>();
@@ -183,9 +183,7 @@ public final class LeaderWatches implements AutoCloseable {
       }
     }
 
-    /**
-     * Retries immediately, because a new leader was announced and it may be this coordinator.
-     */
+    /** Retries immediately, because a new leader was announced and it may be this coordinator. */
     private void retryNow() {
       if (retry != null && retry.cancel(false)) {
         backoff.reset();
@@ -194,10 +192,9 @@ public final class LeaderWatches implements AutoCloseable {
     }
   }
 
-  /**
-   * Forwards the events of a gRPC call to its watch.
-   */
-  private static final class HintListener extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
+  /** Forwards the events of a gRPC call to its watch. */
+  private static final class HintListener
+      extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
     private final Watch watch;
     private final ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;
 

@@ -15,20 +15,17 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 
 /**
- * One session stream to a coordinator. Its methods run on the agent's outbox. Incoming messages are delivered in order on gRPC's threads.
+ * One session stream to a coordinator. Its methods run on the agent's outbox. Incoming messages are
+ * delivered in order on gRPC's threads.
  */
 public final class SessionStream {
-  /**
-   * Receives the messages of a stream, and its closing.
-   */
+  /** Receives the messages of a stream, and its closing. */
   public interface Receiver {
     void received(long streamNumber, InboundMessage message);
 
     void ended(long streamNumber, StreamCloseReason closeReason);
 
-    /**
-     * Called with the gRPC status of a closed stream, before {@link #ended}.
-     */
+    /** Called with the gRPC status of a closed stream, before {@link #ended}. */
     void closedWith(Status status);
   }
 
@@ -54,9 +51,7 @@ public final class SessionStream {
     return number;
   }
 
-  /**
-   * Passes a message to gRPC, which sends it asynchronously.
-   */
+  /** Passes a message to gRPC, which sends it asynchronously. */
   void send(OutboundMessage message) {
     if (!closed) {
       call.sendMessage(message.accept(OutboundCodec.INSTANCE));

@@ -14,15 +14,11 @@ public interface SessionTransport {
 
   void close(long number);
 
-  /**
-   * Closes a stream that has stopped responding. Its connection must not be reused.
-   */
+  /** Closes a stream that has stopped responding. Its connection must not be reused. */
   default void abandon(long number) {
     close(number);
   }
 
-  /**
-   * Frees the transport's resources, because the agent has shut down.
-   */
+  /** Frees the transport's resources, because the agent has shut down. */
   default void stop() {}
 }

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the view of a group from a coordinator's watch messages. The messages of an incomplete update are buffered until its last one arrives, so a stream that breaks midway leaves the last complete view intact. Not thread-safe.
+ * Builds the view of a group from a coordinator's watch messages. The messages of an incomplete
+ * update are buffered until its last one arrives, so a stream that breaks midway leaves the last
+ * complete view intact. Not thread-safe.
  */
 final class GroupViewAssembler {
   private final String group;
@@ -29,9 +31,7 @@ final class GroupViewAssembler {
     this.group = group;
   }
 
-  /**
-   * Returns the revision of the last complete view, or 0 if there has been none.
-   */
+  /** Returns the revision of the last complete view, or 0 if there has been none. */
   long revision() {
     return revision;
   }
@@ -53,9 +53,7 @@ final class GroupViewAssembler {
     return changed;
   }
 
-  /**
-   * Discards the incomplete update of a stream that has been closed.
-   */
+  /** Discards the incomplete update of a stream that has been closed. */
   void discardBuffered() {
     buffered.clear();
   }
@@ -140,9 +138,7 @@ final class GroupViewAssembler {
         member.getZone());
   }
 
-  /**
-   * Converts a readiness. A value that this version does not know maps to UNHEALTHY.
-   */
+  /** Converts a readiness. A value that this version does not know maps to UNHEALTHY. */
   private static Readiness readiness(io.baton.proto.v1.Readiness readiness) {
     return switch (readiness) {
       case READINESS_READY -> Readiness.READY;

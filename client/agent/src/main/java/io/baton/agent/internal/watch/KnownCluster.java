@@ -1,20 +1,20 @@
 package io.baton.agent.internal.watch;
 
 /**
- * Binds a set of watches to the first cluster that responds to any of them, because the revisions of different clusters are not comparable. Thread-safe.
+ * Binds a set of watches to the first cluster that responds to any of them, because the revisions
+ * of different clusters are not comparable. Thread-safe.
  */
 public final class KnownCluster {
   private String id = "";
 
-  /**
-   * Returns the cluster's id, or an empty string if no cluster has responded yet.
-   */
+  /** Returns the cluster's id, or an empty string if no cluster has responded yet. */
   synchronized String id() {
     return id;
   }
 
   /**
-   * Returns whether updates from the given cluster are accepted, and binds to it if it is the first. A cluster that has not been bootstrapped yet has an empty id.
+   * Returns whether updates from the given cluster are accepted, and binds to it if it is the
+   * first. A cluster that has not been bootstrapped yet has an empty id.
    */
   synchronized boolean admit(String clusterId) {
     if (id.isEmpty()) {

@@ -8,7 +8,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the latest snapshot to a listener, one at a time and in order. Snapshots that are superseded while the listener is busy are dropped, so no queue grows. Submitting a snapshot never blocks.
+ * Delivers the latest snapshot to a listener, one at a time and in order. Snapshots that are
+ * superseded while the listener is busy are dropped, so no queue grows. Submitting a snapshot never
+ * blocks.
  */
 final class ListenerMailbox {
   private final GroupListener listener;
@@ -25,7 +27,8 @@ final class ListenerMailbox {
   }
 
   /**
-   * Submits a snapshot. If no thread is available, the snapshot waits for the next change or {@link #retry}.
+   * Submits a snapshot. If no thread is available, the snapshot waits for the next change or {@link
+   * #retry}.
    */
   void changed(GroupSnapshot latest) {
     synchronized (this) {
@@ -34,9 +37,7 @@ final class ListenerMailbox {
     retry();
   }
 
-  /**
-   * Schedules the delivery of the pending snapshot, if a thread is available.
-   */
+  /** Schedules the delivery of the pending snapshot, if a thread is available. */
   void retry() {
     synchronized (this) {
       if (delivering || closed || pending == null) {

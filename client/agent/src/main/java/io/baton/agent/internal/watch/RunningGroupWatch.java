@@ -27,7 +27,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link GroupWatch} with one stream at a time, to any coordinator. <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the highest revision seen, or has no leader. Thread-safe. The listener is called on a separate thread.
+ * Implements {@link GroupWatch} with one stream at a time, to any coordinator.
+ *
+ * <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing
+ * useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the
+ * highest revision seen, or has no leader. Thread-safe. The listener is called on a separate
+ * thread.
  */
 public final class RunningGroupWatch implements GroupWatch {
   private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -50,18 +55,15 @@ public final class RunningGroupWatch implements GroupWatch {
   private int endpointIndex;
 
   /**
-   * Whether the next stream must start with a snapshot, because the history has been compacted past the last revision seen.
+   * Whether the next stream must start with a snapshot, because the history has been compacted past
+   * the last revision seen.
    */
   private boolean needsSnapshot;
 
-  /**
-   * The highest revision of a complete view from any coordinator.
-   */
+  /** The highest revision of a complete view from any coordinator. */
   private long highestRevision;
 
-  /**
-   * Whether the view has changed since it was last published.
-   */
+  /** Whether the view has changed since it was last published. */
   private boolean unpublished;
 
   private long lastProgressNanos;
@@ -82,19 +84,16 @@ public final class RunningGroupWatch implements GroupWatch {
     this.stallCheckTask =
         runtime
             .io()
-            .scheduleWithFixedDelay(this::checkForStall, STALL_CHECK_MILLIS, STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            .scheduleWithFixedDelay(
+                this::checkForStall, STALL_CHECK_MILLIS, STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Opens a watch, which connects in the background.
-   */
+  /** Opens a watch, which connects in the background. */
   public static GroupWatch open(WatchSettings settings) {
     return open(settings, new KnownCluster());
   }
 
-  /**
-   * Opens one of several watches that are bound to the same cluster.
-   */
+  /** Opens one of several watches that are bound to the same cluster. */
   public static GroupWatch open(WatchSettings settings, KnownCluster cluster) {
     SharedRuntime shared = settings.runtime();
     RunningGroupWatch watch =
@@ -170,20 +169,22 @@ public final class RunningGroupWatch implements GroupWatch {
     }
   }
 
-  /**
-   * Abandons the stream if it has delivered nothing useful for too long.
-   */
+  /** Abandons the stream if it has delivered nothing useful for too long. */
   private synchronized void checkForStall() {
     mailbox.retry();
     ClientCall<?, ?> current = call;
     if (current != null && System.nanoTime() - lastProgressNanos > STALL_TIMEOUT_NANOS) {
       String reason = problem;
-      switchCoordinator(reason == null ? endpoints.get(endpointIndex) + " has stopped sending current updates" : reason);
+      switchCoordinator(
+          reason == null
+              ? endpoints.get(endpointIndex) + " has stopped sending current updates"
+              : reason);
       current.cancel("no current updates within the timeout", null);
     }
   }
 
-  private synchronized void onStreamClosed(ClientCall<?, ?> source, String reason, boolean compacted) {
+  private synchronized void onStreamClosed(
+      ClientCall<?, ?> source, String reason, boolean compacted) {
     if (call == source) {
       needsSnapshot |= compacted;
       runtime.channels().stopReconnecting(endpoints.get(endpointIndex));
@@ -203,9 +204,7 @@ public final class RunningGroupWatch implements GroupWatch {
     }
   }
 
-  /**
-   * Forwards the events of a gRPC call to the watch.
-   */
+  /** Forwards the events of a gRPC call to the watch. */
   private final class ResponseListener extends ClientCall.Listener<WatchGroupResponse> {
     private final ClientCall<WatchGroupRequest, WatchGroupResponse> watchCall;
     private final String address;

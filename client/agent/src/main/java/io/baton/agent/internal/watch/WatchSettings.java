@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of a group watch, as collected by its builder.
+ *
  * @param runtime a shared runtime, or null if the watch creates its own
  */
 public record WatchSettings(

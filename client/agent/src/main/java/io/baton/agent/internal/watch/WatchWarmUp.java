@@ -13,7 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Warms up the watch code by processing synthetic updates repeatedly. The first handover may come after weeks without changes. A router then has only milliseconds to react, so the code should already be loaded and compiled.
+ * Warms up the watch code by processing synthetic updates repeatedly. The first handover may come
+ * after weeks without changes. A router then has only milliseconds to react, so the code should
+ * already be loaded and compiled.
  */
 final class WatchWarmUp {
   private static final int ITERATIONS = 500;
@@ -22,7 +24,8 @@ final class WatchWarmUp {
   private WatchWarmUp() {}
 
   /**
-   * Runs the warm-up on the executor, but only on the first call in this process. It takes less than half a second.
+   * Runs the warm-up on the executor, but only on the first call in this process. It takes less
+   * than half a second.
    */
   static void runOnce(Executor executor) {
     if (STARTED.compareAndSet(false, true)) {
@@ -48,7 +51,8 @@ final class WatchWarmUp {
   }
 
   /**
-   * Returns a snapshot as the first message, and then changes in which the slot is held, revoked and freed in turn.
+   * Returns a snapshot as the first message, and then changes in which the slot is held, revoked
+   * and freed in turn.
    */
   private static WatchGroupResponse message(int number) {
     WatchGroupResponse.Builder message = WatchGroupResponse.newBuilder().setRevision(number);

@@ -80,7 +80,8 @@ class SuspendAwareClockTest {
 
   private SuspendAwareClock withWallClock(BootTime reference) {
     BootTime wall =
-        new BootTime.WallTime(() -> (monotonic.get() + slept.get() + wallClockOffset.get()) / MILLI);
+        new BootTime.WallTime(
+            () -> (monotonic.get() + slept.get() + wallClockOffset.get()) / MILLI);
     return new SuspendAwareClock(monotonic::get, reference, wall, warnings::add);
   }
 
@@ -135,7 +136,8 @@ class SuspendAwareClockTest {
 
   @Test
   void usesOnlyMonotonicTimeIfThereIsNoFallback() {
-    SuspendAwareClock alone = new SuspendAwareClock(monotonic::get, breakable(), null, warnings::add);
+    SuspendAwareClock alone =
+        new SuspendAwareClock(monotonic::get, breakable(), null, warnings::add);
     broken = true;
     monotonic.addAndGet(7 * MILLI);
     assertThat(alone.reading()).isEqualTo(new AgentInstant(7 * MILLI, 1, 1));

@@ -29,7 +29,12 @@ final class ReadinessEvaluatorTest {
     "UNHEALTHY, WELL,    false, UNHEALTHY, service",
     "UNHEALTHY, ILL,     true,  UNHEALTHY, service",
   })
-  void reportsTheWorstInput(Readiness serviceReadiness, Verdict.State checks, boolean resyncing, Readiness expected, String detail) {
+  void reportsTheWorstInput(
+      Readiness serviceReadiness,
+      Verdict.State checks,
+      boolean resyncing,
+      Readiness expected,
+      String detail) {
     ReadinessEvaluator evaluator =
         new ReadinessEvaluator(SYNCING, "", Verdict.WELL, false)
             .serviceReadiness(serviceReadiness, "service")

@@ -34,7 +34,8 @@ final class RoleEndpointsTest {
   @Test
   void liveEndpointFailsOnlyIfACallbackIsStuck() {
     assertThat(status(snapshot(0, true, true, true, Readiness.READY), "/live")).isEqualTo(503);
-    assertThat(status(snapshot(0, false, false, false, Readiness.UNHEALTHY), "/live")).isEqualTo(200);
+    assertThat(status(snapshot(0, false, false, false, Readiness.UNHEALTHY), "/live"))
+        .isEqualTo(200);
   }
 
   @Test
@@ -65,8 +66,10 @@ final class RoleEndpointsTest {
   void requiresAGroupInThePathIfThereAreSeveral() {
     RoleEndpoints endpoints = endpoints(ACTIVE, new TreeSet<>(Set.of("jobs", "mails")));
 
-    assertThat(endpoints.respond("HEAD", URI.create("/groups/jobs/active")).status()).isEqualTo(200);
-    assertThat(endpoints.respond("GET", URI.create("/groups/others/active")).status()).isEqualTo(404);
+    assertThat(endpoints.respond("HEAD", URI.create("/groups/jobs/active")).status())
+        .isEqualTo(200);
+    assertThat(endpoints.respond("GET", URI.create("/groups/others/active")).status())
+        .isEqualTo(404);
     assertThat(endpoints.respond("GET", URI.create("/active")).body())
         .isEqualTo("{\"error\":\"name a group\",\"groups\":[\"jobs\",\"mails\"]}\n");
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
-import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,8 +42,7 @@ class AgentCorePropertiesTest {
 
   /** Injects errors into the core's effects, as if memory, a thread or a class were unavailable. */
   @Property(tries = 2_000)
-  void invariantsHoldWhenEffectsFail(
-      @ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
+  void invariantsHoldWhenEffectsFail(@ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
     World world = new World(seed);
     world.failurePercent = 10;
     play(world, steps);
@@ -385,14 +384,18 @@ class AgentCorePropertiesTest {
     }
 
     private void revoke() {
-      assignedLeases.replaceAll(assigned -> new AssignedLease(0, assigned.epoch(), Cause.SWITCHOVER, assigned.release()));
+      assignedLeases.replaceAll(
+          assigned -> new AssignedLease(0, assigned.epoch(), Cause.SWITCHOVER, assigned.release()));
       sendAssignment();
     }
 
     /** Requests a release with the given cause, or withdraws the request if the cause is null. */
     private void request(@Nullable Cause cause) {
       assignedLeases.replaceAll(
-          assigned -> assigned.revoked() == null ? new AssignedLease(0, assigned.epoch(), null, cause) : assigned);
+          assigned ->
+              assigned.revoked() == null
+                  ? new AssignedLease(0, assigned.epoch(), null, cause)
+                  : assigned);
       sendAssignment();
     }
 
@@ -424,7 +427,8 @@ class AgentCorePropertiesTest {
       if (callback == CallbackType.ON_PASSIVE) {
         open = null;
       }
-      callbackResults.add(() -> core.onCallbackReturned(now(), GROUP, 0, lease.epoch(), callback, error));
+      callbackResults.add(
+          () -> core.onCallbackReturned(now(), GROUP, 0, lease.epoch(), callback, error));
       boolean unused = input(() -> core.tick(now()));
     }
 

@@ -79,7 +79,8 @@ class CloseWithoutTimeoutTest {
     assertThat(script.takeEffects()).containsOnly("send KeepAlive");
 
     script.core.release(script.now(), GROUP, lock);
-    assertThat(script.takeEffects()).containsExactly("send Release", "send Leave", "send CloseSession");
+    assertThat(script.takeEffects())
+        .containsExactly("send Release", "send Leave", "send CloseSession");
     script.advance(2_000);
     assertThat(script.takeEffects()).contains("closed");
   }

@@ -3,9 +3,9 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import io.baton.agent.internal.protocol.InboundMessage.Assignment;
 import io.baton.agent.internal.protocol.InboundMessage.Coverage;
-import io.baton.agent.internal.protocol.InboundMessage.AssignedLease;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -332,7 +332,8 @@ final class CoreScript implements CoreEffects {
   }
 
   PromiseResponse asked(String cluster, String group, String incarnation, long epoch) {
-    return core.onPromiseRequest(now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
+    return core.onPromiseRequest(
+        now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
   }
 
   // ------------------------------------------------------------------ queries

@@ -59,7 +59,8 @@ class GivenPromisesTest {
     assertThat(requestPromise(40).refusal()).contains("still stopping");
     script.onPassiveReturns(31);
 
-    assertThat(requestPromise(30).refusal()).isEqualTo("the peer has been granted a later epoch: 31");
+    assertThat(requestPromise(30).refusal())
+        .isEqualTo("the peer has been granted a later epoch: 31");
     assertThat(requestPromise(40).millis()).isEqualTo(2_000);
   }
 

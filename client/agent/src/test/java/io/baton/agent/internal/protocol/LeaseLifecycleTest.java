@@ -183,7 +183,9 @@ class LeaseLifecycleTest {
     strict.advance(8_899);
     strict.takeEffects();
     strict.advance(1);
-    assertThat(strict.takeEffects()).contains("onPassive 30 DEADLINE").doesNotContain("interrupt 30");
+    assertThat(strict.takeEffects())
+        .contains("onPassive 30 DEADLINE")
+        .doesNotContain("interrupt 30");
     strict.advance(400);
     assertThat(strict.takeEffects()).contains("interrupt 30").doesNotContain("emergency 30");
     strict.advance(200);
@@ -225,7 +227,9 @@ class LeaseLifecycleTest {
         // The next iteration ticks the core again.
       }
     }
-    assertThat(strict.takeEffects()).contains("interrupt 30", "halt 30").doesNotContain("emergency 30");
+    assertThat(strict.takeEffects())
+        .contains("interrupt 30", "halt 30")
+        .doesNotContain("emergency 30");
   }
 
   @Test
@@ -233,7 +237,10 @@ class LeaseLifecycleTest {
     for (String failing : List.of("g", "h")) {
       CoreScript both = CoreScript.of("g", "h");
       both.core.start(both.now());
-      both.welcome(CoreScript.SESSION, both.assignment("g", 30, hold(30)), both.assignment("h", 31, hold(31)));
+      both.welcome(
+          CoreScript.SESSION,
+          both.assignment("g", 30, hold(30)),
+          both.assignment("h", 31, hold(31)));
       both.core.tick(both.now());
       both.receive(
           new InboundMessage.Ack(
@@ -320,7 +327,8 @@ class LeaseLifecycleTest {
     script.activate(30);
     script.takeEffects();
     script.receive(
-        script.endedAssignment(Cause.GROUP_DELETED, new InboundMessage.AssignedLease(0, 30, Cause.GROUP_DELETED)));
+        script.endedAssignment(
+            Cause.GROUP_DELETED, new InboundMessage.AssignedLease(0, 30, Cause.GROUP_DELETED)));
     assertThat(script.takeEffects()).contains("onPassive 30 GROUP_DELETED");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
@@ -339,7 +347,8 @@ class LeaseLifecycleTest {
     assertThat(script.takeEffects()).contains("onPassive 30 CLOSING").doesNotContain("send Leave");
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     script.onPassiveReturns(30);
-    assertThat(script.takeEffects()).containsExactly("send Report", "send Leave", "send CloseSession");
+    assertThat(script.takeEffects())
+        .containsExactly("send Report", "send Leave", "send CloseSession");
     script.receive(new InboundMessage.SessionGone(CoreScript.SESSION, ++script.revision, "left"));
     assertThat(script.takeEffects()).contains("closed");
     script.advance(60_000);

@@ -43,7 +43,9 @@ class OwnReleaseTest {
 
     Lapse releasing = new Lapse(0, 30, Cause.RESIGNED, "done");
     assertThat(script.lastReport().releasing()).containsExactly(releasing);
-    assertThat(script.takeEffects()).contains("onPassive 30 RESIGNED").doesNotContain("interrupt 30");
+    assertThat(script.takeEffects())
+        .contains("onPassive 30 RESIGNED")
+        .doesNotContain("interrupt 30");
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().releasing()).containsExactly(releasing);
@@ -120,7 +122,8 @@ class OwnReleaseTest {
     assertThat(script.takeEffects()).allMatch(line -> line.startsWith("send"));
     script.advanceRenewing(1);
     assertThat(script.isValid(lease)).isFalse();
-    assertThat(script.takeEffects()).containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
+    assertThat(script.takeEffects())
+        .containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
 
     script.onPassiveReturns(30);
     assertThat(script.lastReport().forced()).hasSize(1);

@@ -111,7 +111,9 @@ class PeerAgreementStateTest {
 
     advanceWithPromises(DEADLINE_MILLIS + 100);
 
-    assertThat(script.takeEffects()).noneMatch(l -> l.startsWith("ask")).contains("onPassive 30 DEADLINE");
+    assertThat(script.takeEffects())
+        .noneMatch(l -> l.startsWith("ask"))
+        .contains("onPassive 30 DEADLINE");
   }
 
   @Test
@@ -213,7 +215,10 @@ class PeerAgreementStateTest {
     script.welcome(CoreScript.SESSION, script.assignment(hold(31)));
     script.advance(400);
     assertThat(script.asked).isNotEmpty();
-    script.asked.keySet().forEach(n -> script.core.onPromiseResponse(script.now(), CoreScript.GROUP, n, 0));
+    script
+        .asked
+        .keySet()
+        .forEach(n -> script.core.onPromiseResponse(script.now(), CoreScript.GROUP, n, 0));
     script.advance(400);
 
     assertThat(script.isValid(next)).isFalse();

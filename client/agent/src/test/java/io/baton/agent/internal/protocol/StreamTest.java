@@ -158,7 +158,8 @@ class StreamTest {
     script.advance(3_999);
     assertThat(script.takeEffects()).doesNotContain("close stream 1");
     script.advance(1);
-    assertThat(script.takeEffects()).containsSubsequence("give up stream 1", "open stream 2, session 7");
+    assertThat(script.takeEffects())
+        .containsSubsequence("give up stream 1", "open stream 2, session 7");
   }
 
   @Test
@@ -168,7 +169,8 @@ class StreamTest {
     brief.joined();
     brief.takeEffects();
     brief.advance(6_000);
-    assertThat(brief.takeEffects().stream().filter(line -> line.startsWith("open"))).hasSizeGreaterThan(7);
+    assertThat(brief.takeEffects().stream().filter(line -> line.startsWith("open")))
+        .hasSizeGreaterThan(7);
   }
 
   /**
@@ -238,7 +240,8 @@ class StreamTest {
   @Test
   void aFailedLeaderIsNotRetriedOnAHintOfTheSameTerm() {
     script.core.onLeaderHint(script.now(), new LeaderHint(5, "n9:1", List.of()));
-    script.core.onStreamClosed(script.now(), script.stream, new StreamCloseReason.Broken("refused"));
+    script.core.onStreamClosed(
+        script.now(), script.stream, new StreamCloseReason.Broken("refused"));
     script.advance(150);
     assertThat(script.address).isNotEqualTo("n9:1");
     script.core.onStreamClosed(

@@ -92,7 +92,8 @@ class AgentEndToEndTest {
       agent.resign("orders", "exit code 137: out of memory");
 
       await().until(() -> coordinator.hasReceivedStopped(epoch));
-      assertThat(coordinator.received().stream().flatMap(m -> m.getReport().getLapsedList().stream()))
+      assertThat(
+              coordinator.received().stream().flatMap(m -> m.getReport().getLapsedList().stream()))
           .allSatisfy(
               lapse -> {
                 assertThat(lapse.getCause()).isEqualTo(LapseCause.LAPSE_CAUSE_RESIGNED);

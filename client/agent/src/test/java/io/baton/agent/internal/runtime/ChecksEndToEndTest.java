@@ -168,8 +168,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
   }
 
   @Test
-  void aSpecCommandRunsOnlyIfTheServiceAllowsIt(@TempDir Path directory)
-      throws IOException {
+  void aSpecCommandRunsOnlyIfTheServiceAllowsIt(@TempDir Path directory) throws IOException {
     Path trace = directory.resolve("trace");
     Check command =
         check("touch")
@@ -205,7 +204,8 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
         check("tcp").setTcp(TcpCheck.newBuilder().setAddress(coordinator.address())).build());
     try (Agent agent = builder().start()) {
       awaitReadiness("READY");
-      coordinator.specChecks(check("http").setHttp(HttpCheck.newBuilder().setUrl("http://[")).build());
+      coordinator.specChecks(
+          check("http").setHttp(HttpCheck.newBuilder().setUrl("http://[")).build());
       await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY check spec/http: "));
       coordinator.specChecks(
           check("grpc").setGrpc(GrpcCheck.newBuilder().setAddress(coordinator.address())).build());

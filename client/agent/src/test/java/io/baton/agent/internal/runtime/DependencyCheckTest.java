@@ -31,8 +31,7 @@ class DependencyCheckTest {
   void startupFailsIfADependencyIsMissing(String missing) throws Exception {
     try (URLClassLoader loader = new IncompleteClassLoader(missing)) {
       Runnable start =
-          (Runnable)
-              loader.loadClass(Start.class.getName()).getDeclaredConstructor().newInstance();
+          (Runnable) loader.loadClass(Start.class.getName()).getDeclaredConstructor().newInstance();
       assertThatThrownBy(start::run)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageStartingWith("the agent cannot use its dependencies: ")

@@ -354,7 +354,8 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     }
   }
 
-  private synchronized void onMessage(AgentMessage message, StreamObserver<CoordinatorMessage> out) {
+  private synchronized void onMessage(
+      AgentMessage message, StreamObserver<CoordinatorMessage> out) {
     received.add(message);
     if (silent) {
       return;

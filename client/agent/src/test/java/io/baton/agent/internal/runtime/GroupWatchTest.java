@@ -310,7 +310,11 @@ class GroupWatchTest {
     await()
         .atMost(TIMEOUT)
         .untilAsserted(
-            () -> assertThat(delivered).last().extracting(GroupSnapshot::revision).isEqualTo(revision));
+            () ->
+                assertThat(delivered)
+                    .last()
+                    .extracting(GroupSnapshot::revision)
+                    .isEqualTo(revision));
   }
 
   @Test

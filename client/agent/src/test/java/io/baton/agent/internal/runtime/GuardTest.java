@@ -48,13 +48,15 @@ class GuardTest {
 
   /** A fault that can be switched on and off. */
   enum Fault {
-    CLOCK_IS_UNREADABLE(GuardWorld::clockFails),
+    CLOCK_IS_UNREADABLE(GuardFixture::clockFails),
     MACHINE_IS_SUSPENDED((world, on) -> world.suspend(on ? 10_000 : 500)),
     MACHINE_IS_PAUSED_BY_ITS_HOST((world, on) -> world.pauseByHost(on ? 10_000 : 500)),
     WALL_CLOCK_IS_SET((world, on) -> world.setWall(on ? 3_600_000 : -3_600_000)),
-    STACK_OVERFLOWS(GuardWorld::stackOverflows),
-    CALLBACKS_ARE_REFUSED((world, on) -> world.callbacks.behavior(on ? Behavior.REJECTING : Behavior.NORMAL)),
-    CALLBACK_THREADS_HANG((world, on) -> world.callbacks.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
+    STACK_OVERFLOWS(GuardFixture::stackOverflows),
+    CALLBACKS_ARE_REFUSED(
+        (world, on) -> world.callbacks.behavior(on ? Behavior.REJECTING : Behavior.NORMAL)),
+    CALLBACK_THREADS_HANG(
+        (world, on) -> world.callbacks.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     SPARE_THREADS_HANG((world, on) -> world.spare.behavior(on ? Behavior.STUCK : Behavior.NORMAL)),
     NO_THREAD_CAN_BE_STARTED(
         (world, on) -> {
@@ -79,19 +81,19 @@ class GuardTest {
     LISTENER_THROWS((world, on) -> world.listenerThrows = on);
 
     @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless
-    private final BiConsumer<GuardWorld, Boolean> effect;
+    private final BiConsumer<GuardFixture, Boolean> effect;
 
-    Fault(BiConsumer<GuardWorld, Boolean> effect) {
+    Fault(BiConsumer<GuardFixture, Boolean> effect) {
       this.effect = effect;
     }
 
-    void set(GuardWorld world, boolean on) {
+    void set(GuardFixture world, boolean on) {
       effect.accept(world, on);
     }
   }
 
-  private static GuardWorld active(long seed, ThreadFactory log, long bootStepMillis) {
-    GuardWorld world = new GuardWorld(seed, NETWORK, new AsyncLog(log), bootStepMillis);
+  private static GuardFixture active(long seed, ThreadFactory log, long bootStepMillis) {
+    GuardFixture world = new GuardFixture(seed, NETWORK, new AsyncLog(log), bootStepMillis);
     world.run(100);
     world.grant();
     world.run(100);
@@ -102,7 +104,7 @@ class GuardTest {
   @ParameterizedTest
   @EnumSource(Fault.class)
   void survivesEachSingleFault(Fault fault) {
-    GuardWorld world = active(1, Thread::new, 10);
+    GuardFixture world = active(1, Thread::new, 10);
     fault.set(world, true);
     world.run(5_000);
     world.grant();
@@ -116,7 +118,7 @@ class GuardTest {
   @ParameterizedTest
   @ValueSource(longs = {10, 100, 1_000})
   void staysActiveWithoutFaults(long bootStepMillis) {
-    GuardWorld world = active(2, Thread::new, bootStepMillis);
+    GuardFixture world = active(2, Thread::new, bootStepMillis);
     for (int i = 0; i < 20; i++) {
       world.run(500);
       assertThat(world.isActive()).isTrue();
@@ -126,7 +128,7 @@ class GuardTest {
 
   @Test
   void aHangingLogDoesNotBlockTheAgent() {
-    GuardWorld world = active(3, task -> new Thread(() -> {}), 10);
+    GuardFixture world = active(3, task -> new Thread(() -> {}), 10);
     world.coordinator.stopResponding();
     world.run(5_000);
     world.shutDown();
@@ -135,7 +137,7 @@ class GuardTest {
   /** {@code onPassive} runs on the closing thread, which would have to wait for it anyway. */
   @Test
   void theClosingThreadCallsOnPassiveIfAllOtherThreadsHang() {
-    GuardWorld world = active(4, Thread::new, 10);
+    GuardFixture world = active(4, Thread::new, 10);
     world.watchdogHangs = true;
     for (ManualThreads pool : List.of(world.callbacks, world.spare, world.io, world.blocking)) {
       pool.behavior(Behavior.STUCK);
@@ -150,9 +152,10 @@ class GuardTest {
   @Test
   void callingOnPassiveAllocatesNoMemory() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    GuardWorld world = active(6, Thread::new, 10);
+    GuardFixture world = active(6, Thread::new, 10);
     long[] allocatedBytes = new long[2];
-    world.callbacks.beforeEachTask(() -> allocatedBytes[0] = threads.getCurrentThreadAllocatedBytes());
+    world.callbacks.beforeEachTask(
+        () -> allocatedBytes[0] = threads.getCurrentThreadAllocatedBytes());
     world.whenPassive = () -> allocatedBytes[1] = threads.getCurrentThreadAllocatedBytes();
     for (int i = 0; i < 3; i++) { // warm-up, to load classes
       world.coordinator.revoke("g", Cause.CAUSE_SWITCHOVER);
@@ -179,7 +182,7 @@ class GuardTest {
         };
     LOG.getLoggerContext().addTurboFilter(throwing);
     try {
-      GuardWorld world = active(5, Thread::new, 10);
+      GuardFixture world = active(5, Thread::new, 10);
       world.coordinator.stopResponding();
       world.run(5_000);
       world.shutDown();
@@ -201,7 +204,7 @@ class GuardTest {
 
   private static void combination(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    GuardWorld world = active(seed, Thread::new, random.nextInt(4) == 0 ? 1_000 : 10);
+    GuardFixture world = active(seed, Thread::new, random.nextInt(4) == 0 ? 1_000 : 10);
     Fault[] all = Fault.values();
     int changes = random.nextInt(2, 8);
     for (int i = 0; i < changes; i++) {

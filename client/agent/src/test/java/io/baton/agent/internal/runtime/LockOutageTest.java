@@ -32,7 +32,8 @@ final class LockOutageTest extends AgentWithCoordinator {
           .isInstanceOf(LocksUnavailableException.class)
           .hasMessageContaining("no coordinator");
 
-      assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .isLessThan(Duration.ofSeconds(2));
     }
   }
 }

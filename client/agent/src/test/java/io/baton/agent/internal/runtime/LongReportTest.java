@@ -57,7 +57,8 @@ class LongReportTest {
 
   @Test
   void distinguishesAnOverloadedStreamFromABrokenOne() {
-    assertThat(InboundCodec.closeReason(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
+    assertThat(
+            InboundCodec.closeReason(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
         .isEqualTo(new StreamCloseReason.Overloaded("RESOURCE_EXHAUSTED too large"));
     assertThat(InboundCodec.closeReason(Status.UNAVAILABLE, null))
         .isInstanceOf(StreamCloseReason.Broken.class);

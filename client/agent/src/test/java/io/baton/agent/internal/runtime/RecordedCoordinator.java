@@ -97,7 +97,8 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     };
   }
 
-  private synchronized void onMessage(AgentMessage received, StreamObserver<CoordinatorMessage> out) {
+  private synchronized void onMessage(
+      AgentMessage received, StreamObserver<CoordinatorMessage> out) {
     agent = out;
     if (received.hasJoin()) {
       joinId = received.getJoin().getJoinId();
@@ -149,7 +150,9 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
   }
 
   private static boolean mustAwait(@Nullable AgentMessage recorded) {
-    return recorded != null && !recorded.hasKeepAlive() && !(recorded.hasReport() && isIdle(recorded.getReport()));
+    return recorded != null
+        && !recorded.hasKeepAlive()
+        && !(recorded.hasReport() && isIdle(recorded.getReport()));
   }
 
   private static boolean isIdle(Report report) {
@@ -168,7 +171,11 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
       if (current.hasJoinAnswer()) {
         current.getJoinAnswerBuilder().setJoinId(joinId);
       } else if (current.hasWelcome()) {
-        current.getWelcomeBuilder().getLeaderBuilder().setLeaderAddress(address()).clearCoordinators();
+        current
+            .getWelcomeBuilder()
+            .getLeaderBuilder()
+            .setLeaderAddress(address())
+            .clearCoordinators();
       }
       agent.onNext(current.build());
     }

@@ -160,7 +160,8 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
             up.set(false);
             long before = coordinator.keepAlives();
             await().until(() -> coordinator.keepAlives() > before);
-            assertThat(coordinator.readiness()).noneMatch(message -> message.startsWith("UNHEALTHY"));
+            assertThat(coordinator.readiness())
+                .noneMatch(message -> message.startsWith("UNHEALTHY"));
 
             coordinator.requestRelease(GROUP, false);
             awaitReadiness("UNHEALTHY check port: connection refused");
@@ -176,7 +177,8 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
 
       assertThat(log.warnings())
           .anyMatch(line -> line.startsWith("close() timed out") && line.contains("group orders"));
-      assertThat(coordinator.received()).noneMatch(message -> message.hasClose() || message.hasLeave());
+      assertThat(coordinator.received())
+          .noneMatch(message -> message.hasClose() || message.hasLeave());
     } finally {
       stop.complete(null);
     }

@@ -20,7 +20,8 @@ final class GroupViewAssemblerTest {
         GroupChanges.newBuilder()
             .addActives(slot)
             .addMembers(PresentMember.newBuilder().setId("a"));
-    assertThat(assembler.accept(WatchGroupResponse.newBuilder().setChanges(changes).build())).isTrue();
+    assertThat(assembler.accept(WatchGroupResponse.newBuilder().setChanges(changes).build()))
+        .isTrue();
     return assembler.snapshot();
   }
 

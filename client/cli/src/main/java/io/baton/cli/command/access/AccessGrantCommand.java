@@ -23,11 +23,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Creates or changes an account. A token is generated locally, and only its hash is sent to the cluster.
+ * Creates or changes an account. A token is generated locally, and only its hash is sent to the
+ * cluster.
  */
-@Command(
-    name = "grant",
-    description = "Grant a role to an account, replacing its current role.")
+@Command(name = "grant", description = "Grant a role to an account, replacing its current role.")
 public final class AccessGrantCommand extends AccessChangeCommand {
   private static final List<String> ROLES = List.of("viewer", "agent", "operator", "admin", "none");
 
@@ -59,7 +58,9 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   @Option(
       names = "--token",
       paramLabel = "FILE",
-      description = "Generate a token for the account and write it to this file. The previous token is revoked.")
+      description =
+          "Generate a token for the account and write it to this file. The previous token is"
+              + " revoked.")
   @Nullable Path token;
 
   public AccessGrantCommand(CliContext context) {
@@ -70,7 +71,8 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   public ExitCode run(ClusterClient cluster) {
     if (!ROLES.contains(role.toLowerCase(Locale.ROOT))) {
       throw new CommandFailure(
-          ExitCode.USAGE, "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
+          ExitCode.USAGE,
+          "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
     Account.Builder account =
         Account.newBuilder()
@@ -87,7 +89,9 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   }
 
   /**
-   * Grants the role with a new token. The request is sent only after the token was written to a temporary file, and the target file is replaced only after the cluster has accepted the request.
+   * Grants the role with a new token. The request is sent only after the token was written to a
+   * temporary file, and the target file is replaced only after the cluster has accepted the
+   * request.
    */
   private ChangeAccessResponse grantWithToken(
       ClusterClient cluster, Account.Builder account, Path file) {

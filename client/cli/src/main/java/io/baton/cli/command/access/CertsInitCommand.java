@@ -13,9 +13,7 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Creates a certificate authority. Does not connect to the cluster.
- */
+/** Creates a certificate authority. Does not connect to the cluster. */
 @Command(name = "init", description = "Create a certificate authority (CA).")
 public final class CertsInitCommand implements Runnable {
   private final CliContext context;
@@ -26,7 +24,10 @@ public final class CertsInitCommand implements Runnable {
       description = "Directory in which to create the CA. Default: ${DEFAULT-VALUE}.")
   Path ca = Path.of("baton-ca");
 
-  @Option(names = "--valid", paramLabel = "DURATION", description = "Validity period of the CA certificate. Default: 3650d.")
+  @Option(
+      names = "--valid",
+      paramLabel = "DURATION",
+      description = "Validity period of the CA certificate. Default: 3650d.")
   Duration valid = Duration.ofDays(3650);
 
   public CertsInitCommand(CliContext context) {
@@ -39,10 +40,15 @@ public final class CertsInitCommand implements Runnable {
       var unused = Authority.create(ca, Instant.now().plus(valid));
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
-          ExitCode.PRECONDITION, ca + " already contains a certificate authority; choose another directory with --ca");
+          ExitCode.PRECONDITION,
+          ca + " already contains a certificate authority; choose another directory with --ca");
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);
+      throw new CommandFailure(
+          ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);
     }
-    context.printText("Created a certificate authority in " + ca + ". Anyone with its ca.key controls the cluster.");
+    context.printText(
+        "Created a certificate authority in "
+            + ca
+            + ". Anyone with its ca.key controls the cluster.");
   }
 }

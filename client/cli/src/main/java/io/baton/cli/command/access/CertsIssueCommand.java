@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Issues or renews a certificate. Does not connect to the cluster.
- */
+/** Issues or renews a certificate. Does not connect to the cluster. */
 @Command(
     name = "issue",
     description = "Issue a certificate with a new key, or renew an existing certificate.")
@@ -37,7 +35,8 @@ public final class CertsIssueCommand implements Runnable {
       split = ",",
       paramLabel = "HOST",
       description =
-          "Host names and IP addresses at which the certificate's owner accepts connections. Required for a coordinator. A renewal keeps the existing hosts by default.")
+          "Host names and IP addresses at which the certificate's owner accepts connections."
+              + " Required for a coordinator. A renewal keeps the existing hosts by default.")
   List<String> hosts = new ArrayList<>();
 
   @Option(
@@ -52,7 +51,10 @@ public final class CertsIssueCommand implements Runnable {
       description = "Directory of the certificate authority. Default: ${DEFAULT-VALUE}.")
   Path ca = Path.of("baton-ca");
 
-  @Option(names = "--valid", paramLabel = "DURATION", description = "Validity period of the certificate. Default: 365d.")
+  @Option(
+      names = "--valid",
+      paramLabel = "DURATION",
+      description = "Validity period of the certificate. Default: 365d.")
   Duration valid = Duration.ofDays(365);
 
   public CertsIssueCommand(CliContext context) {
@@ -72,15 +74,24 @@ public final class CertsIssueCommand implements Runnable {
       }
       if (name.startsWith("coordinator-") && hosts.isEmpty()) {
         throw new CommandFailure(
-            ExitCode.USAGE, "--host is required for a coordinator; list the hosts of its addresses");
+            ExitCode.USAGE,
+            "--host is required for a coordinator; list the hosts of its addresses");
       }
       Instant expiry = Authority.in(ca).issue(name, hosts, Instant.now().plus(valid), directory);
       context.printText(
-          "Wrote the certificate for " + name + " to " + directory + ". It is valid until " + expiry.truncatedTo(ChronoUnit.SECONDS) + ".");
+          "Wrote the certificate for "
+              + name
+              + " to "
+              + directory
+              + ". It is valid until "
+              + expiry.truncatedTo(ChronoUnit.SECONDS)
+              + ".");
     } catch (NoSuchFileException e) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
-          e.getFile() + " is missing; specify the CA directory with --ca, or create a CA: baton certs init");
+          e.getFile()
+              + " is missing; specify the CA directory with --ca, or create a CA: baton certs"
+              + " init");
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, "--host: " + e.getMessage());
     } catch (IOException | GeneralSecurityException e) {

@@ -3,13 +3,12 @@ package io.baton.cli.command.cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The parent of the {@code baton cluster} subcommands.
- */
+/** The parent of the {@code baton cluster} subcommands. */
 @Command(
     name = "cluster",
     description = "Manage the cluster's feature level.",
-    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
+    synopsisSubcommandLabel = "SUBCOMMAND",
+    commandListHeading = "Subcommands:%n")
 public final class ClusterCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 

@@ -12,19 +12,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * Adds a coordinator to the cluster. The coordinator must be running, with an empty data directory and an id that was never used.
+ * Adds a coordinator to the cluster. The coordinator must be running, with an empty data directory
+ * and an id that was never used.
  */
 @Command(
     name = "add",
     footer = {"", "The default --timeout is 1m."},
-    description = "Add a coordinator. It must already be running, with a new id and an empty data directory.")
+    description =
+        "Add a coordinator. It must already be running, with a new id and an empty data directory.")
 public final class CoordinatorAddCommand extends ClusterSubcommand {
   /**
    * Allows time for the new coordinator to catch up, which it must do before it becomes a voter.
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  @Parameters(paramLabel = "ID", description = "Id of the new coordinator. It must never have been used before.")
+  @Parameters(
+      paramLabel = "ID",
+      description = "Id of the new coordinator. It must never have been used before.")
   String id = "";
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();

@@ -3,13 +3,12 @@ package io.baton.cli.command.cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The parent of the {@code baton coordinator} subcommands.
- */
+/** The parent of the {@code baton coordinator} subcommands. */
 @Command(
     name = "coordinator",
     description = "List, add, replace or remove coordinators.",
-    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
+    synopsisSubcommandLabel = "SUBCOMMAND",
+    commandListHeading = "Subcommands:%n")
 public final class CoordinatorCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 

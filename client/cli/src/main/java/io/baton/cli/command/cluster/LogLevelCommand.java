@@ -88,9 +88,12 @@ public final class LogLevelCommand extends ClusterSubcommand {
     List<String> ids = all.stream().map(Coordinator::getId).toList();
     if (!coordinatorId.isEmpty() && !ids.contains(coordinatorId)) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND, "there is no coordinator " + coordinatorId + Spelling.suggestion(coordinatorId, ids));
+          ExitCode.NOT_FOUND,
+          "there is no coordinator " + coordinatorId + Spelling.suggestion(coordinatorId, ids));
     }
-    return all.stream().filter(one -> coordinatorId.isEmpty() || one.getId().equals(coordinatorId)).toList();
+    return all.stream()
+        .filter(one -> coordinatorId.isEmpty() || one.getId().equals(coordinatorId))
+        .toList();
   }
 
   private LogLevelsResponse getOrSetLevels(ClusterAdmin admin, String address) {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
- * The options and steps shared by subcommands that work on a stopped coordinator's files. The server's {@code baton-recovery} tool does the work.
+ * The options and steps shared by subcommands that work on a stopped coordinator's files. The
+ * server's {@code baton-recovery} tool does the work.
  */
 final class OfflineRecoveryCommand {
   @Option(
@@ -22,13 +23,21 @@ final class OfflineRecoveryCommand {
       description = "Configuration file that the coordinators will be started with.")
   String config = "";
 
-  @Option(names = "--node.id", paramLabel = "ID", description = "Id of this coordinator, as for baton server.")
+  @Option(
+      names = "--node.id",
+      paramLabel = "ID",
+      description = "Id of this coordinator, as for baton server.")
   String id = "";
 
-  @Option(names = "--node.data-dir", paramLabel = "DIR", description = "Data directory of this coordinator, as for baton server.")
+  @Option(
+      names = "--node.data-dir",
+      paramLabel = "DIR",
+      description = "Data directory of this coordinator, as for baton server.")
   String directory = "";
 
-  @Option(names = "--dry-run", description = "Show what would be kept and lost, without changing anything.")
+  @Option(
+      names = "--dry-run",
+      description = "Show what would be kept and lost, without changing anything.")
   boolean dryRun;
 
   @Option(
@@ -36,9 +45,7 @@ final class OfflineRecoveryCommand {
       description = "Do not prompt for confirmation.")
   boolean yes;
 
-  /**
-   * Prints the plan, prompts for confirmation, and runs the action.
-   */
+  /** Prints the plan, prompts for confirmation, and runs the action. */
   void confirmAndRun(CliContext context, String action, Path file) {
     run(context, arguments("plan-" + action, file));
     if (dryRun) {
@@ -69,14 +76,16 @@ final class OfflineRecoveryCommand {
   static void run(CliContext context, String... arguments) {
     if (context.isMachineReadable()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--output: this subcommand has only text output; use its exit code in scripts");
+          ExitCode.USAGE,
+          "--output: this subcommand has only text output; use its exit code in scripts");
     }
     ToolProvider tool =
         ToolProvider.findFirst("baton-recovery")
             .orElseThrow(
                 () ->
                     new CommandFailure(
-                        ExitCode.FAILED, "this subcommand needs the server, which is not installed with this CLI"));
+                        ExitCode.FAILED,
+                        "this subcommand needs the server, which is not installed with this CLI"));
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code = tool.run(new PrintWriter(out), new PrintWriter(err), arguments);

@@ -6,14 +6,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Writes a backup from a surviving data directory, and restores that directory from the backup.
- */
+/** Writes a backup from a surviving data directory, and restores that directory from the backup. */
 @Command(
     name = "recover",
     description = {
       "Recover the cluster from one data directory after a permanent loss of quorum.",
-      "Also use it if data directories were rolled back to an older copy. Stop all coordinators, then run it on the one for which --dry-run shows the highest term. If terms are equal, choose the highest revision."
+      "Also use it if data directories were rolled back to an older copy. Stop all coordinators,"
+          + " then run it on the one for which --dry-run shows the highest term. If terms are"
+          + " equal, choose the highest revision."
     })
 public final class RecoverCommand implements Runnable {
   private final CliContext context;
@@ -22,7 +22,8 @@ public final class RecoverCommand implements Runnable {
       names = "--to",
       paramLabel = "FILE",
       description =
-          "Backup file to write, from which you restore the other coordinators. Default: ${DEFAULT-VALUE}.")
+          "Backup file to write, from which you restore the other coordinators. Default:"
+              + " ${DEFAULT-VALUE}.")
   Path file = Path.of("recovered.backup");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();

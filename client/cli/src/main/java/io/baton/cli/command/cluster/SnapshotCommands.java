@@ -3,13 +3,12 @@ package io.baton.cli.command.cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The parent of the {@code baton snapshot} subcommands.
- */
+/** The parent of the {@code baton snapshot} subcommands. */
 @Command(
     name = "snapshot",
     description = "Save, verify or restore a backup.",
-    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
+    synopsisSubcommandLabel = "SUBCOMMAND",
+    commandListHeading = "Subcommands:%n")
 public final class SnapshotCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 

@@ -6,9 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/**
- * Restores a stopped coordinator's data directory from a backup.
- */
+/** Restores a stopped coordinator's data directory from a backup. */
 @Command(
     name = "restore",
     description = {

@@ -35,7 +35,10 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
     context.warnIfStale(cluster, read);
     SaveBackupRequest request = SaveBackupRequest.newBuilder().setLocal(read.local).build();
     long revision =
-        context.operator(cluster).cluster().saveBackup(request, file, context.timeoutOr(TRANSFER_TIMEOUT));
+        context
+            .operator(cluster)
+            .cluster()
+            .saveBackup(request, file, context.timeoutOr(TRANSFER_TIMEOUT));
     SaveBackupResponse saved = SaveBackupResponse.newBuilder().setRevision(revision).build();
     context.print(saved, () -> "Saved revision " + revision + " to " + file + ".");
     return ExitCode.OK;

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/**
- * Verifies a backup by reading all of it. Does not connect to the cluster.
- */
-@Command(name = "verify", description = "Verify the integrity of a backup, and summarize its contents.")
+/** Verifies a backup by reading all of it. Does not connect to the cluster. */
+@Command(
+    name = "verify",
+    description = "Verify the integrity of a backup, and summarize its contents.")
 public final class SnapshotVerifyCommand implements Runnable {
   private final CliContext context;
 

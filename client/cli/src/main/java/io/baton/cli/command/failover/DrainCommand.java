@@ -66,7 +66,8 @@ public final class DrainCommand extends ClusterSubcommand {
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "With --no-wait, return at once instead of waiting until all leases have moved.")
+      description =
+          "With --no-wait, return at once instead of waiting until all leases have moved.")
   boolean wait = true;
 
   public DrainCommand(CliContext context) {
@@ -122,7 +123,9 @@ public final class DrainCommand extends ClusterSubcommand {
   private List<String> interruptNotice(DrainRequest drainRequest) {
     return List.of(
         "interrupted; the drain continues. To see the remaining leases: baton leases",
-        force ? LATER_NOT_FORCED : ReleaseDescriptions.options(DrainProgress.command(drainRequest)));
+        force
+            ? LATER_NOT_FORCED
+            : ReleaseDescriptions.options(DrainProgress.command(drainRequest)));
   }
 
   private List<ForcedStop> await(Drain drain, Duration timeout) {

@@ -12,11 +12,13 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The target of a drain or an undrain: one member, or a host with all its members.
- */
+/** The target of a drain or an undrain: one member, or a host with all its members. */
 final class DrainTarget {
-  @Parameters(index = "0", arity = "0..1", paramLabel = "GROUP", description = "Group of the member.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "GROUP",
+      description = "Group of the member.")
   String group = "";
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = "Member id.")
@@ -26,7 +28,8 @@ final class DrainTarget {
       names = "--host",
       paramLabel = "HOST",
       description =
-          "Select every member that reports this host, in all groups. Case is ignored, and a short name matches a fully qualified one.")
+          "Select every member that reports this host, in all groups. Case is ignored, and a short"
+              + " name matches a fully qualified one.")
   String host = "";
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
@@ -36,16 +39,12 @@ final class DrainTarget {
     return !host.isEmpty();
   }
 
-  /**
-   * Returns the target's name for use at the start of a sentence.
-   */
+  /** Returns the target's name for use at the start of a sentence. */
   String name() {
     return isHost() ? "Host " + host : member + " of " + group;
   }
 
-  /**
-   * Replaces the host name that the user typed with the name that is registered in the cluster.
-   */
+  /** Replaces the host name that the user typed with the name that is registered in the cluster. */
   void useHost(String known, DrainRequest.Builder request, CliContext context) {
     if (!known.equals(host)) {
       context.notice("host " + host + " is registered in the cluster as " + known);
@@ -69,14 +68,16 @@ final class DrainTarget {
   }
 
   /**
-   * Builds the request. Throws {@link CommandFailure} unless the arguments name either one member or one host.
+   * Builds the request. Throws {@link CommandFailure} unless the arguments name either one member
+   * or one host.
    */
   DrainRequest.Builder request(CliContext context) {
     boolean oneMember = !group.isEmpty() && !member.isEmpty() && host.isEmpty();
     boolean allOfAHost = group.isEmpty() && !host.isEmpty();
     if (!oneMember && !allOfAHost) {
       throw new CommandFailure(
-          ExitCode.USAGE, "specify either GROUP and MEMBER, or --host, which applies to all groups");
+          ExitCode.USAGE,
+          "specify either GROUP and MEMBER, or --host, which applies to all groups");
     }
     DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
     return isHost()

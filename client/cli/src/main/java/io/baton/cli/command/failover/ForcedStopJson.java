@@ -23,7 +23,8 @@ final class ForcedStopJson {
    *
    * @param plain the result for {@code -o json=v2} and {@code -o yaml}
    */
-  static void print(CliContext context, Message response, JsonObject plain, List<ForcedStop> stops) {
+  static void print(
+      CliContext context, Message response, JsonObject plain, List<ForcedStop> stops) {
     if (context.format() == OutputFormat.json && !stops.isEmpty()) {
       JsonObject json = JsonParser.parseString(ProtoJson.pretty(response)).getAsJsonObject();
       context.print(PlainJson.pretty(withStops(json, stops)));

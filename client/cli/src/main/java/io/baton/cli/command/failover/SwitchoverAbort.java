@@ -37,7 +37,8 @@ final class SwitchoverAbort {
             .build();
     AbortHandoverResponse response = context.operator(cluster).abortHandovers(request);
     if (response.getAborted() == 0) {
-      throw nothingAborted(switchover, lease.map(SwitchoverAbort::reasonNotAborted).orElse("the slot is free"));
+      throw nothingAborted(
+          switchover, lease.map(SwitchoverAbort::reasonNotAborted).orElse("the slot is free"));
     }
     context.print(
         response,

@@ -88,7 +88,9 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "With --no-wait, return at once instead of waiting until the new active member has started.")
+      description =
+          "With --no-wait, return at once instead of waiting until the new active member has"
+              + " started.")
   boolean wait = true;
 
   public SwitchoverCommand(CliContext context) {
@@ -191,7 +193,10 @@ public final class SwitchoverCommand extends ClusterSubcommand {
                 + (to.isEmpty() ? "another member" : to)
                 + " is a candidate within "
                 + TimeFormats.setting(deadline.toMillis());
-    return begun.getFrom() + action + ". Follow the handover: " + HandoverTracker.watchCommand(request, begun);
+    return begun.getFrom()
+        + action
+        + ". Follow the handover: "
+        + HandoverTracker.watchCommand(request, begun);
   }
 
   private void printStep(ClusterClient cluster, Switchover.Step step) {
@@ -208,7 +213,8 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     ExplainRequest request = ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build();
     try {
       String why =
-          ExplanationText.exclusionReasons(to, context.operator(cluster).failovers().explain(request));
+          ExplanationText.exclusionReasons(
+              to, context.operator(cluster).failovers().explain(request));
       return why.isEmpty() ? "" : ": " + why;
     } catch (CommandFailure unknown) {
       return "";

@@ -12,9 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * Implements {@code baton undrain}, which ends a drain.
- */
+/** Implements {@code baton undrain}, which ends a drain. */
 @Command(
     name = "undrain",
     description = {

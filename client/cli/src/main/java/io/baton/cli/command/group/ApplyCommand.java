@@ -18,19 +18,16 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Implements {@code baton apply}, which creates and updates groups from a file.
- */
+/** Implements {@code baton apply}, which creates and updates groups from a file. */
 @Command(
     name = "apply",
     description = {
       "Create or update groups from a YAML file.",
-      "The file has one YAML document per group. Omitted keys are set to their defaults. If the file contains an error, nothing is applied."
+      "The file has one YAML document per group. Omitted keys are set to their defaults. If the"
+          + " file contains an error, nothing is applied."
     })
 public final class ApplyCommand extends ClusterSubcommand {
-  /**
-   * The maximum number of group names in an error message.
-   */
+  /** The maximum number of group names in an error message. */
   private static final int MAX_NAMES = 10;
 
   @Option(
@@ -88,7 +85,8 @@ public final class ApplyCommand extends ClusterSubcommand {
             progress.step();
             if (result.hasRefusal()) {
               details.add(result.getRefusal());
-              rejections.add(change.file().formatRejection(result.getRefusal()) + "; it was not applied");
+              rejections.add(
+                  change.file().formatRejection(result.getRefusal()) + "; it was not applied");
             } else {
               done.put(change.name(), change.withStoredResult(result));
             }
@@ -105,9 +103,7 @@ public final class ApplyCommand extends ClusterSubcommand {
     }
   }
 
-  /**
-   * Adds the completed changes to the report, in the order of the file.
-   */
+  /** Adds the completed changes to the report, in the order of the file. */
   private static void addInOrder(
       List<GroupChange> planned, Map<String, GroupChange> done, ApplyReport report) {
     for (GroupChange change : planned) {
@@ -121,7 +117,12 @@ public final class ApplyCommand extends ClusterSubcommand {
   private static String names(List<GroupChange> changes, int from) {
     List<GroupChange> remaining = changes.subList(from, changes.size());
     String names =
-        remaining.stream().limit(MAX_NAMES).map(GroupChange::name).collect(Collectors.joining(", "));
-    return remaining.size() > MAX_NAMES ? names + " and " + (remaining.size() - MAX_NAMES) + " more" : names;
+        remaining.stream()
+            .limit(MAX_NAMES)
+            .map(GroupChange::name)
+            .collect(Collectors.joining(", "));
+    return remaining.size() > MAX_NAMES
+        ? names + " and " + (remaining.size() - MAX_NAMES) + " more"
+        : names;
   }
 }

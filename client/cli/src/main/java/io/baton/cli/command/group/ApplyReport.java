@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Reports the outcome for each group of a file, as text or in a machine-readable format.
- */
+/** Reports the outcome for each group of a file, as text or in a machine-readable format. */
 final class ApplyReport {
   /**
    * If a file has more groups than this, the report lists only the changed groups, without diffs.
@@ -37,6 +35,7 @@ final class ApplyReport {
 
   /**
    * Creates an empty report.
+   *
    * @param groups the number of groups in the file
    */
   ApplyReport(CliContext context, GroupStore store, boolean dryRun, int groups) {
@@ -51,9 +50,7 @@ final class ApplyReport {
     changes.add(change);
   }
 
-  /**
-   * Prints the report as YAML if that format is selected, and otherwise as plain JSON.
-   */
+  /** Prints the report as YAML if that format is selected, and otherwise as plain JSON. */
   void printPlain() {
     context.print(
         context.format() == OutputFormat.yaml ? PlainYaml.of(plain()) : PlainJson.pretty(plain()));
@@ -72,7 +69,8 @@ final class ApplyReport {
   }
 
   /**
-   * Reads the stored groups back. A failure is only a warning, because the applied changes must be reported even if the cluster has stopped responding.
+   * Reads the stored groups back. A failure is only a warning, because the applied changes must be
+   * reported even if the cluster has stopped responding.
    */
   private Map<String, Group> readStoredGroups() {
     Map<String, Group> found = new HashMap<>();
@@ -162,9 +160,7 @@ final class ApplyReport {
         unchanged);
   }
 
-  /**
-   * Prints the cluster's warnings about specs that it accepted.
-   */
+  /** Prints the cluster's warnings about specs that it accepted. */
   private void printWarnings() {
     List<GroupChange> warned =
         changes.stream().filter(change -> change.result().getWarningsCount() > 0).toList();

@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Runs the user's editor on a temporary file.
- */
+/** Runs the user's editor on a temporary file. */
 final class ExternalEditor implements AutoCloseable {
   private final String command;
   private final Path file;
@@ -32,9 +30,7 @@ final class ExternalEditor implements AutoCloseable {
     }
   }
 
-  /**
-   * Opens the text in the editor, blocks until the editor exits, and returns the edited text.
-   */
+  /** Opens the text in the editor, blocks until the editor exits, and returns the edited text. */
   String edit(String text) {
     try {
       Files.writeString(file, text);
@@ -45,7 +41,8 @@ final class ExternalEditor implements AutoCloseable {
               .waitFor();
       if (code != 0) {
         throw new CommandFailure(
-            ExitCode.FAILED, "the editor (" + command + ") exited with status " + code + "; nothing was changed");
+            ExitCode.FAILED,
+            "the editor (" + command + ") exited with status " + code + "; nothing was changed");
       }
       return SavedText.decode(Files.readAllBytes(file));
     } catch (IOException e) {
@@ -56,9 +53,7 @@ final class ExternalEditor implements AutoCloseable {
     }
   }
 
-  /**
-   * Prevents the temporary file from being deleted on close, and returns its path.
-   */
+  /** Prevents the temporary file from being deleted on close, and returns its path. */
   Path keep() {
     kept = true;
     return file;

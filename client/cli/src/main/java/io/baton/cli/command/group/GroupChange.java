@@ -13,11 +13,13 @@ import java.util.List;
 
 /**
  * A group's definition in a file, with the result of applying it.
+ *
  * @param result the actual result, or the predicted result while the change is only planned
  */
 record GroupChange(GroupFile file, AppliedGroup result) {
   /**
-   * Returns the changes that applying the groups would make. Throws a {@link CommandFailure} that lists every rejection.
+   * Returns the changes that applying the groups would make. Throws a {@link CommandFailure} that
+   * lists every rejection.
    */
   static List<GroupChange> plan(List<GroupFile> files, GroupStore store, ProgressLine progress) {
     List<GroupChange> planned = new ArrayList<>();
@@ -54,15 +56,14 @@ record GroupChange(GroupFile file, AppliedGroup result) {
   }
 
   /**
-   * Returns a request to store the group, which fails if the group's spec no longer has the given revision.
+   * Returns a request to store the group, which fails if the group's spec no longer has the given
+   * revision.
    */
   GroupToApply toRequest(long revision) {
     return toRequest(file, revision);
   }
 
-  /**
-   * Returns a copy with the revision and the warnings of the stored group.
-   */
+  /** Returns a copy with the revision and the warnings of the stored group. */
   GroupChange withStoredResult(AppliedGroup done) {
     return new GroupChange(
         file,
@@ -85,16 +86,12 @@ record GroupChange(GroupFile file, AppliedGroup result) {
     return result.hasBefore() && result.getBefore().equals(result.getAfter());
   }
 
-  /**
-   * Returns the outcome: {@code created}, {@code changed} or {@code unchanged}.
-   */
+  /** Returns the outcome: {@code created}, {@code changed} or {@code unchanged}. */
   String outcome() {
     return isCreation() ? "created" : isEmpty() ? "unchanged" : "changed";
   }
 
-  /**
-   * Returns the lines of the diff, or an empty list if nothing changes.
-   */
+  /** Returns the lines of the diff, or an empty list if nothing changes. */
   List<String> diff() {
     return isCreation()
         ? SpecDiff.ofNew(name(), file.spec())

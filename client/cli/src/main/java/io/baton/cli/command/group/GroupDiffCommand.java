@@ -12,9 +12,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Shows what applying a group file would change.
- */
+/** Shows what applying a group file would change. */
 @Command(
     name = "diff",
     description = {

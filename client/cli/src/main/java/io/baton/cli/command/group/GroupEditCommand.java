@@ -16,9 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton group edit}.
- */
+/** Implements {@code baton group edit}. */
 @Command(
     name = "edit",
     description = {
@@ -65,7 +63,8 @@ public final class GroupEditCommand extends ClusterSubcommand {
   }
 
   /**
-   * Prompts the user to edit again if the text is invalid. Other failures, such as a concurrent change, cannot be fixed in the editor.
+   * Prompts the user to edit again if the text is invalid. Other failures, such as a concurrent
+   * change, cannot be fixed in the editor.
    */
   private boolean shouldEditAgain(CommandFailure failure) {
     if (failure.code() != ExitCode.USAGE || !context.streams().interactive()) {
@@ -78,7 +77,9 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private ExitCode store(String text, Group current, GroupStore store) {
     List<GroupFile> files = SpecFiles.parse(name, text, context.streams().environment());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
-      throw new CommandFailure(ExitCode.USAGE, "the file must contain exactly one group, and its name cannot be changed");
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "the file must contain exactly one group, and its name cannot be changed");
     }
     GroupChange planned =
         GroupChange.plan(files, store, new ProgressLine(context.streams(), "", 1)).get(0);
@@ -98,7 +99,8 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private static GroupChange stored(GroupChange planned, AppliedGroup result) {
     if (result.hasRefusal()) {
       throw new CommandFailure(
-          GroupStore.exitCode(result.getRefusal()), planned.file().formatRejection(result.getRefusal()));
+          GroupStore.exitCode(result.getRefusal()),
+          planned.file().formatRejection(result.getRefusal()));
     }
     return planned.withStoredResult(result);
   }

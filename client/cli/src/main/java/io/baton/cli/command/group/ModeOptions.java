@@ -19,7 +19,8 @@ final class ModeOptions {
       paramLabel = "MODE",
       converter = ModeConverter.class,
       description =
-          "Group mode: active-passive (the default), n-active, sharded or all-active. Cannot be changed later.")
+          "Group mode: active-passive (the default), n-active, sharded or all-active. Cannot be"
+              + " changed later.")
   Mode mode = Mode.MODE_UNSPECIFIED;
 
   @Option(

@@ -16,16 +16,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Reads group files from disk or from standard input.
- */
+/** Reads group files from disk or from standard input. */
 final class SpecFiles {
   private static final int MAX_BYTES = 16 << 20;
 
   private SpecFiles() {}
 
   /**
-   * Reads the file, or standard input if the path is {@code -}. Throws a {@link CommandFailure} with one line for each error.
+   * Reads the file, or standard input if the path is {@code -}. Throws a {@link CommandFailure}
+   * with one line for each error.
    */
   static List<GroupFile> read(String path, ProcessStreams streams) {
     boolean piped = path.equals("-");
@@ -33,7 +32,8 @@ final class SpecFiles {
     try (InputStream in = piped ? streams.in() : Files.newInputStream(Path.of(path))) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new CommandFailure(ExitCode.USAGE, name + ": the file is larger than " + MAX_BYTES + " bytes");
+        throw new CommandFailure(
+            ExitCode.USAGE, name + ": the file is larger than " + MAX_BYTES + " bytes");
       }
       return parse(name, SavedText.decode(bytes), streams.environment());
     } catch (IOException unreadable) {

@@ -10,9 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * The options that set fields of a group's spec.
- */
+/** The options that set fields of a group's spec. */
 final class SpecOptions {
   @Option(
       names = "--ttl",

@@ -21,17 +21,19 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/**
- * Implements {@code baton doctor}, which runs diagnostic checks and suggests fixes.
- */
+/** Implements {@code baton doctor}, which runs diagnostic checks and suggests fixes. */
 @Command(
     name = "doctor",
     description = "Diagnose the cluster and its environment, and suggest fixes.",
     footer = {
       "",
-      "Checks endpoints, credentials, certificates, ports, the quorum, versions, settings, clocks, disks, round trips and groups. It changes nothing, and works without a leader. Round trips are measured from this machine, so run it where your services run. --timeout applies to each request.",
+      "Checks endpoints, credentials, certificates, ports, the quorum, versions, settings, clocks,"
+          + " disks, round trips and groups. It changes nothing, and works without a leader. Round"
+          + " trips are measured from this machine, so run it where your services run. --timeout"
+          + " applies to each request.",
       "",
-      "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no leader or quorum, 8 permission denied."
+      "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member), 3 no"
+          + " coordinator reachable, 4 no leader or quorum, 8 permission denied."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private final CliContext context;
@@ -65,7 +67,8 @@ public final class DoctorCommand implements Callable<Integer> {
             List.of(leader), context.credentials(), context.timeout(), context::notice)) {
       return new PagedLister(cluster, true).complete(status);
     } catch (CommandFailure failure) {
-      context.notice("warning: only the first page of groups is checked: " + failure.lines().get(0));
+      context.notice(
+          "warning: only the first page of groups is checked: " + failure.lines().get(0));
       return status;
     }
   }

@@ -27,7 +27,9 @@ public final class GroupsCommand extends ClusterSubcommand {
     ListGroupsRequest request = ListGroupsRequest.newBuilder().setLocal(read.local).build();
     ListGroupsResponse response = context.operator(cluster).groups().list(request);
     context.printGroups(
-        response, response.getGroupsList(), display -> ListTables.groups(response.getGroupsList(), display));
+        response,
+        response.getGroupsList(),
+        display -> ListTables.groups(response.getGroupsList(), display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

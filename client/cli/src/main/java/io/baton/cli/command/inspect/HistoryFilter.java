@@ -6,16 +6,19 @@ import java.util.Set;
 
 /**
  * A client-side filter for events, for criteria that the gRPC API does not support.
+ *
  * @param sinceMillis the earliest event time, or 0 for no limit
  * @param untilMillis the latest event time
  * @param member the member to match, or an empty string to match all events
  * @param causes the causes to match, or an empty set to match all events
- * @param handovers whether to match only events that complete a handover; if so, {@code causes} applies to the handover's cause
+ * @param handovers whether to match only events that complete a handover; if so, {@code causes}
+ *     applies to the handover's cause
  */
 record HistoryFilter(
     long sinceMillis, long untilMillis, String member, Set<Cause> causes, boolean handovers) {
   /**
-   * The assumed maximum clock skew between coordinators. Each event has the wall-clock time of the leader that recorded it, so an older event may have a later timestamp.
+   * The assumed maximum clock skew between coordinators. Each event has the wall-clock time of the
+   * leader that recorded it, so an older event may have a later timestamp.
    */
   private static final long SKEW_MILLIS = 60_000;
 
@@ -36,9 +39,7 @@ record HistoryFilter(
         && (causes.isEmpty() || causes.contains(cause));
   }
 
-  /**
-   * Returns whether this event is so old that no earlier event can match.
-   */
+  /** Returns whether this event is so old that no earlier event can match. */
   boolean endsSearch(Event event) {
     return event.getAtMillis() < sinceMillis - SKEW_MILLIS;
   }

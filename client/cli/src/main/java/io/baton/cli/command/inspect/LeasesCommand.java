@@ -30,7 +30,9 @@ public final class LeasesCommand extends ClusterSubcommand {
         ListLeasesRequest.newBuilder().setLocal(read.local).setGroup(group).build();
     ListLeasesResponse response = context.operator(cluster).groups().leases(request);
     context.print(
-        response, response.getLeasesList(), display -> ListTables.leases(response.getLeasesList(), display));
+        response,
+        response.getLeasesList(),
+        display -> ListTables.leases(response.getLeasesList(), display));
     context.warnIfStale(cluster, read);
     return ExitCode.OK;
   }

@@ -4,9 +4,9 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.command.ReadOptions;
 import io.baton.cli.output.OutputFormat;
+import io.baton.cli.text.ClusterStatusText;
 import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
-import io.baton.cli.text.StatusText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -70,7 +70,7 @@ public final class StatusCommand extends ClusterSubcommand {
           display ->
               check
                   ? diagnosis.text()
-                  : StatusText.render(status, answering, possibleLevel, display));
+                  : ClusterStatusText.render(status, answering, possibleLevel, display));
     }
     return check ? exitCode(diagnosis.health()) : ExitCode.OK;
   }

@@ -11,16 +11,16 @@ import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
 import io.baton.proto.v1.GetStatusResponse;
 
-/**
- * Formats the status as JSON: the coordinator's response, plus the CLI's diagnosis.
- */
+/** Formats the status as JSON: the coordinator's response, plus the CLI's diagnosis. */
 final class StatusJson {
   private static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();
 
   private StatusJson() {}
 
   /**
-   * Returns the status for {@code -o json}. Adds the {@code health} of the cluster and of each group, the {@code problems}, and the feature level that the cluster can be raised to, if there is one.
+   * Returns the status for {@code -o json}. Adds the {@code health} of the cluster and of each
+   * group, the {@code problems}, and the feature level that the cluster can be raised to, if there
+   * is one.
    */
   static String of(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
     JsonObject json = JsonParser.parseString(ProtoJson.pretty(status)).getAsJsonObject();
@@ -30,9 +30,7 @@ final class StatusJson {
     return PRETTY.toJson(addDiagnosis(json, status, diagnosis));
   }
 
-  /**
-   * Returns the status and the diagnosis for {@code -o json=v2} and {@code -o yaml}.
-   */
+  /** Returns the status and the diagnosis for {@code -o json=v2} and {@code -o yaml}. */
   static JsonObject plain(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
     JsonObject json = PlainJson.of(status);
     json.addProperty("possibleLevel", possibleLevel > 0 ? possibleLevel : status.getFeatureLevel());

@@ -53,7 +53,9 @@ public final class TopCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     validateOptions();
-    if (count == 0 && context.streams().terminal().stdoutIsTerminal() && !context.isMachineReadable()) {
+    if (count == 0
+        && context.streams().terminal().stdoutIsTerminal()
+        && !context.isMachineReadable()) {
       runFullScreen(cluster);
     } else {
       print(cluster, Math.max(1, count));

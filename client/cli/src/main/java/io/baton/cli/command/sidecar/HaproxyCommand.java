@@ -9,14 +9,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton lb haproxy}, which updates HAProxy through its runtime API.
- */
+/** Implements {@code baton lb haproxy}, which updates HAProxy through its runtime API. */
 @Command(
     name = "haproxy",
     description = {
       "Keep a running HAProxy pointed at the active member.",
-      "HAProxy is updated immediately, without waiting for its own health checks. Its server names must match the group's member ids."
+      "HAProxy is updated immediately, without waiting for its own health checks. Its server names"
+          + " must match the group's member ids."
     })
 public final class HaproxyCommand implements Callable<Integer> {
   private final CliContext context;

@@ -12,13 +12,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code baton lb kubernetes}, which updates a Service or a pod label through the Kubernetes API.
+ * Implements {@code baton lb kubernetes}, which updates a Service or a pod label through the
+ * Kubernetes API.
  */
 @Command(
     name = "kubernetes",
     description = {
       "Keep a Kubernetes Service pointed at the active member.",
-      "With --service, the Service must have no selector. It routes to the address that the active member advertises, which must be its pod's address (baton run --address \"$$POD_IP:8080\")."
+      "With --service, the Service must have no selector. It routes to the address that the active"
+          + " member advertises, which must be its pod's address (baton run --address"
+          + " \"$$POD_IP:8080\")."
     })
 public final class KubernetesCommand implements Callable<Integer> {
   private final CliContext context;
@@ -33,7 +36,8 @@ public final class KubernetesCommand implements Callable<Integer> {
       names = "--pod-label",
       paramLabel = "KEY=VALUE",
       description =
-          "Set this label on the active member's pod, for a Service that selects by it. Replaces --service. Member ids must match the pod names.")
+          "Set this label on the active member's pod, for a Service that selects by it. Replaces"
+              + " --service. Member ids must match the pod names.")
   String label = "";
 
   @Option(

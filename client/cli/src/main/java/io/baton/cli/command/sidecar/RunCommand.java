@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
 public final class RunCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "Group to join. It must already exist.")
+  @Parameters(
+      index = "0",
+      paramLabel = "GROUP",
+      description = "Group to join. It must already exist.")
   String group = "";
 
   @Parameters(
@@ -55,7 +58,9 @@ public final class RunCommand implements Callable<Integer> {
       names = "--containment",
       paramLabel = "LEVEL",
       description =
-          "How the command's processes are contained: subreaper or pid-namespace. With pid-namespace, the kernel kills the command even if all of Baton's processes are dead or frozen, but the command sees different PIDs. Default: subreaper.")
+          "How the command's processes are contained: subreaper or pid-namespace. With"
+              + " pid-namespace, the kernel kills the command even if all of Baton's processes are"
+              + " dead or frozen, but the command sees different PIDs. Default: subreaper.")
   String containment = Containment.SUBREAPER.optionValue();
 
   @Option(
@@ -77,7 +82,10 @@ public final class RunCommand implements Callable<Integer> {
       names = "--on-passive",
       paramLabel = "SIGNAL|URL|LINE",
       description =
-          "How to make a warm command passive, in the same forms as --on-active. This also runs after each start, so it must succeed if the command is already passive. A signal is not acknowledged, so the next member waits for all of --stop-grace, or for up to one TTL without that option.")
+          "How to make a warm command passive, in the same forms as --on-active. This also runs"
+              + " after each start, so it must succeed if the command is already passive. A signal"
+              + " is not acknowledged, so the next member waits for all of --stop-grace, or for up"
+              + " to one TTL without that option.")
   String onPassive = "";
 
   @Option(
@@ -92,7 +100,8 @@ public final class RunCommand implements Callable<Integer> {
       names = "--linger",
       paramLabel = "DURATION",
       description =
-          "How long the command keeps running at the start of a handover, so that load balancers can route away from it. Default: 50ms.")
+          "How long the command keeps running at the start of a handover, so that load balancers"
+              + " can route away from it. Default: 50ms.")
   Duration linger = Duration.ofMillis(50);
 
   @Option(

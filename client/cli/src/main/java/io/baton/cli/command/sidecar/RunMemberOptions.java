@@ -25,7 +25,8 @@ final class RunMemberOptions {
   @Option(
       names = "--address",
       paramLabel = "HOST:PORT",
-      description = "Address at which clients reach the service. Published to watchers of the group.")
+      description =
+          "Address at which clients reach the service. Published to watchers of the group.")
   String address = "";
 
   @Option(
@@ -37,7 +38,8 @@ final class RunMemberOptions {
   @Option(
       names = "--host",
       paramLabel = "NAME",
-      description = "This member's host, for `drain --host` and `spread: host`. Default: the host name.")
+      description =
+          "This member's host, for `drain --host` and `spread: host`. Default: the host name.")
   @Nullable String host;
 
   @Option(

@@ -97,7 +97,8 @@ interface PostgresCases extends Cases {
     plain.commit();
     Fixture.query(
         plain,
-        "SELECT 1 FROM baton_fence WHERE resource = 'jobs' AND epoch = 23 AND holder = 'b' FOR SHARE");
+        "SELECT 1 FROM baton_fence WHERE resource = 'jobs' AND epoch = 23 AND holder = 'b' FOR"
+            + " SHARE");
     db().member("c").claim(29);
 
     assertThatThrownBy(plain::commit).isInstanceOf(SQLException.class);

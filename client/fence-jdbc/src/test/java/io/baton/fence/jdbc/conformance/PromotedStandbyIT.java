@@ -67,7 +67,8 @@ final class PromotedStandbyIT extends Conformance implements PostgresCases {
     standby.administer("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
     try (Connection admin = standby.admin()) {
       String stopped =
-          "SELECT current_setting('primary_conninfo') = '' AND count(*) = 0 FROM pg_stat_wal_receiver";
+          "SELECT current_setting('primary_conninfo') = '' AND count(*) = 0 FROM"
+              + " pg_stat_wal_receiver";
       await().until(() -> Fixture.query(admin, stopped).equals("t"));
     }
   }

@@ -115,7 +115,8 @@ interface SlowCases extends PoolCases {
 
     System.out.printf(
         Locale.ROOT,
-        "cost: %s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, release 0.2.0 %.2f%n",
+        "cost: %s, %d inserts: unfenced %.0f us; check %.2f, inTransaction %.2f, release 0.2.0"
+            + " %.2f%n",
         getClass().getSimpleName(),
         inserts,
         ratios[0] / 1000,

@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Provides the agent's details for the Actuator endpoints. It reads local state, and never calls a coordinator.
+ * Provides the agent's details for the Actuator endpoints. It reads local state, and never calls a
+ * coordinator.
  */
 public final class AgentReport {
   private final Agent agent;

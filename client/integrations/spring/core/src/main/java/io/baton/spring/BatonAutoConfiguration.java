@@ -46,7 +46,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Configures the agent and its supporting beans. Startup fails if a required property is missing, because without an agent every instance would act as the active one.
+ * Configures the agent and its supporting beans. Startup fails if a required property is missing,
+ * because without an agent every instance would act as the active one.
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "baton.enabled", matchIfMissing = true)

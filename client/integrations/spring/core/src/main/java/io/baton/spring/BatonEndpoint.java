@@ -4,9 +4,7 @@ import java.util.Map;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/**
- * The Actuator endpoint {@code /actuator/baton}, which shows the state of the agent.
- */
+/** The Actuator endpoint {@code /actuator/baton}, which shows the state of the agent. */
 @Endpoint(id = "baton")
 public final class BatonEndpoint {
   private final AgentReport report;
@@ -15,9 +13,7 @@ public final class BatonEndpoint {
     this.report = report;
   }
 
-  /**
-   * Returns the agent's details, as described at {@link AgentReport#details}.
-   */
+  /** Returns the agent's details, as described at {@link AgentReport#details}. */
   @ReadOperation
   public Map<String, Object> baton() {
     return report.details();

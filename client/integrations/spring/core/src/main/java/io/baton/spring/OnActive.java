@@ -8,7 +8,9 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Marks a bean method that is called when this instance becomes active. Several such methods are called in the order of their {@code @Order} annotations. The method takes a {@link io.baton.agent.Lease} or no parameter. If it throws, the lease is released.
+ * Marks a bean method that is called when this instance becomes active. Several such methods are
+ * called in the order of their {@code @Order} annotations. The method takes a {@link
+ * io.baton.agent.Lease} or no parameter. If it throws, the lease is released.
  */
 @Documented
 @Reflective

@@ -256,7 +256,8 @@ final class HandoverTest {
             beans -> {
               beans.registerBean(Mail.class);
               beans.registerBean(
-                  CallsMailOnActive.class, () -> new CallsMailOnActive(beans.getBean(Mail.class), diary));
+                  CallsMailOnActive.class,
+                  () -> new CallsMailOnActive(beans.getBean(Mail.class), diary));
             });
     instances.cluster.awaitActive(GROUP, "a");
 

@@ -44,7 +44,8 @@ final class Instances implements AutoCloseable {
   static class Application {}
 
   Instances() {
-    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(PROMOTE_DEADLINE, DEMOTE_DEADLINE));
+    cluster.createGroup(
+        GROUP, TestGroup.activePassive().deadlines(PROMOTE_DEADLINE, DEMOTE_DEADLINE));
   }
 
   ConfigurableApplicationContext start(

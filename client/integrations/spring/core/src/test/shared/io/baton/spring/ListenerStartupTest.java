@@ -222,7 +222,8 @@ final class ListenerStartupTest {
 
   @Test
   void aSkippableMethodInAnUnknownContainerIsRejected() {
-    JmsListenerContainerFactory<?> factory = endpoint -> new PauseTest.RecordingContainer("a", new Diary());
+    JmsListenerContainerFactory<?> factory =
+        endpoint -> new PauseTest.RecordingContainer("a", new Diary());
     assertFails(
         application
             .withBean(

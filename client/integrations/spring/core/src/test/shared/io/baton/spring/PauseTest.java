@@ -173,7 +173,8 @@ final class PauseTest {
 
   @Test
   void aMethodThatCannotBeGuardedFailsStartup() {
-    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(FinalGuardedMethod.class)))
+    assertThatThrownBy(
+            () -> instances.start("a", beans -> beans.registerBean(FinalGuardedMethod.class)))
         .hasStackTraceContaining("pay(): is private, final or static");
   }
 
@@ -288,9 +289,12 @@ final class PauseTest {
 
   @Test
   void aMethodThatAHandoverCannotWaitForFailsStartup() {
-    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(FinalOnPassiveMethod.class)))
+    assertThatThrownBy(
+            () -> instances.start("a", beans -> beans.registerBean(FinalOnPassiveMethod.class)))
         .hasStackTraceContaining("flush(): is private or final");
-    assertThatThrownBy(() -> instances.start("b", beans -> beans.registerBean(ReturnsFutureWithoutAsync.class)))
+    assertThatThrownBy(
+            () ->
+                instances.start("b", beans -> beans.registerBean(ReturnsFutureWithoutAsync.class)))
         .hasStackTraceContaining("can return before its work is done");
   }
 }

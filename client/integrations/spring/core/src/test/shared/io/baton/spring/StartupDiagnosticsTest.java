@@ -66,7 +66,8 @@ final class StartupDiagnosticsTest {
           baton.groups.mail.whileActive.all=true  | baton.groups.mail.whileactive   | listeners
           baton.fence.enabled=true                | baton.fence.enabled:            | spring.datasource.url
           """)
-  void reportsAnInvalidPropertyWithItsFix(String property, String named, String fix, CapturedOutput output) {
+  void reportsAnInvalidPropertyWithItsFix(
+      String property, String named, String fix, CapturedOutput output) {
     assertThat(report(output, Plain.class, property)).containsSubsequence(named, "Action:", fix);
   }
 

@@ -14,7 +14,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Integrates the agent with Actuator health. It exposes the agent as a health indicator, and makes the application's health available to the agent.
+ * Integrates the agent with Actuator health. It exposes the agent as a health indicator, and makes
+ * the application's health available to the agent.
  */
 @AutoConfiguration(after = BatonAutoConfiguration.class)
 @ConditionalOnClass({HealthIndicator.class, HealthEndpoint.class})
@@ -23,7 +24,8 @@ public final class BatonHealthAutoConfiguration {
   BatonHealthAutoConfiguration() {}
 
   /**
-   * Creates an indicator that is always UP, because a restart helps neither a passive instance nor one that cannot reach the coordinators.
+   * Creates an indicator that is always UP, because a restart helps neither a passive instance nor
+   * one that cannot reach the coordinators.
    */
   @Bean
   HealthIndicator batonHealthIndicator(AgentReport report) {

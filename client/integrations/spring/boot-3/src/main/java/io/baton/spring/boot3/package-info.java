@@ -1,6 +1,4 @@
-/**
- * Actuator health integration for Spring Boot 3.5.
- */
+/** Actuator health integration for Spring Boot 3.5. */
 @NullMarked
 package io.baton.spring.boot3;
 

@@ -1,6 +1,4 @@
-/**
- * Actuator health integration for Spring Boot 4.
- */
+/** Actuator health integration for Spring Boot 4. */
 @NullMarked
 package io.baton.spring.boot4;
 

@@ -1,0 +1,283 @@
+package io.baton.agent.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.Readiness;
+import io.baton.agent.RoleListener;
+import io.baton.agent.health.CheckSettings;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Tests that the reason why a member cannot become active has the same text in {@link
+ * Agent#problem}, in the log, and in the report to the cluster, which {@code baton members} shows
+ * in its NOTE column.
+ */
+@Timeout(60)
+final class ProblemReportingTest {
+  private static final CheckSettings ONCE =
+      new CheckSettings(Duration.ofMillis(10), Duration.ofSeconds(5), 1, 1);
+
+  private final LoggedLines log = new LoggedLines();
+  private FakeCoordinator coordinator;
+
+  @BeforeEach
+  void start() throws IOException {
+    coordinator = new FakeCoordinator(10_000);
+  }
+
+  @AfterEach
+  void stop() {
+    coordinator.close();
+    log.close();
+  }
+
+  private AgentBuilder builder() {
+    return Agent.builder().endpoints(coordinator.address()).group("orders").member("a");
+  }
+
+  private void awaitReported(Agent agent, String readiness, String reason) {
+    await()
+        .untilAsserted(
+            () -> {
+              assertThat(coordinator.lastReadiness()).isEqualTo(readiness + " " + reason);
+              assertThat(agent.problem()).contains("group orders: " + reason);
+            });
+  }
+
+  private void awaitNoProblem(Agent agent) {
+    await()
+        .untilAsserted(
+            () -> {
+              assertThat(coordinator.lastReadiness()).isEqualTo("READY");
+              assertThat(agent.problem()).isEmpty();
+            });
+  }
+
+  @Test
+  void reportsThatReadyWasNotCalled() {
+    try (Agent agent = builder().start()) {
+      awaitReported(agent, "SYNCING", "waiting for the service to call ready()");
+      agent.ready();
+      awaitNoProblem(agent);
+      agent.unhealthy();
+      awaitReported(agent, "UNHEALTHY", "the service reported itself unhealthy");
+      assertThat(log.warnings())
+          .containsExactly("group orders: the service reported itself unhealthy");
+    }
+  }
+
+  @Test
+  void reportsAnOnActiveFailureUntilAStartSucceeds() {
+    AtomicReference<@Nullable String> broken = new AtomicReference<>("port 80 is taken");
+    RoleListener listener =
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {
+            String reason = broken.get();
+            if (reason != null) {
+              throw new IllegalStateException(reason);
+            }
+          }
+
+          @Override
+          public void onPassive(Cause cause) {}
+        };
+    String expected = "could not be started: java.lang.IllegalStateException: port 80 is taken";
+    try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
+      awaitNoProblem(agent);
+      coordinator.grant("orders");
+      await().until(() -> coordinator.readiness().contains("UNHEALTHY " + expected));
+      await().until(() -> log.hasWarning("group orders: " + expected, "port 80 is taken"));
+      awaitReported(
+          agent, "READY", expected); // a candidate again, but not yet started successfully
+
+      broken.set(null);
+      coordinator.grant("orders");
+      awaitNoProblem(agent);
+      assertThat(log.warnings()).containsExactly("group orders: " + expected);
+    }
+  }
+
+  @Test
+  void reportsAnOnPassiveFailure() {
+    RoleListener listener =
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {}
+
+          @Override
+          public void onPassive(Cause cause) {
+            throw new IllegalStateException("flush failed");
+          }
+        };
+    String expected = "onPassive failed: java.lang.IllegalStateException: flush failed";
+    try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
+      awaitNoProblem(agent);
+      long epoch = coordinator.grant("orders");
+      await().until(() -> coordinator.hasReceivedStarted(epoch));
+      agent.resign();
+      awaitReported(agent, "READY", expected);
+      await().until(() -> log.hasWarning("group orders: " + expected, "flush failed"));
+    }
+  }
+
+  @Test
+  void reportsAFailedCheck() {
+    AtomicReference<@Nullable String> broken = new AtomicReference<>("connection refused");
+    AgentBuilder builder =
+        builder()
+            .readiness(Readiness.READY)
+            .check(
+                "db",
+                () -> {
+                  String reason = broken.get();
+                  if (reason != null) {
+                    throw new IOException(reason);
+                  }
+                },
+                ONCE);
+    try (Agent agent = builder.start()) {
+      awaitReported(agent, "UNHEALTHY", "check db: connection refused");
+      await()
+          .until(
+              () ->
+                  log.hasWarning(
+                      "group orders: check db: connection refused", "connection refused"));
+      broken.set(null);
+      awaitNoProblem(agent);
+    }
+  }
+
+  @Test
+  void reportsThatTheMemberIsDrained() {
+    coordinator.drained = true;
+    try (Agent agent = builder().readiness(Readiness.READY).start()) {
+      await().until(() -> agent.problem().orElse("").equals("group orders: drained"));
+      coordinator.drained = false;
+      awaitNoProblem(agent);
+    }
+  }
+
+  @Test
+  void reportsWhyTheJoinWasRejected() {
+    coordinator.refuseJoins(
+        ErrorDetail.newBuilder()
+            .setCode(ErrorCode.ERROR_CODE_NOT_FOUND)
+            .setField("join.group")
+            .setMessage("there is no group orders")
+            .build());
+    try (Agent agent = builder().readiness(Readiness.READY).start()) {
+      String expected =
+          "group orders: there is no group orders; check the name, or create it with: baton group"
+              + " create orders";
+      await().until(() -> agent.problem().orElse("").equals(expected));
+      await().until(() -> log.warnings().contains(expected));
+      coordinator.refuseJoins(null);
+      awaitNoProblem(agent);
+    }
+  }
+
+  private void awaitProblem(Agent agent, String... parts) {
+    await().untilAsserted(() -> assertThat(agent.problem().orElse("")).contains(parts));
+    String problem = agent.problem().orElseThrow();
+    await().until(() -> log.warnings().contains(problem));
+  }
+
+  @Test
+  void aDuplicateMemberIdIsReportedWithTheRemedy() {
+    coordinator.refuseJoins(
+        ErrorDetail.newBuilder()
+            .setCode(ErrorCode.ERROR_CODE_ALREADY_EXISTS)
+            .setField("member")
+            .setMessage("member a of group orders is alive in another process")
+            .build());
+    try (Agent agent = builder().start()) {
+      awaitProblem(agent, "alive in another process", "Give each instance its own member id");
+    }
+  }
+
+  @Test
+  void unreachableCoordinatorsAreReportedWithTheEndpointsAndWhatToCheck() {
+    AgentBuilder builder = builder();
+    String endpoint = coordinator.address();
+    coordinator.close();
+    try (Agent agent = builder.start()) {
+      awaitProblem(
+          agent, "no coordinator responds at " + endpoint, "are running", "that the endpoints are");
+    }
+  }
+
+  @Test
+  void aMarginTooLongForTheTtlIsReportedAndMakesTheMemberUnhealthy() {
+    try (Agent agent = builder().margin(Duration.ofHours(1)).readiness(Readiness.READY).start()) {
+      awaitProblem(agent, "margin of 3600000 ms is too long", "TTL of 10000 ms", "raise the TTL");
+      await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY the margin"));
+    }
+  }
+
+  @Test
+  void aProgramThatManagesReadinessGetsNoAdviceAboutReadyOrDaemonThreads() {
+    try (Agent agent = builder().readiness(Readiness.SYNCING).start()) {
+      awaitReported(agent, "SYNCING", "the service is not ready");
+      agent.ready();
+      awaitNoProblem(agent);
+      agent.syncing();
+      awaitReported(agent, "SYNCING", "the service is not ready");
+      agent.unhealthy("last line");
+      await().until(() -> log.warnings().contains("group orders: last line"));
+      assertThat(log.lines()).noneMatch(line -> line.contains("daemon threads"));
+    }
+  }
+
+  @Test
+  void reportsThatTheEndpointIsNotAnApiPort() throws Exception {
+    HttpServer http =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    http.start();
+    Server raft = // a gRPC server without the session service
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(new HealthStatusManager().getHealthService())
+            .build()
+            .start();
+    try {
+      for (int port : new int[] {http.getAddress().getPort(), raft.getPort()}) {
+        try (Agent agent =
+            Agent.builder().endpoints("127.0.0.1:" + port).group("g").member("a").start()) {
+          await()
+              .untilAsserted(
+                  () ->
+                      assertThat(agent.problem())
+                          .hasValueSatisfying(
+                              reason ->
+                                  assertThat(reason)
+                                      .startsWith("no coordinator responds at 127.0.0.1:" + port)
+                                      .endsWith("; is this the API port?")));
+          await().until(() -> log.warnings().contains(agent.problem().orElse("")));
+        }
+      }
+    } finally {
+      http.stop(0);
+      raft.shutdownNow().awaitTermination();
+    }
+  }
+}

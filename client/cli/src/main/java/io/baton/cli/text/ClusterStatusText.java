@@ -1,0 +1,181 @@
+package io.baton.cli.text;
+
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Formats the output of {@code baton status}. */
+public final class ClusterStatusText {
+  /**
+   * The maximum number of gone members to show per group. {@code baton members} lists all of them.
+   */
+  private static final int MAX_GONE_MEMBERS = 3;
+
+  /**
+   * The maximum number of leases to show in detail on a group's line. {@code baton leases} lists
+   * all of them.
+   */
+  private static final int MAX_LEASES = 3;
+
+  private final GetStatusResponse status;
+  private final Set<String> responding;
+  private final int possibleLevel;
+  private final Display display;
+
+  private ClusterStatusText(
+      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
+    this.status = status;
+    this.responding = responding;
+    this.possibleLevel = possibleLevel;
+    this.display = display;
+  }
+
+  /**
+   * Returns the status text, with a trailing line break.
+   *
+   * @param responding the API addresses at which a coordinator responded to this client
+   * @param possibleLevel the feature level that the cluster can be raised to, or 0 if there is none
+   */
+  public static String render(
+      GetStatusResponse status, Set<String> responding, int possibleLevel, Display display) {
+    return new ClusterStatusText(status, responding, possibleLevel, display).screen();
+  }
+
+  private String screen() {
+    StringBuilder text = new StringBuilder(clusterLine(status, responding)).append("\n\n");
+    text.append(coordinators()).append('\n');
+    for (Group group : status.getGroupsList()) {
+      text.append('\n').append(groupLine(group)).append('\n');
+      String withheld = WithheldText.text(group);
+      if (!withheld.isEmpty()) {
+        text.append("Only observed: ").append(withheld).append('\n');
+      }
+      List<Member> members = membersOf(group);
+      if (!members.isEmpty()) {
+        text.append(members(members)).append('\n');
+      }
+      List<UnfilledSlots> unfilled = UnfilledSlots.of(status, group);
+      if (!unfilled.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
+        text.append("Slots without an active member:\n")
+            .append(UnfilledSlots.tableOfGroup(unfilled, display))
+            .append('\n');
+      }
+    }
+    text.append('\n').append(problems(status, responding));
+    if (possibleLevel > 0) {
+      text.append(FeatureLevelText.raiseHint(possibleLevel)).append('\n');
+    }
+    return text.toString();
+  }
+
+  static String clusterLine(GetStatusResponse status, Set<String> responding) {
+    QuorumStatus quorum = QuorumStatus.of(status, responding);
+    String leader = status.getLeaderId().isEmpty() ? "none" : status.getLeaderId();
+    return "CLUSTER "
+        + EnumNames.printable(status.getClusterName())
+        + "   quorum "
+        + quorum.up()
+        + "/"
+        + quorum.voters()
+        + "   leader "
+        + leader
+        + " (term "
+        + status.getTerm()
+        + ")   revision "
+        + status.getRevision()
+        + "   safe TTL "
+        + TimeFormats.setting(status.getSafeTtlMillis())
+        + "   as of "
+        + TimeFormats.instant(status.getAtMillis())
+        + (status.getLocal() ? "   (local to " + status.getAnsweredBy() + ", may be stale)" : "");
+  }
+
+  private String coordinators() {
+    return new Table<Coordinator>()
+        .text("ID", Coordinator::getId)
+        .text("ADDRESS", Coordinator::getApiAddress)
+        .text("RAFT", Coordinator::getRaftRole)
+        .text("VOTER", c -> c.getVoter() ? "yes" : "no")
+        .optional()
+        .number("MATCHED", Coordinator::getMatchIndex)
+        .optional()
+        .number("LAST CONTACT", ListTables::lastContact)
+        .text("ANSWERS", c -> responding.contains(c.getApiAddress()) ? "yes" : "NO")
+        .render(status.getCoordinatorsList(), display);
+  }
+
+  private String groupLine(Group group) {
+    StringBuilder line = new StringBuilder("GROUP " + group.getName());
+    HealthStatus health = HealthStatus.of(status, group);
+    line.append("   ").append(display.paint(health.name()));
+    if (health == HealthStatus.UNKNOWN) {
+      return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
+    }
+    if (group.getLeasesCount() == 0) {
+      return line.append("   no active member").toString();
+    }
+    ActiveSummary actives = ActiveSummary.of(status, group);
+    if (actives.wanted() > 1) {
+      line.append("   ").append(actives.count()).append(" active");
+    }
+    if (group.getLeasesCount() > MAX_LEASES) {
+      return line.append("   ").append(actives.names()).toString().stripTrailing();
+    }
+    for (Lease lease : group.getLeasesList()) {
+      line.append(lease.getStarted() ? "   active " : "   granted to ").append(lease.getMember());
+      line.append("   epoch ").append(lease.getEpoch());
+      line.append("   since ").append(TimeFormats.instant(lease.getGrantedAtMillis()));
+      if (!LeaseText.state(lease).equals("ACTIVE")) {
+        line.append("   ").append(LeaseText.state(lease));
+      }
+    }
+    return line.toString();
+  }
+
+  private static String wasActive(Group group) {
+    List<Lease> started = ActiveSummary.started(group);
+    return started.isEmpty()
+        ? "   had no active member"
+        : "   last active " + ListTables.actives(started);
+  }
+
+  private List<Member> membersOf(Group group) {
+    List<Member> shown = new ArrayList<>();
+    List<Member> gone = new ArrayList<>();
+    for (Member member : status.getMembersList()) {
+      if (member.getGroup().equals(group.getName())) {
+        (ListTables.isGone(member) ? gone : shown).add(member);
+      }
+    }
+    shown.sort(Comparator.comparing((Member m) -> m.getEpoch() == 0).thenComparing(Member::getId));
+    gone.sort(Comparator.comparingLong(Member::getGoneAtMillis).reversed());
+    shown.addAll(gone.subList(0, Math.min(MAX_GONE_MEMBERS, gone.size())));
+    return shown;
+  }
+
+  private String members(List<Member> members) {
+    return ListTables.addMemberColumns(
+            new Table<>(), HealthStatus.isUnknown(status) ? "LAST ROLE" : "ROLE")
+        .render(members, display);
+  }
+
+  static String problems(GetStatusResponse status, Set<String> responding) {
+    List<String> problems = ProblemFinder.of(status, responding);
+    if (problems.isEmpty()) {
+      return "No problems.\n";
+    }
+    String head = problems.size() == 1 ? "1 problem:" : problems.size() + " problems:";
+    StringBuilder text = new StringBuilder(head).append('\n');
+    problems.forEach(
+        problem -> text.append("  ").append(EnumNames.printable(problem)).append('\n'));
+    return text.toString();
+  }
+}

@@ -1,0 +1,141 @@
+package io.baton.cli;
+
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.DoctorServiceGrpc;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.ExamineRequest;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.ListCoordinatorsRequest;
+import io.baton.proto.v1.ListCoordinatorsResponse;
+import io.baton.proto.v1.ReadClocksRequest;
+import io.baton.proto.v1.ReadClocksResponse;
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/**
+ * A fake single-coordinator cluster that serves the calls that {@code baton doctor} makes. It
+ * implements the doctor service only if it is given a disk examination; otherwise it acts like an
+ * older release.
+ */
+final class SingleCoordinator implements AutoCloseable {
+  private final Server server;
+
+  /** Whether this coordinator is the leader. */
+  volatile boolean isLeader = true;
+
+  volatile long aheadMillis;
+
+  SingleCoordinator(Credentials credentials, Optional<DiskExamination> disk) throws IOException {
+    NettyServerBuilder builder =
+        TlsOrPlain.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
+            .addService(new Admin());
+    disk.ifPresent(examination -> builder.addService(new Doctor(examination)));
+    server = builder.build().start();
+  }
+
+  String address() {
+    return "127.0.0.1:" + server.getPort();
+  }
+
+  private Coordinator self() {
+    return Samples.coordinator("n1", address(), "LEADER", 0).toBuilder().clearHttpAddress().build();
+  }
+
+  private static <T> void send(StreamObserver<T> out, T response) {
+    out.onNext(response);
+    out.onCompleted();
+  }
+
+  private final class Admin extends AdminServiceGrpc.AdminServiceImplBase {
+    @Override
+    public void hello(HelloRequest request, StreamObserver<HelloResponse> out) {
+      send(
+          out,
+          HelloResponse.newBuilder()
+              .setCoordinatorId("n1")
+              .setClusterId("c-1")
+              .setVersion("0.0.7")
+              .build());
+    }
+
+    @Override
+    public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
+      if (!isLeader && !request.getLocal()) {
+        out.onError(
+            FakeCoordinator.refusal(
+                Status.Code.UNAVAILABLE,
+                ErrorDetail.newBuilder().setCode(ErrorCode.ERROR_CODE_NOT_LEADER).build()));
+        return;
+      }
+      send(
+          out,
+          GetStatusResponse.newBuilder()
+              .setClusterName("prod")
+              .setClusterId("c-1")
+              .setLeaderId(isLeader ? "n1" : "")
+              .setAtMillis(System.currentTimeMillis() + aheadMillis)
+              .addCoordinators(self())
+              .build());
+    }
+
+    @Override
+    public void listCoordinators(
+        ListCoordinatorsRequest request, StreamObserver<ListCoordinatorsResponse> out) {
+      send(
+          out,
+          ListCoordinatorsResponse.newBuilder()
+              .addCoordinators(self())
+              .addCoordinators(Samples.coordinator("n2", "", "UNREACHABLE", 9_000))
+              .build());
+    }
+  }
+
+  private static final class Doctor extends DoctorServiceGrpc.DoctorServiceImplBase {
+    private final DiskExamination disk;
+
+    Doctor(DiskExamination disk) {
+      this.disk = disk;
+    }
+
+    @Override
+    public void readClocks(ReadClocksRequest request, StreamObserver<ReadClocksResponse> out) {
+      send(
+          out,
+          ReadClocksResponse.newBuilder()
+              .setWallMillis(System.currentTimeMillis())
+              .setMonotonicNanos(System.nanoTime())
+              .build());
+    }
+
+    @Override
+    public void examine(ExamineRequest request, StreamObserver<ExamineResponse> out) {
+      send(
+          out,
+          ExamineResponse.newBuilder()
+              .setCoordinatorId("n1")
+              .setVersion("0.0.7")
+              .setDisk(disk)
+              .build());
+    }
+  }
+
+  @Override
+  public void close() {
+    server.shutdownNow();
+  }
+}

@@ -1,0 +1,202 @@
+package io.baton.coordinator.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.coordinator.security.TrustSettings;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests Baton's workarounds for Ratis's default behaviour. The manual lists the numbered pitfalls.
+ */
+class RatisPitfallsTest {
+  @TempDir Path root;
+  private TestCluster cluster;
+
+  @BeforeEach
+  void prepare() {
+    cluster = new TestCluster(root, TestCluster.tiny());
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  /** Ratis pitfall 6: by default, Ratis calls {@code System.exit} if it cannot bind its port. */
+  @Test
+  void aRaftPortInUseCausesADescriptiveBindException() throws Exception {
+    RaftConfig.Addresses peer = TestCluster.newPeer("n1");
+    int port = Integer.parseInt(peer.raftAddress().substring("127.0.0.1:".length()));
+    try (ServerSocket occupant = new ServerSocket(port)) {
+      TestNode node = cluster.start(cluster.config("n1", List.of(peer)));
+
+      await().atMost(TestCluster.TIMEOUT).until(() -> node.startupFailure() != null);
+      assertThat(node.startupFailure())
+          .isInstanceOf(BindException.class)
+          .hasMessageContaining("the Raft port 127.0.0.1:" + occupant.getLocalPort())
+          .hasMessageContaining("in use");
+    }
+  }
+
+  /**
+   * Ratis pitfall 7: a full disk can leave the vote file empty, so Baton keeps a copy to restore it
+   * from.
+   */
+  @Test
+  void theVoteFileIsCopiedOutsideTheRatisDirectory() throws Exception {
+    cluster.bootstrap("n1");
+    RaftConfig config = cluster.leader().config;
+    String group = cluster.leader().directory.marker().group();
+    Path vote = config.groupDirectory(group).resolve("current/raft-meta");
+
+    await()
+        .atMost(TestCluster.TIMEOUT)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(Files.readString(config.directory().resolve("raft-meta.copy")))
+                    .contains("votedFor=n1")
+                    .isEqualTo(Files.readString(vote)));
+  }
+
+  /**
+   * Ratis pitfall 18: Ratis triggers snapshots only by entry count, so Baton adds a time trigger.
+   */
+  @Test
+  void aSnapshotIsTakenAfterSomeTime() throws Exception {
+    cluster =
+        new TestCluster(
+            root,
+            new RaftConfig.Retention(1_000_000, Duration.ofSeconds(1), 1L << 40, 0, 16 << 10));
+    cluster.bootstrap("n1");
+    cluster.createGroups("g-", 2);
+
+    cluster.awaitSnapshot(cluster.leader(), 1);
+  }
+
+  /**
+   * Ratis pitfall 18: Ratis triggers snapshots only by entry count, so Baton adds a size trigger.
+   */
+  @Test
+  void aSnapshotIsTakenWhenTheLogHasGrown() throws Exception {
+    cluster =
+        new TestCluster(
+            root, new RaftConfig.Retention(1_000_000, Duration.ofHours(1), 64 << 10, 0, 16 << 10));
+    cluster.bootstrap("n1");
+    cluster.createGroups("g-", 2_000);
+
+    cluster.awaitSnapshot(cluster.leader(), 1);
+  }
+
+  /**
+   * Ratis pitfall 21: by default, anyone who can reach the Raft port can write entries or delete
+   * the Raft group.
+   */
+  @Test
+  void theRaftPortRejectsRatisClientAndAdminCalls() throws Exception {
+    cluster.bootstrap("n1");
+    ManagedChannel channel =
+        ManagedChannelBuilder.forTarget(cluster.leader().config.coordinators().get(0).raftAddress())
+            .usePlaintext()
+            .build();
+    try {
+      for (String method :
+          new String[] {
+            "ratis.grpc.AdminProtocolService/groupManagement",
+            "ratis.grpc.RaftClientProtocolService/unordered"
+          }) {
+        assertThatThrownBy(() -> call(channel, method))
+            .isInstanceOfSatisfying(
+                StatusRuntimeException.class,
+                e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED));
+      }
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  /**
+   * Ratis pitfall 5: Ratis can close itself after an error. The process must then halt, because it
+   * can no longer serve.
+   */
+  @Test
+  void anUnexpectedRatisShutdownIsFatal() throws Exception {
+    cluster.bootstrap("n1");
+    TestNode node = cluster.leader();
+    List<String> faults = new ArrayList<>();
+    RatisStateMachine machine =
+        new RatisStateMachine(
+            node.replica,
+            node.store,
+            new SnapshotFetcher("", node.store, new PeerClients(node.config, TrustSettings.NONE)),
+            Runnable::run,
+            (message, cause) -> {
+              faults.add(message);
+              return new IllegalStateException(message, cause);
+            });
+
+    assertThatThrownBy(machine::close).hasMessageContaining("closed its division");
+    assertThatThrownBy(() -> machine.notifyLogFailed(new IOException("no space"), null))
+        .hasMessageContaining("failed to write the log");
+    assertThatThrownBy(() -> machine.notifyServerShutdown(RoleInfoProto.getDefaultInstance(), true))
+        .hasMessageContaining("shut down");
+    assertThat(faults).hasSize(3);
+
+    machine.expectClose();
+    machine.notifyServerShutdown(RoleInfoProto.getDefaultInstance(), true);
+    machine.close();
+    assertThat(faults).hasSize(3);
+  }
+
+  private static void call(ManagedChannel channel, String method) {
+    MethodDescriptor<byte[], byte[]> descriptor =
+        MethodDescriptor.<byte[], byte[]>newBuilder()
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName(method)
+            .setRequestMarshaller(new Bytes())
+            .setResponseMarshaller(new Bytes())
+            .build();
+    byte[] unused =
+        ClientCalls.blockingUnaryCall(channel, descriptor, CallOptions.DEFAULT, new byte[0]);
+  }
+
+  private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+    @Override
+    public InputStream stream(byte[] value) {
+      return new ByteArrayInputStream(value);
+    }
+
+    @Override
+    public byte[] parse(InputStream stream) {
+      try {
+        return stream.readAllBytes();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}
