@@ -58,6 +58,10 @@ final class ProveTest {
             "python-member",
             "real-programs",
             "spring-example",
+            "fence-conformance",
+            "spring-listeners",
+            "with-servers",
+            "properties",
             "fuzz",
             "long-tests",
             "transcript")) {
