@@ -11,17 +11,17 @@ public final class EventArrivals {
   private static final int TIMEOUT_SECONDS = 30;
 
   private final long startNanos = System.nanoTime();
-  private final AtomicLongArray heard;
+  private final AtomicLongArray arrivalNanos;
   private final CountDownLatch missing;
 
   /** Starts measuring from the current time. */
   public EventArrivals(int watchers) {
-    heard = new AtomicLongArray(watchers);
+    arrivalNanos = new AtomicLongArray(watchers);
     missing = new CountDownLatch(watchers);
   }
 
-  public void heard(int watcher) {
-    if (heard.compareAndSet(watcher, 0, System.nanoTime() - startNanos)) {
+  public void record(int watcher) {
+    if (arrivalNanos.compareAndSet(watcher, 0, System.nanoTime() - startNanos)) {
       missing.countDown();
     }
   }
@@ -34,6 +34,6 @@ public final class EventArrivals {
       throw new IllegalStateException(
           missing.getCount() + " watchers were not notified of the change");
     }
-    return IntStream.range(0, heard.length()).mapToObj(heard::get).toList();
+    return IntStream.range(0, arrivalNanos.length()).mapToObj(arrivalNanos::get).toList();
   }
 }

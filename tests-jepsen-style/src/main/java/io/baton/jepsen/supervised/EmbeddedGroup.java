@@ -56,7 +56,7 @@ public final class EmbeddedGroup implements MemberPair {
     }
     return Await.value(
         admin.name() + ": an active member and a ready standby",
-        SupervisedCluster.PATIENCE,
+        SupervisedCluster.TIMEOUT,
         POLL_INTERVAL,
         () ->
             MEMBERS.stream().allMatch(admin::isReady)

@@ -33,7 +33,7 @@ import java.util.function.Function;
  * thread-safe.
  */
 public final class GroupAdmin {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
   private static final Set<Status.Code> RETRIED =
@@ -99,7 +99,7 @@ public final class GroupAdmin {
             .setId(newId())
             .setGroup(name)
             .setTo(member)
-            .setWaitMillis(PATIENCE.toMillis())
+            .setWaitMillis(TIMEOUT.toMillis())
             .build();
     revision = call(stub -> stub.switchover(request)).getRevision();
   }
@@ -124,7 +124,7 @@ public final class GroupAdmin {
 
   /** Tries the coordinators in turn until the leader responds, and stays with that one. */
   private <T> T call(Function<AdminServiceBlockingStub, T> request) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {
         return request.apply(cluster.admin(coordinator, CALL_TIMEOUT));

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  */
 public final class SupervisedCluster implements AutoCloseable {
   /** For whatever has to come. */
-  public static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path directory = TemporaryDirectories.create("baton-supervised.");
   private final ProxyNetwork network = new ProxyNetwork(directory);
@@ -115,7 +115,7 @@ public final class SupervisedCluster implements AutoCloseable {
 
   /** Blocks every coordinator's disk writes, and this thread, for the given time. */
   public void stall(Duration length) throws InterruptedException {
-    disks.forEach(disk -> disk.fsyncDelay(PATIENCE));
+    disks.forEach(disk -> disk.fsyncDelay(TIMEOUT));
     TimeUnit.NANOSECONDS.sleep(length.toNanos());
     disks.forEach(disk -> disk.fsyncDelay(Duration.ZERO));
   }

@@ -79,7 +79,7 @@ public final class SupervisedGroup implements MemberPair {
   public Running awaitRunning() throws InterruptedException {
     return Await.value(
         admin.name() + ": a running command and a ready standby",
-        SupervisedCluster.PATIENCE,
+        SupervisedCluster.TIMEOUT,
         POLL_INTERVAL,
         () -> {
           startMissingSupervisors();
@@ -140,7 +140,7 @@ public final class SupervisedGroup implements MemberPair {
   public Instance awaitNext(Instance last) throws InterruptedException {
     return Await.value(
         admin.name() + ": an instance after " + last,
-        SupervisedCluster.PATIENCE,
+        SupervisedCluster.TIMEOUT,
         () -> instances().stream().skip(last.number() + 1L).findFirst());
   }
 

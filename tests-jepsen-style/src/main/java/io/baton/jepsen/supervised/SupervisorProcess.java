@@ -17,7 +17,7 @@ import java.util.OptionalInt;
 /** One {@code baton run}, with its guard and its command. */
 public final class SupervisorProcess implements AutoCloseable {
   private static final String GUARD = "GuardMain";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ChildProcess supervisor;
 
@@ -66,7 +66,7 @@ public final class SupervisorProcess implements AutoCloseable {
 
   /** The guard's process, which may be a new one. */
   public ProcessHandle guard() throws InterruptedException {
-    return Await.value("a guard", PATIENCE, this::presentGuard);
+    return Await.value("a guard", TIMEOUT, this::presentGuard);
   }
 
   /** Returns the guard's JVM if there is one now. In a PID namespace it is a grandchild. */

@@ -35,7 +35,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   static final Distribution DISTRIBUTION = new Distribution(ClusterPlan.of(1).home());
   static final Duration TTL = Duration.ofSeconds(5);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int LOG_LINES = 40;
   private static final AtomicInteger GROUPS = new AtomicInteger();
 
@@ -47,7 +47,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
 
   /** Begins a wait for a condition, with a deadline that suits a busy machine. */
   static ConditionFactory await(String what) {
-    return Awaitility.await(what).pollInSameThread().pollDelay(Duration.ZERO).atMost(PATIENCE);
+    return Awaitility.await(what).pollInSameThread().pollDelay(Duration.ZERO).atMost(TIMEOUT);
   }
 
   @Override

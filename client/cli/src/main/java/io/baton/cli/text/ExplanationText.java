@@ -34,7 +34,7 @@ public final class ExplanationText {
             .text("RULE", Candidate::getRule)
             .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
             .omitIfEmpty()
-            .message("WHICH SAYS", c -> response.getRulesOrDefault(c.getRule(), ""))
+            .message("MEANING", c -> response.getRulesOrDefault(c.getRule(), ""))
             .render(response.getCandidatesList(), display);
   }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks the time limits of one call: first the grace period before sessions of earlier epochs are
- * terminated ({@code patience}), then the timeout.
+ * terminated ({@code gracePeriod}), then the timeout.
  */
 final class Deadline {
   /** How long a check waits for its lock before it investigates the cause. */
@@ -17,12 +17,12 @@ final class Deadline {
   private static final long MAX_WAIT_MILLIS = 60_000;
 
   private final long startNanos = System.nanoTime();
-  private final long patienceMillis;
+  private final long gracePeriodMillis;
   private final long totalMillis;
 
-  Deadline(Duration patience, Duration timeout) {
-    this.patienceMillis = millis(patience);
-    this.totalMillis = patienceMillis + millis(timeout);
+  Deadline(Duration gracePeriod, Duration timeout) {
+    this.gracePeriodMillis = millis(gracePeriod);
+    this.totalMillis = gracePeriodMillis + millis(timeout);
   }
 
   private static long millis(Duration duration) {
@@ -37,8 +37,8 @@ final class Deadline {
     return totalMillis - elapsedMillis();
   }
 
-  boolean isPatienceOver() {
-    return elapsedMillis() >= patienceMillis;
+  boolean isGracePeriodOver() {
+    return elapsedMillis() >= gracePeriodMillis;
   }
 
   /**
@@ -50,8 +50,8 @@ final class Deadline {
     if (firstAttempt) {
       return FIRST_WAIT_MILLIS;
     }
-    long patienceLeft = patienceMillis - elapsedMillis();
-    return Math.min(MAX_WAIT_MILLIS, Math.max(RETRY_WAIT_MILLIS, patienceLeft));
+    long gracePeriodLeft = gracePeriodMillis - elapsedMillis();
+    return Math.min(MAX_WAIT_MILLIS, Math.max(RETRY_WAIT_MILLIS, gracePeriodLeft));
   }
 
   /** Sleeps between two attempts. An interrupt ends the call, and stays set. */

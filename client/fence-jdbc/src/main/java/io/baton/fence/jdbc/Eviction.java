@@ -42,7 +42,7 @@ final class Eviction {
         }
       }
       logWait();
-      if (deadline.isPatienceOver()) {
+      if (deadline.isGracePeriodOver()) {
         terminateEarlierEpochs(steps);
       }
     } catch (SQLException e) {

@@ -23,9 +23,9 @@ import javax.sql.DataSource;
  * fence.inTransaction(lease.epoch(), connection -> store(connection, job));
  * }</pre>
  *
- * <p>If a transaction of an earlier epoch is still open after a grace period (the {@code patience}
- * parameter), the claim terminates its session. Waits and terminations are logged to the {@link
- * System.Logger} named after this class.
+ * <p>If a transaction of an earlier epoch is still open after a grace period (the {@code
+ * gracePeriod} parameter), the claim terminates its session. Waits and terminations are logged to
+ * the {@link System.Logger} named after this class.
  *
  * <p><b>Only statements on the fenced connection are protected.</b> A {@code JdbcTemplate} or an
  * {@code EntityManager} inside {@link #inTransaction} takes another connection, and its writes are
@@ -35,7 +35,14 @@ import javax.sql.DataSource;
  */
 public final class Fence {
   /** The default grace period before terminating a transaction of an earlier epoch. */
-  public static final Duration PATIENCE = Duration.ofMillis(250);
+  public static final Duration GRACE_PERIOD = Duration.ofMillis(250);
+
+  /**
+   * The default grace period.
+   *
+   * @deprecated use {@link #GRACE_PERIOD}
+   */
+  @Deprecated public static final Duration PATIENCE = GRACE_PERIOD;
 
   /** The default for how long a call keeps waiting for locks after the grace period. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -46,19 +53,19 @@ public final class Fence {
   private final DataSource database;
   private final String resource;
   private final String holder;
-  private final Duration patience;
+  private final Duration gracePeriod;
   private final Duration timeout;
   private final FenceTable table = new FenceTable();
   private final EpochMemory memory = new EpochMemory();
 
-  /** Creates a fence with the default {@link #PATIENCE} and {@link #TIMEOUT}. */
+  /** Creates a fence with the default {@link #GRACE_PERIOD} and {@link #TIMEOUT}. */
   public Fence(DataSource database, String resource, String holder) {
-    this(database, resource, holder, PATIENCE);
+    this(database, resource, holder, GRACE_PERIOD);
   }
 
   /** Creates a fence with the default {@link #TIMEOUT}. */
-  public Fence(DataSource database, String resource, String holder, Duration patience) {
-    this(database, resource, holder, patience, TIMEOUT);
+  public Fence(DataSource database, String resource, String holder, Duration gracePeriod) {
+    this(database, resource, holder, gracePeriod, TIMEOUT);
   }
 
   /**
@@ -68,17 +75,17 @@ public final class Fence {
    * @param resource the name of the resource that has one active member at a time, such as a group,
    *     a slot of a group, or a lock
    * @param holder the member's id; an epoch is accepted from one holder only
-   * @param patience the grace period: how long a transaction of an earlier epoch may take to finish
-   *     before its session is terminated
+   * @param gracePeriod the grace period: how long a transaction of an earlier epoch may take to
+   *     finish before its session is terminated
    * @param timeout how long a call keeps waiting for locks after that, before it throws {@link
    *     java.sql.SQLTimeoutException}
    */
   public Fence(
-      DataSource database, String resource, String holder, Duration patience, Duration timeout) {
+      DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
     this.database = database;
     this.resource = Objects.requireNonNull(resource, "resource");
     this.holder = Objects.requireNonNull(holder, "holder");
-    this.patience = Objects.requireNonNull(patience, "patience");
+    this.gracePeriod = Objects.requireNonNull(gracePeriod, "gracePeriod");
     this.timeout = Objects.requireNonNull(timeout, "timeout");
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("the fence's timeout must be positive: " + timeout);
@@ -117,7 +124,7 @@ public final class Fence {
    */
   public void claim(long epoch) throws SQLException {
     Token token = token(epoch);
-    Deadline deadline = new Deadline(patience, timeout);
+    Deadline deadline = new Deadline(gracePeriod, timeout);
     Admission admission = new Admission(token, deadline, memory);
     while (true) {
       try {
@@ -173,7 +180,7 @@ public final class Fence {
           "the fence needs a transaction: turn the connection's auto-commit off first");
     }
     Token token = token(epoch);
-    Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
+    Admission admission = new Admission(token, new Deadline(gracePeriod, timeout), memory);
     try {
       Dialect dialect = table.detect(connection);
       if (!memory.wasClaimed(token)
@@ -222,7 +229,7 @@ public final class Fence {
   private <T, E extends Exception> T runFenced(
       Connection connection, Token token, FencedWork<T, E> work) throws SQLException, E {
     Dialect dialect = table.dialect(connection);
-    Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
+    Admission admission = new Admission(token, new Deadline(gracePeriod, timeout), memory);
     dialect.mark(connection, token);
     try {
       return Transaction.<T, E>run(

@@ -53,7 +53,7 @@ final class BatonWatchers implements WatcherSet {
       if (response.getEventsCount() == 0) {
         pendingWatchers.countDown(); // A heartbeat shows that the watch is established.
       } else {
-        arrivals.heard(number);
+        arrivals.record(number);
       }
     }
 

@@ -52,7 +52,7 @@ final class EtcdWatchers implements WatcherSet {
       if (response.getCreated()) {
         pendingWatchers.countDown();
       } else if (response.getEventsCount() > 0) {
-        arrivals.heard(number);
+        arrivals.record(number);
       }
     }
 

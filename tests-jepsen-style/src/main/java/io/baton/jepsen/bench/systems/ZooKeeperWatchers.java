@@ -34,7 +34,7 @@ final class ZooKeeperWatchers implements WatcherSet {
       sessions
           .get(watcher)
           .handle()
-          .addWatch(path, event -> arrivals.heard(watcher), AddWatchMode.PERSISTENT);
+          .addWatch(path, event -> arrivals.record(watcher), AddWatchMode.PERSISTENT);
     } catch (KeeperException e) {
       throw new IllegalStateException(e);
     } catch (InterruptedException e) {

@@ -96,7 +96,7 @@ public final class LongStopTrial implements Experiment {
       Instant started =
           Await.value(
               "the successor's start",
-              SupervisedCluster.PATIENCE,
+              SupervisedCluster.TIMEOUT,
               () -> pair.startAfter(MemberPair.other(holder), requested));
       return fault == Fault.UNDISTURBED
           ? checkCompleteStop(pair, holder, requested, started)
@@ -115,7 +115,7 @@ public final class LongStopTrial implements Experiment {
     }
     StopKind stop =
         Await.value(
-                "the handover in history", SupervisedCluster.PATIENCE, pair.admin()::lastHandover)
+                "the handover in history", SupervisedCluster.TIMEOUT, pair.admin()::lastHandover)
             .getStop();
     if (stop != StopKind.STOP_KIND_CLEAN) {
       violations.add("history records " + stop + " instead of a clean stop");

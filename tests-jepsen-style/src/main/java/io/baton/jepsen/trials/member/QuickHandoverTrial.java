@@ -119,7 +119,7 @@ public final class QuickHandoverTrial implements Experiment {
     Instant started =
         Await.value(
             "the successor's start",
-            SupervisedCluster.PATIENCE,
+            SupervisedCluster.TIMEOUT,
             () -> pair.startAfter(successor, requested));
     pair.settle();
     return Duration.between(requested, started).toNanos() / 1e6;

@@ -28,7 +28,7 @@ import javax.sql.DataSource;
 /** One test's schema, pools, threads and log. The table {@code ledger} records who wrote. */
 final class Fixture implements AutoCloseable {
   static final String RESOURCE = "jobs";
-  static final Duration PATIENCE = Duration.ofMillis(30);
+  static final Duration GRACE_PERIOD = Duration.ofMillis(30);
   static final Duration SHORT_TIMEOUT = Duration.ofMillis(400);
   private static final long RESULT_SECONDS = 20;
 
@@ -63,7 +63,7 @@ final class Fixture implements AutoCloseable {
   Account newSchema() throws SQLException {
     Account account = server.newSchema();
     try (HikariDataSource pool = new HikariDataSource(settings(account, 1))) {
-      Member.released(pool, RESOURCE, "", PATIENCE).createTable();
+      Member.released(pool, RESOURCE, "", GRACE_PERIOD).createTable();
     }
     execute(account, "CREATE TABLE ledger (epoch BIGINT NOT NULL)");
     return account;
@@ -93,12 +93,12 @@ final class Fixture implements AutoCloseable {
   }
 
   Member member(DataSource pool, String holder) {
-    return Member.current(pool, RESOURCE, holder, PATIENCE, Fence.TIMEOUT);
+    return Member.current(pool, RESOURCE, holder, GRACE_PERIOD, Fence.TIMEOUT);
   }
 
   /** A member that gives up soon. */
   Member hastyMember(DataSource pool, String holder) {
-    return Member.current(pool, RESOURCE, holder, PATIENCE, SHORT_TIMEOUT);
+    return Member.current(pool, RESOURCE, holder, GRACE_PERIOD, SHORT_TIMEOUT);
   }
 
   /** Begins a fenced transaction, writes a row, and leaves it open as a frozen process would. */

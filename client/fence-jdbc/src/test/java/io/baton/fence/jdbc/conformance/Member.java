@@ -26,19 +26,20 @@ final class Member {
   }
 
   static Member current(
-      DataSource database, String resource, String holder, Duration patience, Duration timeout) {
+      DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
     return RELEASE_UNDER_TEST
-        ? released(database, resource, holder, patience)
-        : new Member(new Fence(database, resource, holder, patience, timeout), database);
+        ? released(database, resource, holder, gracePeriod)
+        : new Member(new Fence(database, resource, holder, gracePeriod, timeout), database);
   }
 
-  static Member released(DataSource database, String resource, String holder, Duration patience) {
+  static Member released(
+      DataSource database, String resource, String holder, Duration gracePeriod) {
     try {
       return new Member(
           RELEASE
               .loadClass(Fence.class.getName())
               .getConstructor(DataSource.class, String.class, String.class, Duration.class)
-              .newInstance(database, resource, holder, patience),
+              .newInstance(database, resource, holder, gracePeriod),
           database);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("cannot load the fence of release 0.2.0", e);

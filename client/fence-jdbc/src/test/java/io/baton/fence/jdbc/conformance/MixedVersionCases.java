@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** This version and release 0.2.0 share a table, as during a rollout or a rollback. */
 interface MixedVersionCases extends EpochCases {
   private Member released(String holder) {
-    return Member.released(db().pool(10), Fixture.RESOURCE, holder, Fixture.PATIENCE);
+    return Member.released(db().pool(10), Fixture.RESOURCE, holder, Fixture.GRACE_PERIOD);
   }
 
   @Test
@@ -60,7 +60,7 @@ interface MixedVersionCases extends EpochCases {
     db().member(production, "a").claim(17);
     Connection open =
         db().openTransaction(
-                Member.released(production, Fixture.RESOURCE, "a", Fixture.PATIENCE), 17);
+                Member.released(production, Fixture.RESOURCE, "a", Fixture.GRACE_PERIOD), 17);
     db().server.allowTermination(db().owner);
 
     if (db().server instanceof H2Server) {
@@ -119,6 +119,6 @@ interface MixedVersionCases extends EpochCases {
   default void busyNewWritersDoNotStarveAnOldClaim() throws Exception {
     assertSuccessorGetsPastBusyWriters(
         db().member(db().pool(8), "new"),
-        Member.released(db().pool(2), Fixture.RESOURCE, "old", Fence.PATIENCE));
+        Member.released(db().pool(2), Fixture.RESOURCE, "old", Fence.GRACE_PERIOD));
   }
 }

@@ -24,7 +24,7 @@ interface SlowCases extends PoolCases {
   default void aMemberMayFreezeAfterAnyStatementOfItsClaimOrTransaction() throws Exception {
     Member successor = db().member("b");
     successor.claim(0);
-    Member other = Member.current(db().pool(1), "mail", "a", Fixture.PATIENCE, Fence.TIMEOUT);
+    Member other = Member.current(db().pool(1), "mail", "a", Fixture.GRACE_PERIOD, Fence.TIMEOUT);
     Connection bystander = db().openTransaction(other, -7);
     int statement = 1;
     while (freezesAfter(statement, successor)) {
@@ -94,7 +94,7 @@ interface SlowCases extends PoolCases {
   default void theCostOfAFencedTransactionIsMeasured(int inserts) throws Exception {
     DataSource pool = db().pool(1);
     Member current = db().member(pool, "a");
-    Member old = Member.released(pool, "old", "a", Fixture.PATIENCE);
+    Member old = Member.released(pool, "old", "a", Fixture.GRACE_PERIOD);
     current.claim(1);
     old.claim(1);
     FencedWork<Boolean, Exception> work =

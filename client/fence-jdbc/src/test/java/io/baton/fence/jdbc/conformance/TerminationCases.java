@@ -70,7 +70,7 @@ interface TerminationCases extends Cases {
   }
 
   @Test
-  default void aTransactionThatEndsWithinThePatienceCommits() throws Exception {
+  default void aTransactionThatEndsWithinTheGracePeriodCommits() throws Exception {
     Connection open = db().openTransaction(db().member("a"), 17);
     Member patient =
         Member.current(db().pool(1), Fixture.RESOURCE, "b", Duration.ofMinutes(1), Fence.TIMEOUT);
@@ -100,7 +100,7 @@ interface TerminationCases extends Cases {
 
   @Test
   default void aFailoverOfOneResourceLeavesAnotherResourceAlone() throws Exception {
-    Member other = Member.current(db().pool(2), "mail", "a", Fixture.PATIENCE, Fence.TIMEOUT);
+    Member other = Member.current(db().pool(2), "mail", "a", Fixture.GRACE_PERIOD, Fence.TIMEOUT);
     Connection open = db().openTransaction(other, 3);
     db().openTransaction(db().member("a"), 17);
 
