@@ -33,7 +33,12 @@ public final class DiskSpaceGuard implements AutoCloseable {
 
     public Bounds {
       if (floorBytes < 0 || watermarkBytes <= floorBytes) {
-        throw new IllegalArgumentException("the watermark must be above the floor");
+        throw new IllegalArgumentException(
+            "advanced.disk-watermark ("
+                + watermarkBytes
+                + " bytes) must be greater than advanced.disk-floor ("
+                + floorBytes
+                + " bytes), and neither may be negative");
       }
     }
 

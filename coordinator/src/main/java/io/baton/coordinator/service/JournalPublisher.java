@@ -4,9 +4,11 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
 /**
- * Writes applied events to the journal, except those that are only replayed during startup. An
- * entry counts as replayed if it existed before this coordinator first had contact with a leader.
- * Replayed events are counted, and the total is logged once. Owned by the core thread.
+ * Writes applied events to the journal, except those that are only replayed during startup. A log
+ * entry counts as replayed if it was written before this coordinator connected to a leader. That is
+ * the case if its index is at most the first commit index that a leader reported after startup, or
+ * its term is earlier than the term at that moment. Replayed events are counted, and the total is
+ * logged once. Owned by the core thread.
  */
 final class JournalPublisher {
   private final ReplicatedLog log;
@@ -49,7 +51,8 @@ final class JournalPublisher {
       replayed++;
       revision = event.revision();
     }
-    // Entries from earlier terms may only be committed now, by the current leader's first entry.
+    // Wait for an entry of the current term before logging the summary. Entries from earlier terms
+    // can remain uncommitted until the leader commits its first entry.
     if (replayEndKnown && term >= firstTerm && index == replayEndIndex) {
       logReplaySummary();
     }

@@ -8,7 +8,11 @@ import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 
-/** Applies {@link ClusterEvent}s to the state. */
+/**
+ * Applies {@link ClusterEvent}s to the state. An event that can affect every group marks all groups
+ * as <em>unsettled</em>, which means that their grants and lease moves are evaluated again in this
+ * round.
+ */
 final class ClusterChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -47,6 +51,10 @@ final class ClusterChanges {
     }
   }
 
+  /**
+   * Records the term in which the leader found so many sessions expiring at once that the fault was
+   * probably its own.
+   */
   void leaderSuspectedItself(ClusterEvent.LeaderSuspectedItself event) {
     state.cluster(state.cluster().withSuspectedTerm(event.term()));
   }
@@ -62,6 +70,7 @@ final class ClusterChanges {
     changes.unsettleAllGroups();
   }
 
+  /** Records the drain, and removes the waiting lock claims of the drained members. */
   void hostDrained(ClusterEvent.HostDrained event) {
     HostDrain drain =
         new HostDrain(event.host(), new DrainRecord(state.revision(), changes.actor()));
@@ -103,6 +112,7 @@ final class ClusterChanges {
     changes.startDelay("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
   }
 
+  /** Stops grants in the groups whose data was found to be rolled back. */
   void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
     for (String group : event.groups()) {
       changes.startDelay(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);

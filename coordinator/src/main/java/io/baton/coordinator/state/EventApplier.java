@@ -57,7 +57,10 @@ final class EventApplier {
     event.applyTo(this);
   }
 
-  /** Applies follow-up events until the state produces no more of them. */
+  /**
+   * Settles the round, which means applying follow-up events, such as grants of free slots, until
+   * the state produces no more of them.
+   */
   void settle(FollowUpDecisions followUps) {
     TreeSet<String> settled = new TreeSet<>();
     List<Event> drains = List.of();
@@ -153,7 +156,7 @@ final class EventApplier {
     }
   }
 
-  /** Returns the changes of this round. They are complete once the round has settled. */
+  /** Returns the changes of this round. They are complete once {@link #settle} has returned. */
   RoundChanges changes() {
     return changes;
   }

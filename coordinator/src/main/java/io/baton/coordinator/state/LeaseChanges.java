@@ -165,8 +165,8 @@ final class LeaseChanges {
   }
 
   /**
-   * Marks the session's new groups for re-evaluation. They may have been waiting for more members
-   * only because this session was active in another group.
+   * Marks the session's new groups as unsettled, so that their grants are evaluated again. They may
+   * have been waiting for more members only because this session was active in another group.
    */
   private void unsettleNewGroups(Session session) {
     if (changes.isLevel2OrHigher()) {

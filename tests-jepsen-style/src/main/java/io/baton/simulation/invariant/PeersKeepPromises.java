@@ -90,8 +90,8 @@ public final class PeersKeepPromises extends Invariant {
   }
 
   /**
-   * Returns whether all acknowledged peers of the epoch's holder have given promises that last
-   * until the given time.
+   * Returns whether the epoch is covered by promises, which means that all acknowledged peers of
+   * the epoch's holder have given promises that last until the given time.
    */
   boolean isCoveredByPromises(long epoch, long until) {
     List<Peer> all = peers.getOrDefault(epoch, List.of());

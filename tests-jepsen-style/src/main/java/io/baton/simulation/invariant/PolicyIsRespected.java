@@ -19,8 +19,9 @@ import java.util.Set;
  *
  * <ul>
  *   <li>A drained member gets no lease, except when it regains its slot after an aborted handover.
- *   <li>While a group is paused, flapping or waiting for an operator, no member gets a slot that
- *       another member lost, unless an operator approves it.
+ *   <li>While a group is paused, flapping (it has had too many failovers within its flap window) or
+ *       waiting for an operator, no member gets a slot that another member lost, unless an operator
+ *       approves it.
  *   <li>A process holds at most one lease per group, unless the group is sharded.
  * </ul>
  */

@@ -15,10 +15,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that, once the cluster has settled, each member of a sharded group is less than one slot
- * away from its weighted share. Members with a negative priority hold no slots, except for as many
- * members as {@code min_active} requires. Those keep their slots, and the remaining slots are
- * shared.
+ * Checks that, once the cluster has settled (faults have stopped and slots have had time to move),
+ * each member of a sharded group is less than one slot away from its weighted share. Members with a
+ * negative priority hold no slots, except for as many members as {@code min_active} requires. Those
+ * keep their slots, and the remaining slots are shared.
  */
 public final class SharesAreFair {
   private SharesAreFair() {}

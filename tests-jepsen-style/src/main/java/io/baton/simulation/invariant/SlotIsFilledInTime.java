@@ -28,18 +28,19 @@ import java.util.Set;
  * slot may lack an active member only for a limited time, which depends on its state:
  *
  * <ul>
- *   <li>The slot has no lease, a member is READY, and nothing blocks a grant: the grant is decided
- *       in the round that frees the slot (protocol rule 17).
- *   <li>The holder is silent: the TTL plus the drift bound, from when the leader applied the last
- *       renewal (protocol rule 7). A new leader may wait until its grace period ends, but not for a
- *       second TTL (protocol rule 9).
- *   <li>The holder is connected but not active: the promotion timeout, after which the holder must
- *       have reported a lapse (protocol rules 14 and 17).
- *   <li>The lease is being released: the bound for a silent holder applies unchanged, so a crash
- *       during a request does not cost a second TTL. {@link ReleasesEndInTime} bounds a connected
- *       holder.
- *   <li>The lease is revoked: the TTL plus the drift bound, from the revocation, regardless of the
- *       holder's callbacks (protocol rule 16).
+ *   <li>The slot has no lease, a member is READY, and nothing blocks a grant: the grant must be
+ *       decided in the round that frees the slot (protocol rule 17).
+ *   <li>The holder has stopped renewing: the limit is the TTL plus the allowance for clock drift,
+ *       measured from when the leader applied the last renewal (protocol rule 7). A new leader may
+ *       wait until its grace period ends, but not for a second TTL (protocol rule 9).
+ *   <li>The holder is connected but not active: the limit is the promotion timeout. By then the
+ *       holder must have reported a lapse, which means that it failed to start or stopped on its
+ *       own (protocol rules 14 and 17).
+ *   <li>The lease is being released: the limit is the same as for a holder that has stopped
+ *       renewing, so a crash during a release does not cost a second TTL. {@link ReleasesEndInTime}
+ *       checks the limit for a holder that is still connected.
+ *   <li>The lease is revoked: the limit is the TTL plus the allowance for clock drift, measured
+ *       from the revocation, regardless of the holder's callbacks (protocol rule 16).
  * </ul>
  */
 public final class SlotIsFilledInTime extends Invariant {
@@ -47,8 +48,9 @@ public final class SlotIsFilledInTime extends Invariant {
   private static final double DRIFT_FACTOR = 1.010 / 0.995;
 
   /**
-   * The allowance for all other delays: ticks of 100 ms, rounds on slow disks and links during
-   * which the lease clock stops, and a leader that defers a mass expiry for one election timeout.
+   * The extra time allowed for all other delays. Timers are checked only every 100 ms. The lease
+   * clock stops while a slow disk or network delays a commit. A leader that finds many sessions
+   * expiring at once waits for one election timeout before it expires them.
    */
   private static final long SLACK_NANOS = 1_500 * SimScheduler.MILLI;
 

@@ -9,8 +9,9 @@ import io.baton.simulation.tracking.LeaseHistory;
 
 /**
  * Checks that work that is stopping never overlaps with a successor. For as long as {@code
- * Lease.remainingToStop()} lets the work run, its lease cannot end and no other member starts the
- * slot. {@link ValidLeaseIsCovered} checks the same for the time before {@code onPassive} is due.
+ * Lease.remainingToStop()} lets the work run, the work must be <em>covered</em>, which means that
+ * its lease cannot end and no other member starts the slot. {@link ValidLeaseIsCovered} checks the
+ * same for the time before {@code onPassive} is due.
  */
 public final class StoppingWorkIsCovered extends Invariant {
   private final ValidLeaseIsCovered leases;

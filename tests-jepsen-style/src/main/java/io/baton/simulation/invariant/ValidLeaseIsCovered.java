@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *       lease.
  *   <li>No coordinator ends a lease before that time.
  * </ul>
+ *
+ * <p>A lease is <em>covered</em> until that earliest time: the coordinators cannot expire it
+ * sooner, so its holder may rely on it. Promises from the holder's peers can extend the cover.
  */
 public final class ValidLeaseIsCovered extends Invariant {
   /** The data that determines the earliest time at which a lease can end. */
@@ -45,9 +48,15 @@ public final class ValidLeaseIsCovered extends Invariant {
   /** The time at which each session's last renewal was first applied. */
   private final Map<Long, Long> renewedAt = new HashMap<>();
 
+  /** Tracks the promises of peers not to become active, which can extend a lease. */
   private final PeersKeepPromises peers;
+
+  /** The leases that have not ended, by epoch. */
   private final Map<Long, TrackedLease> covers = new HashMap<>();
+
   private final Map<String, GroupInfo> specs = new HashMap<>();
+
+  /** The time at which a group's TTL was lowered, by the revision of the spec that lowered it. */
   private final Map<Long, Long> loweredAt = new HashMap<>();
 
   public ValidLeaseIsCovered(PeersKeepPromises peers) {
@@ -129,6 +138,7 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
+  /** Records the group's current spec, and the time of any reduction of its TTL. */
   private void spec(@Nullable Group group, long now) {
     if (group != null) {
       specs.put(group.info().name(), group.info());
@@ -188,6 +198,7 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
+  /** Returns the earliest time at which a coordinator may expire the lease. */
   private long coveredUntil(TrackedLease tracked) {
     GroupInfo spec = specs.get(tracked.group);
     long renewed = renewedAt.getOrDefault(tracked.session, 0L);

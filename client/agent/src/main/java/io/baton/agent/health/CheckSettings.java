@@ -28,7 +28,11 @@ public record CheckSettings(Duration interval, Duration timeout, int rise, int f
       throw new IllegalArgumentException("interval and timeout must be positive");
     }
     if (rise < 1 || fall < 1) {
-      throw new IllegalArgumentException("rise and fall must be at least 1");
+      throw new IllegalArgumentException(
+          "the health check thresholds 'rise' and 'fall' must each be at least 1, but are "
+              + rise
+              + " and "
+              + fall);
     }
   }
 

@@ -4,8 +4,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The retry loop of one call: claims the epoch if the row is behind, and locks the fence for a
- * transaction. Everything happens on the connection of the given {@link Steps}.
+ * Runs the retry loop of one call to the fence. It claims the epoch if the fence's row is behind,
+ * which means that the row has an earlier epoch, and it locks the fence for a transaction.
+ * Everything happens on the connection of the given {@link Steps}.
  */
 final class Admission {
   private final Token token;
@@ -21,7 +22,10 @@ final class Admission {
     this.eviction = new Eviction(token, deadline, memory);
   }
 
-  /** Returns when the token's row is committed. The steps must be transactions of their own. */
+  /**
+   * Claims the token's epoch, and returns once the claim is committed. Each step must run in its
+   * own transaction.
+   */
   void claim(Steps steps) throws SQLException {
     while (true) {
       Optional<FenceRow> row = read(steps);
@@ -36,7 +40,8 @@ final class Admission {
   /** Returns when the connection's transaction is fenced. */
   void enter(Steps steps) throws SQLException {
     Dialect dialect = steps.dialect();
-    // A lock on a row that is behind would block the claim, so read the row first if in doubt.
+    // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the
+    // epoch is known to be claimed.
     boolean lockFirst = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
     if (!lockFirst) {
       restart(steps);
@@ -72,7 +77,10 @@ final class Admission {
     }
   }
 
-  /** Returns false if the row is behind, and throws if it refuses the token. */
+  /**
+   * Returns whether the token's epoch is claimed, or false if the row has an earlier epoch. Throws
+   * if the row refuses the token.
+   */
   private boolean isClaimed(FenceRow row) {
     if (token.isRefusedBy(row)) {
       throw memory.refuse(token, row.epoch());
@@ -126,7 +134,9 @@ final class Admission {
     return Optional.empty();
   }
 
-  /** Drops the locks and the snapshot of a transaction that has only the fence's statements. */
+  /**
+   * Drops the locks and the snapshot of a transaction that has run only the fence's own statements.
+   */
   private static void restart(Steps steps) throws SQLException {
     if (steps.ownTransactions()) {
       steps.connection().rollback();

@@ -42,9 +42,9 @@ final class Deadline {
   }
 
   /**
-   * How long a claim may wait in the lock's queue. The first attempt is short, so that the cause of
-   * a wait is logged early. The second lasts until the grace period ends, because earlier epochs
-   * can begin new transactions whenever the claim leaves the queue.
+   * Returns how long a claim may wait in the lock's queue. The first attempt is short, so that the
+   * cause of a wait is logged early. The second lasts until the grace period ends, because earlier
+   * epochs can begin new transactions whenever the claim leaves the queue.
    */
   long claimWaitMillis(boolean firstAttempt) {
     if (firstAttempt) {
@@ -54,7 +54,10 @@ final class Deadline {
     return Math.min(MAX_WAIT_MILLIS, Math.max(RETRY_WAIT_MILLIS, gracePeriodLeft));
   }
 
-  /** Sleeps between two attempts. An interrupt ends the call, and stays set. */
+  /**
+   * Sleeps between two attempts. An interrupt ends the call, and the thread's interrupt status
+   * stays set.
+   */
   static void pause(long millis) throws SQLException {
     try {
       Thread.sleep(millis);

@@ -42,7 +42,10 @@ final class Diagnosis {
     return Optional.of(fenced);
   }
 
-  /** The agent interrupts work whose lease has expired, which is exactly when this is needed. */
+  /**
+   * Reads the newest epoch even if the thread is interrupted. The agent interrupts work whose lease
+   * has expired, which is exactly when a diagnosis is needed.
+   */
   private long readNewestDespiteInterrupt(Token token, boolean poll) {
     boolean interrupted = Thread.interrupted();
     try {
@@ -62,11 +65,13 @@ final class Diagnosis {
   /**
    * Returns a newer epoch, or the token's own if none is found.
    *
-   * @param poll a successor terminates a session shortly before it commits its claim
+   * @param poll whether to read repeatedly, because a successor terminates a session shortly before
+   *     it commits its claim
    */
   private long readNewest(Token token, boolean poll) {
     Deadline deadline = new Deadline(Duration.ZERO, LIMIT);
-    // Broken connections are held until the end, or the pool would hand out the same one again.
+    // Keep broken connections open until the end. Otherwise the pool would return the same broken
+    // connection again.
     List<Connection> broken = new ArrayList<>();
     try {
       do {
@@ -115,7 +120,7 @@ final class Diagnosis {
     try {
       connection.close();
     } catch (SQLException alreadyBroken) {
-      // Nothing more can be done with it.
+      // The connection is being discarded, so the error is ignored.
     }
   }
 }

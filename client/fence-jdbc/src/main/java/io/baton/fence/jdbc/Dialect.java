@@ -7,17 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fence's locks and statements for one database product. Implementations are thread-safe.
+ * Implements the fence's locks and statements for one database product. Implementations are
+ * thread-safe.
  *
- * <p>All locks end with the transaction. A transaction that {@link #lock} has admitted excludes
- * every {@link #claim} of its resource, and carries a proof of its epoch that {@link #blockers} can
- * read from another session.
+ * <p>All locks end with the transaction. A transaction for which {@link #lock} has succeeded blocks
+ * every {@link #claim} of its resource. It also publishes its epoch, so that {@link #blockers} can
+ * read the epoch from another session.
  */
 interface Dialect {
   /**
    * The result of a transaction's attempt to lock the fence.
    *
-   * @param readOnly the database rejects all writes of this transaction, so nothing was locked
+   * @param readOnly whether the database rejects all writes of this transaction, so nothing was
+   *     locked
    */
   record Observation(FenceRow row, boolean readOnly) {}
 
@@ -33,31 +35,35 @@ interface Dialect {
     };
   }
 
-  /** The name of the class path resource that has the {@code CREATE TABLE} statement. */
+  /** Returns the name of the class path resource that has the {@code CREATE TABLE} statement. */
   String schemaFile();
 
   /** Throws if the server's configuration would let a superseded epoch commit. */
   default void requireSafeServer(Connection connection) throws SQLException {}
 
-  /** Whether the caller has provably done nothing at all in the current transaction. */
+  /** Returns whether the caller has provably done nothing at all in the current transaction. */
   default boolean isUntouched(Connection connection) {
     return false;
   }
 
   /**
-   * Whether a restart of the current transaction would lose neither writes, locks nor a snapshot.
-   * Unless it {@link #isUntouched}, a restart may lose a savepoint, so it is the last resort.
+   * Returns whether a restart of the current transaction would lose neither writes, locks nor a
+   * snapshot. Unless {@link #isUntouched} is true, a restart may still lose a savepoint, so the
+   * fence restarts only as a last resort.
    *
-   * @param claimDue if false, a dialect may return false to save the cost of finding out
+   * @param claimDue whether a claim is needed. If not, a dialect may return false to save the cost
+   *     of finding out
    */
   default boolean isRestartable(Connection connection, boolean claimDue) throws SQLException {
     return isUntouched(connection);
   }
 
-  /** Whether the database rejects all writes of the current transaction. */
+  /** Returns whether the database rejects all writes of the current transaction. */
   boolean isReadOnly(Connection connection) throws SQLException;
 
-  /** Whether the current transaction could see a claim that another connection commits now. */
+  /**
+   * Returns whether the current transaction could see a claim that another connection commits now.
+   */
   boolean seesConcurrentClaims(Connection connection) throws SQLException;
 
   /**
@@ -108,7 +114,10 @@ interface Dialect {
   List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
       throws SQLException;
 
-  /** Terminates the session if its evidence still holds, and returns whether it did. */
+  /**
+   * Terminates the session if its {@link Blocker#evidence} is still valid, and returns whether it
+   * did.
+   */
   boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException;
 
   /**

@@ -5,8 +5,9 @@ import io.baton.fence.FencedException;
 /**
  * Caches which of a {@link Fence}'s own epochs are known to be claimed or superseded. Thread-safe.
  *
- * <p>This can only refuse an epoch, never admit one: the database may lose a claim in a failover or
- * a restore. An epoch that is known to be superseded stays refused even then.
+ * <p>The cache is used only to refuse an epoch, never to admit one, because the database may lose a
+ * claim in a failover or a restore. An epoch that is known to be superseded stays refused even
+ * then.
  */
 final class EpochMemory {
   private long claimed = Long.MIN_VALUE;
@@ -14,7 +15,10 @@ final class EpochMemory {
   private long superseded = Long.MIN_VALUE;
   private long supersededBy = Long.MIN_VALUE;
 
-  /** Whether the row is probably at this epoch. A hint for choosing the first statement. */
+  /**
+   * Returns whether the row is probably at this epoch. This is only a hint for choosing the first
+   * statement.
+   */
   synchronized boolean wasClaimed(Token token) {
     return claimed == token.epoch() && !claimLost;
   }
@@ -24,7 +28,10 @@ final class EpochMemory {
     claimLost = false;
   }
 
-  /** Records that the row was found behind an epoch that had been claimed. */
+  /**
+   * Records that the database has lost a claim: the row has an earlier epoch than one that was
+   * claimed before.
+   */
   synchronized void recordLostClaim() {
     claimLost = true;
   }
@@ -38,7 +45,10 @@ final class EpochMemory {
     return new FencedException(token.resource(), token.epoch(), newest);
   }
 
-  /** The newest epoch that is known to follow the token's, or else the token's own epoch. */
+  /**
+   * Returns the newest epoch known to supersede the token's epoch, or the token's own epoch if none
+   * is known.
+   */
   synchronized long newest(Token token) {
     long known = token.epoch() <= superseded ? Math.max(claimed, supersededBy) : claimed;
     return Math.max(known, token.epoch());

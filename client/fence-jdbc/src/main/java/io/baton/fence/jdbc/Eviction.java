@@ -30,7 +30,10 @@ final class Eviction {
     this.memory = memory;
   }
 
-  /** Call this after each attempt that timed out on a lock. */
+  /**
+   * Handles the sessions that block the call. Call this after each attempt that timed out on a
+   * lock.
+   */
   void onBlocked(Steps steps, FenceRow committed) throws SQLException {
     Dialect dialect = steps.dialect();
     try {

@@ -12,9 +12,9 @@ import javax.sql.DataSource;
  * Makes a database reject the transactions of a superseded epoch.
  *
  * <p>A lease cannot stop a process that is paused between checking the lease and writing. The fence
- * can. The table {@code baton_fence} stores the newest epoch of each resource. Every fenced
- * transaction verifies that row, and holds a lock that keeps the next epoch from claiming it. So a
- * transaction commits entirely before the next epoch begins, or not at all.
+ * rejects such a write. The table {@code baton_fence} stores the newest epoch of each resource.
+ * Every fenced transaction verifies that row, and holds a lock that keeps the next epoch from
+ * claiming it. So a transaction commits entirely before the next epoch begins, or not at all.
  *
  * <pre>{@code
  * Fence fence = new Fence(dataSource, "scheduler", memberId);
@@ -77,8 +77,8 @@ public final class Fence {
    * @param holder the member's id; an epoch is accepted from one holder only
    * @param gracePeriod the grace period: how long a transaction of an earlier epoch may take to
    *     finish before its session is terminated
-   * @param timeout how long a call keeps waiting for locks after that, before it throws {@link
-   *     java.sql.SQLTimeoutException}
+   * @param timeout how long a call keeps waiting for locks after the grace period, before it throws
+   *     {@link java.sql.SQLTimeoutException}
    */
   public Fence(
       DataSource database, String resource, String holder, Duration gracePeriod, Duration timeout) {
@@ -164,10 +164,10 @@ public final class Fence {
    * Fences the transaction on this connection, for callers whose framework commits and rolls back.
    * It needs no other connection. A read-only transaction is checked, but neither claims nor locks.
    *
-   * <p>It protects the whole transaction, also if that has already run statements. An epoch that is
-   * not claimed yet is claimed in a separate transaction if possible. Otherwise the claim becomes
-   * part of this transaction, and other transactions of the epoch wait until this one ends. Call it
-   * again after a rollback to a savepoint that was set before the check.
+   * <p>It protects the whole transaction, even if the transaction has already run statements. An
+   * epoch that is not claimed yet is claimed in a separate transaction if possible. Otherwise the
+   * claim becomes part of this transaction, and other transactions of the epoch wait until this one
+   * ends. Call it again after a rollback to a savepoint that was set before the check.
    *
    * @throws FencedException if the epoch is superseded; the caller must roll back
    * @throws SQLException the caller must roll back. SQLSTATE 40001 means that the transaction
@@ -246,7 +246,8 @@ public final class Fence {
       try {
         dialect.unmark(connection, token);
       } catch (SQLException lost) {
-        // The mark has ended with the session, and the transaction's outcome stands.
+        // Ignore the error. The mark has ended with the session, and the transaction's outcome is
+        // not affected.
       }
     }
   }
@@ -258,7 +259,10 @@ public final class Fence {
     admission.claim(new Steps(connection, dialect, true));
   }
 
-  /** A separately committed claim survives the caller's rollback, and delays no other caller. */
+  /**
+   * Tries to claim the epoch on a second connection. A separately committed claim survives the
+   * caller's rollback, and delays no other caller.
+   */
   private void claimOnSpareConnection(Admission admission) throws SQLException {
     Optional<Connection> spare = SpareConnection.within(database, SPARE_CONNECTION_MILLIS);
     if (spare.isPresent()) {
@@ -266,7 +270,10 @@ public final class Fence {
     }
   }
 
-  /** Ends an empty transaction. A connection in a global (XA) transaction refuses that. */
+  /**
+   * Tries to end an empty transaction, and returns whether that succeeded. It fails on a connection
+   * that is part of a global (XA) transaction.
+   */
   private static boolean canRestart(Connection connection) {
     try {
       connection.rollback();

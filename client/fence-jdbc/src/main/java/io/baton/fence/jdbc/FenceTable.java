@@ -45,7 +45,10 @@ final class FenceTable {
     return known;
   }
 
-  /** {@code CREATE TABLE IF NOT EXISTS} can fail if another session runs it at the same time. */
+  /**
+   * Creates the table, and tolerates concurrent creation. Even {@code CREATE TABLE IF NOT EXISTS}
+   * can fail if another session runs it at the same time.
+   */
   void create(Connection connection) throws SQLException {
     String statement = load(dialect(connection).schemaFile());
     connection.commit();
@@ -103,7 +106,9 @@ final class FenceTable {
     boolean unused = Transaction.run(connection, c -> known.bounded(c, STATEMENT_MILLIS, body));
   }
 
-  /** Adds the remedy to an error of one of the fence's own statements, if it has one. */
+  /**
+   * Adds advice on how to fix an error from one of the fence's own statements, if a fix is known.
+   */
   static SQLException withRemedy(SQLException e) {
     String message;
     if (SqlErrors.isTableMissing(e)) {

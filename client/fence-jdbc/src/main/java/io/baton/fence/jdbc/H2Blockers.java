@@ -10,13 +10,16 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Finds the one session that holds a resource's row in H2. */
 final class H2Blockers {
-  /** Long enough that another session's probe of the same key is not taken for a marker. */
+  /**
+   * How long a probe waits for a key. This is long enough that another session's probe of the same
+   * key is not mistaken for a marker.
+   */
   private static final long PROBE_MILLIS = 50;
 
   private static final String PROBE = Sql.INSERT_ROW + ", (?, -1, '')";
   private static final Lock PROBING = new ReentrantLock();
 
-  /** A row lock counts as an uncommitted change. */
+  /** Selects the sessions with uncommitted changes. H2 counts a row lock as such a change. */
   private static final String SESSIONS =
       "SELECT session_id, CONCAT('user ', user_name, ', ', session_state)"
           + " FROM information_schema.sessions"
@@ -64,8 +67,9 @@ final class H2Blockers {
   }
 
   /**
-   * Inserting a key times out while another transaction has it. The probe inserts the key twice, so
-   * that it fails and is undone within one statement, and probes of one process take turns.
+   * Tests for a marker by inserting its key, which times out while another transaction has locked
+   * that key. The probe inserts the key twice, so that the statement always fails and is undone.
+   * Probes within one process run one at a time.
    */
   private static boolean isMarked(Sql sql, String key) throws SQLException {
     PROBING.lock();

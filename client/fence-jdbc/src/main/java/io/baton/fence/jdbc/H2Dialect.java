@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * H2: transactions lock the row FOR UPDATE. H2 has no shared row locks, so the fenced transactions
- * of one resource run one at a time.
+ * Implements the fence for H2. Transactions lock the row FOR UPDATE. H2 has no shared row locks, so
+ * the fenced transactions of one resource run one at a time.
  *
  * <p>The fence polls with SKIP LOCKED and never waits for a row lock. H2 ignores the lock timeout,
  * and spins, if the lock's holder has had a failed statement or rolled back to a savepoint.
@@ -31,7 +31,7 @@ final class H2Dialect implements Dialect {
     return "h2.sql";
   }
 
-  /** H2 ignores JDBC's read-only flag. */
+  /** Returns false, because H2 ignores JDBC's read-only flag. */
   @Override
   public boolean isReadOnly(Connection connection) {
     return false;
@@ -42,7 +42,10 @@ final class H2Dialect implements Dialect {
     return connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
   }
 
-  /** H2's isolation level and lock timeout belong to the session, so both are restored. */
+  /**
+   * Runs the transaction, and then restores the isolation level and the lock timeout, because in H2
+   * both belong to the session.
+   */
   @Override
   public <T> T transaction(
       Connection connection, String isolation, Sql.Function<Connection, T> body)

@@ -10,12 +10,13 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks the fence's row, and publishes the session and its epoch, in databases that have no
- * transaction-scoped advisory locks and do not show ordinary users who holds a row lock.
+ * Locks the fence's row, and lets other sessions find out which session holds the lock, and under
+ * which epoch. This is for databases that have no transaction-scoped advisory locks, and do not
+ * show ordinary users who holds a row lock.
  *
- * <p>The transaction inserts a row whose key names the resource, the epoch and the session, and
- * deletes it at once. That row is never read, but its key stays locked until the transaction ends.
- * Another session can test that lock.
+ * <p>The transaction inserts a marker row, whose key names the resource, the epoch and the session,
+ * and deletes it at once. That row is never read, but its key stays locked until the transaction
+ * ends. Another session can test that lock.
  */
 final class MarkerRows {
   private static final Logger LOG = System.getLogger(Fence.class.getName());
@@ -36,7 +37,7 @@ final class MarkerRows {
     this.locking = locking;
   }
 
-  /** The key that a session's transaction keeps locked. */
+  /** Returns the key that a session's transaction keeps locked. */
   static String key(String resource, long epoch, long session) {
     return prefix(resource) + epoch + ":" + session;
   }
@@ -93,7 +94,10 @@ final class MarkerRows {
             prefix(resource) + epoch + ":");
   }
 
-  /** Release 0.2.0 needed no DELETE privilege, and the fence is safe without markers. */
+  /**
+   * Returns whether this user has the DELETE privilege that markers need. The privilege may be
+   * missing, because release 0.2.0 did not need it. The fence is still safe without markers.
+   */
   private boolean isPermitted(Sql sql) throws SQLException {
     Boolean known = permitted;
     if (known == null) {

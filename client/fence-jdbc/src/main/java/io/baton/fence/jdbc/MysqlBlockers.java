@@ -12,7 +12,10 @@ final class MysqlBlockers {
   private static final int NO_SUCH_CONNECTION = 1094;
   private static final String LEGACY_PREFIX = "baton:";
 
-  /** Without the PROCESS privilege this shows only the sessions of the same user. */
+  /**
+   * Lists the sessions. Without the PROCESS privilege, the query returns only the sessions of the
+   * same user.
+   */
   private static final String SESSIONS =
       "SELECT id, CONCAT('user ', user, ', ', host, ', ', command, ' for ', time, ' s')"
           + " FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND db = DATABASE()";
@@ -21,12 +24,18 @@ final class MysqlBlockers {
 
   private final String sharedLock;
 
-  /** Takes the clause for a shared row lock that NOWAIT may follow. */
+  /**
+   * Creates an instance from the SQL clause for a shared row lock. It must be valid to append
+   * NOWAIT to that clause.
+   */
   MysqlBlockers(String sharedLock) {
     this.sharedLock = sharedLock;
   }
 
-  /** The name, up to the connection id, of the user lock by which release 0.2.0 marks a session. */
+  /**
+   * Returns the name prefix of the user lock with which release 0.2.0 marks a session. The
+   * connection id follows the prefix.
+   */
   static String legacyLockPrefix(String resource, long epoch) {
     return LEGACY_PREFIX + MarkerRows.sha1(resource).substring(0, 16) + ":" + epoch + ":";
   }
@@ -53,9 +62,10 @@ final class MysqlBlockers {
   }
 
   /**
-   * Release 0.2.0 never releases its user lock, so this also finds its idle connections. They are
-   * considered only if no marked transaction accounts for the row's lock. A waiting claim of that
-   * release holds the same user lock, and is left alone.
+   * Finds the writers that run release 0.2.0. That release never releases its user lock, so the
+   * result includes its idle connections. These sessions are considered only if no marked
+   * transaction accounts for the row's lock. A waiting claim of that release holds the same user
+   * lock, and is left alone.
    */
   private static List<Blocker> oldWriters(Sql sql, Token token, long epoch) throws SQLException {
     String prefix = legacyLockPrefix(token.resource(), epoch);
@@ -95,7 +105,10 @@ final class MysqlBlockers {
         SESSIONS + filter, row -> new Session(row.getLong(1), row.getString(2)), parameters);
   }
 
-  /** Only NOWAIT's own errors prove a lock; a statement that merely ran too long does not. */
+  /**
+   * Returns whether another session holds the lock. Only a NOWAIT error proves that; a statement
+   * timeout does not.
+   */
   private static boolean isLocked(Sql sql, String key, String locking) throws SQLException {
     try {
       sql.execute(Sql.READ_ROW + locking + " NOWAIT", key);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * MariaDB and MySQL: transactions hold a shared lock on the row, and a claim updates it. Locking
- * reads see the latest committed row at every isolation level.
+ * Implements the fence for MariaDB and MySQL. Transactions hold a shared lock on the row, and a
+ * claim updates it. Locking reads see the latest committed row at every isolation level.
  */
 final class MysqlDialect implements Dialect {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
@@ -24,7 +24,10 @@ final class MysqlDialect implements Dialect {
     this.blockers = new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE");
   }
 
-  /** Either driver may be connected to either server. */
+  /**
+   * Detects the product from the server's version, because the MariaDB and MySQL drivers can each
+   * connect to either server.
+   */
   static MysqlDialect of(Connection connection) throws SQLException {
     return new MysqlDialect(new Sql(connection).text("SELECT VERSION()").contains("MariaDB"));
   }
@@ -67,7 +70,11 @@ final class MysqlDialect implements Dialect {
         "55000");
   }
 
-  /** MySQL has no variable for this, but rejects SET TRANSACTION once a transaction has begun. */
+  /**
+   * Returns whether no transaction has begun on the server. MariaDB has a variable for this. MySQL
+   * has none, so the method tries SET TRANSACTION, which MySQL rejects once a transaction has
+   * begun.
+   */
   @Override
   public boolean isRestartable(Connection connection, boolean claimDue) throws SQLException {
     Sql sql = new Sql(connection);
@@ -100,7 +107,10 @@ final class MysqlDialect implements Dialect {
     return true;
   }
 
-  /** MySQL has no statement-scoped limit for writes, so its driver cancels them. */
+  /**
+   * Runs statements with a time limit. MySQL has no per-statement time limit for writes, so the
+   * driver cancels them instead.
+   */
   @Override
   public <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body)
       throws SQLException {

@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 /**
  * Finds the sessions that block a resource's fence in {@code pg_locks}, which every user may read.
  *
- * <p>There are two proofs of an epoch. A session that holds the fence key has published its epoch
- * (see {@link PostgresLocks}). A session that has locked the row itself, as release 0.2.0 and plain
- * SQL clients do, works under the row's epoch; the row's {@code xmax} identifies it.
+ * <p>A session's epoch can be proven in two ways. A session that holds the fence key has published
+ * its epoch (see {@link PostgresLocks}). A session that has locked the row itself, as release 0.2.0
+ * and plain SQL clients do, works under the row's epoch; the row's {@code xmax} identifies it.
  */
 final class PostgresBlockers {
   private static final String SESSIONS =
@@ -59,8 +59,8 @@ final class PostgresBlockers {
    * @param published the epoch of a session that holds or awaits the fence key
    * @param rowEpoch the row's epoch, if the session's locks on the table are those of a fenced
    *     transaction or of a 0.2.0 claim, and not those of a manual UPDATE
-   * @param locker the row's xmax, read as a transaction id, is this session's
-   * @param amongLockers the row's xmax, read as a multixact id, includes this session
+   * @param locker whether the row's xmax, read as a transaction id, is this session's
+   * @param amongLockers whether the row's xmax, read as a multixact id, includes this session
    */
   private record Session(
       long pid,
@@ -76,8 +76,8 @@ final class PostgresBlockers {
   static List<Blocker> find(Sql sql, Token token) throws SQLException {
     List<Session> sessions =
         sql.list(SESSIONS, PostgresBlockers::session, token.resource(), token.epoch());
-    // SQL cannot tell which kind of id xmax is. If both readings match a session, one is a
-    // coincidence.
+    // SQL cannot determine whether xmax is a transaction id or a multixact id. If both
+    // interpretations match a session, one of the matches is a coincidence.
     boolean ambiguous =
         sessions.stream().anyMatch(s -> s.locker() && !s.amongLockers())
             && sessions.stream().anyMatch(Session::amongLockers);

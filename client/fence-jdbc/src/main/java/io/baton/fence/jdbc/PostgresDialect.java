@@ -9,15 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * PostgreSQL: transactions and claims exclude each other with the advisory locks of {@link
- * PostgresLocks}. Transactions do not lock the row, because shared row locks create multixacts.
+ * Implements the fence for PostgreSQL. Transactions and claims exclude each other with the advisory
+ * locks of {@link PostgresLocks}. Transactions do not lock the row, because shared row locks create
+ * multixacts.
  */
 final class PostgresDialect implements Dialect {
   private static final long POLL_MILLIS = 10;
 
   /**
-   * Two statements in one round trip. The first locks only if the row is the token's, and never
-   * waits. The second reads the row again: at READ COMMITTED its snapshot is newer than the locks.
+   * Locks the fence with two statements in one round trip. The first takes the locks only if the
+   * row matches the token, and never waits. The second reads the row again: at READ COMMITTED its
+   * snapshot is newer than the locks.
    */
   private static final String LOCK =
       "SELECT current_setting('transaction_read_only') = 'on', "
@@ -53,7 +55,10 @@ final class PostgresDialect implements Dialect {
     return new Sql(connection).text("SHOW transaction_isolation").startsWith("read ");
   }
 
-  /** If the body fails, the rollback that must follow restores the setting. */
+  /**
+   * Runs statements with a lock timeout. If they fail, the caller must roll back, which restores
+   * the previous timeout.
+   */
   @Override
   public <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body)
       throws SQLException {
@@ -114,9 +119,10 @@ final class PostgresDialect implements Dialect {
   }
 
   /**
-   * At REPEATABLE READ and SERIALIZABLE the snapshot may be older than a claim. The uniqueness
-   * check of an INSERT ignores the snapshot, takes no row lock, and fails with SQLSTATE 40001 if
-   * the conflicting row is a version that the snapshot cannot see.
+   * Throws if the row has changed since the transaction's snapshot. At REPEATABLE READ and
+   * SERIALIZABLE the snapshot may be older than a claim. The uniqueness check of an INSERT ignores
+   * the snapshot, takes no row lock, and fails with SQLSTATE 40001 if the conflicting row is a
+   * version that the snapshot cannot see.
    */
   private static void requireUnchangedSinceSnapshot(Sql sql, Token token) throws SQLException {
     if (insert(sql, token)) {
@@ -147,9 +153,10 @@ final class PostgresDialect implements Dialect {
   }
 
   /**
-   * Writers of release 0.2.0 lock the row FOR SHARE, and can overtake a waiting UPDATE
-   * indefinitely. They queue behind their own advisory lock. Other schemas share that lock, so the
-   * claim waits for it only briefly, and then continues without it.
+   * Tries to make writers of release 0.2.0 wait behind this claim. Those writers lock the row FOR
+   * SHARE, and can overtake a waiting UPDATE indefinitely, but they do wait for that release's
+   * advisory lock. Fences in other schemas share the advisory lock, so the claim waits for it only
+   * briefly, and then continues without it.
    */
   private static void queueBeforeOldWriters(Sql sql, Token token) throws SQLException {
     String before = sql.text("SHOW lock_timeout");
@@ -172,7 +179,10 @@ final class PostgresDialect implements Dialect {
     return PostgresBlockers.find(sql, token);
   }
 
-  /** The evidence is the virtual transaction id, so a later transaction of the session is safe. */
+  /**
+   * Terminates the session only if it still has the same virtual transaction id, so a later
+   * transaction of the session is not affected.
+   */
   @Override
   public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
     return sql.test(

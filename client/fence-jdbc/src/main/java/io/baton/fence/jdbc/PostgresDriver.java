@@ -15,9 +15,9 @@ final class PostgresDriver {
   private PostgresDriver() {}
 
   /**
-   * Whether no statement of the current transaction has reached the server. SQL cannot determine
-   * this, because the query itself would begin the transaction. False if the driver is another one,
-   * or a wrapper hides it.
+   * Returns whether no statement of the current transaction has reached the server. SQL cannot
+   * determine this, because the query itself would begin the transaction. Returns false if the
+   * connection uses another driver, or if a wrapper hides the driver.
    */
   static boolean isIdle(Connection connection) {
     if (TRANSACTION_STATE.isEmpty()) {

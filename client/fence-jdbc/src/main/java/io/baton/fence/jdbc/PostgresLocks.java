@@ -3,8 +3,8 @@ package io.baton.fence.jdbc;
 import java.sql.SQLException;
 
 /**
- * The fence's advisory locks in PostgreSQL. All end with the transaction. Members of different
- * releases must agree on the keys, so they cannot change.
+ * Defines the fence's advisory locks in PostgreSQL. All of them are released at the end of the
+ * transaction. Members of different releases must agree on the keys, so they cannot change.
  *
  * <ul>
  *   <li>The <i>fence key</i> is a hash of the table's OID and the resource. Transactions hold it in
@@ -12,11 +12,14 @@ import java.sql.SQLException;
  *   <li>Two <i>epoch locks</i> publish the epoch in {@code pg_locks}. Each pairs one half of the
  *       fence key with one half of the epoch. They are always shared, and are taken first.
  *   <li>The <i>legacy key</i> is a hash of the resource alone. Transactions hold it in shared mode,
- *       because claims of release 0.2.0 wait for nothing else but the row.
+ *       because claims of release 0.2.0 wait only for this key and for the row.
  * </ul>
  */
 final class PostgresLocks {
-  /** A one-row table {@code k}. Its parameters are the resource and the epoch. */
+  /**
+   * The SQL for a one-row table {@code k} that contains the lock keys. Its parameters are the
+   * resource and the epoch.
+   */
   static final String KEYS =
       """
       (SELECT resource, epoch,
@@ -31,7 +34,10 @@ final class PostgresLocks {
        AND pg_try_advisory_xact_lock_shared(k.fence::bit(32)::int, k.epoch::bit(32)::int))\
       """;
 
-  /** Takes a transaction's locks in order, and is false if a claim holds or awaits one of them. */
+  /**
+   * An SQL expression that takes a transaction's locks in order. It is false if a claim holds or
+   * awaits one of them.
+   */
   static final String TRY_SHARED =
       "CASE WHEN NOT "
           + PUBLISH_EPOCH

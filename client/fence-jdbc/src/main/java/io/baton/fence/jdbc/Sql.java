@@ -75,7 +75,10 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
     return rows.isEmpty() ? FenceRow.MISSING : rows.get(0);
   }
 
-  /** Moves an existing row to the token's epoch. Returns false if it is not at an earlier one. */
+  /**
+   * Moves an existing row to the token's epoch. Returns false if the row does not have an earlier
+   * epoch.
+   */
   boolean advanceRow(Token token) throws SQLException {
     return update(
         "UPDATE baton_fence SET epoch = ?, holder = ? WHERE resource = ? AND epoch < ?",

@@ -41,7 +41,10 @@ final class SqlErrors {
         || TIMEOUT_CODES.contains(e.getErrorCode());
   }
 
-  /** Pools report the use of a connection that they have evicted without a SQLSTATE. */
+  /**
+   * Returns whether the error indicates a lost connection. The error may have no SQLSTATE, because
+   * pools set none if a connection that they have evicted is used.
+   */
   static boolean isConnectionLost(SQLException e) {
     return e instanceof SQLNonTransientConnectionException
         || state(e).isEmpty()
@@ -70,7 +73,7 @@ final class SqlErrors {
     return NO_TABLE_STATES.contains(state(e));
   }
 
-  /** Whether the failure, or one of its causes, is a database error of the given kind. */
+  /** Returns whether the failure, or one of its causes, is a database error of the given kind. */
   static boolean isCausedBy(Throwable failure, Predicate<SQLException> kind) {
     Throwable cause = failure;
     for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {

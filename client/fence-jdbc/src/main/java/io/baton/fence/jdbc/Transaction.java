@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Transaction boundaries that leave a connection as they found it. */
+/** Runs work in transactions, and restores the connection's settings afterwards. */
 final class Transaction {
   /** Work without a result. */
   @FunctionalInterface
@@ -81,7 +81,8 @@ final class Transaction {
     try {
       connection.setAutoCommit(true);
     } catch (SQLException e) {
-      // The work has committed, and must not be reported as failed because the session ended since.
+      // The work has committed, so it must not be reported as failed just because the session ended
+      // afterwards.
       if (!SqlErrors.isConnectionLost(e)) {
         throw e;
       }

@@ -23,7 +23,7 @@ final class AgentStatus implements MemberStatus {
     this.onFinished = onFinished;
   }
 
-  /** Must be called before anything is reported. */
+  /** Sets the agent. This must be called before anything is reported. */
   synchronized void attach(Agent started) {
     agent = started;
   }
@@ -31,7 +31,7 @@ final class AgentStatus implements MemberStatus {
   /**
    * Makes the member UNHEALTHY, whatever the command's state, while it cannot start a process.
    *
-   * @param problem empty if it can
+   * @param problem the reason why no process can be started, or empty if there is no problem
    */
   synchronized void setStartProblem(String problem) {
     if (!problem.equals(startProblem)) {

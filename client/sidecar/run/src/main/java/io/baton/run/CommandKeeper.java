@@ -69,9 +69,9 @@ final class CommandKeeper {
               try {
                 task.run();
               } catch (InterruptedException paused) {
-                // A role change takes over.
+                // A role change has interrupted this thread, and now controls the command.
               } catch (RuntimeException | Error e) {
-                // No lease may be held for a command that is no longer watched.
+                // The member must not keep a lease if its command is no longer monitored.
                 status.log("cannot supervise the command: " + e);
                 giveUp("cannot supervise the command: " + e);
               }

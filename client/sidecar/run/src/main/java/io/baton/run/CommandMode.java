@@ -17,7 +17,8 @@ interface CommandMode {
   void activate(LeaseEnvironment environment) throws IOException, InterruptedException;
 
   /**
-   * Returns when the command is no longer active. An interrupt kills it.
+   * Returns when the command is no longer active. If this thread is interrupted, the command is
+   * killed.
    *
    * @throws io.baton.agent.ForcedStopException if it had to be killed
    */
@@ -26,11 +27,12 @@ interface CommandMode {
   /**
    * Prepares the command for a promotion, and reports the member READY.
    *
-   * @return the command's exit, after waiting for it; empty at once if no command needs to run
+   * @return the command's exit, once it has exited; or empty, without waiting, if no command needs
+   *     to run on a standby
    */
   Optional<ProgramExit> standBy() throws IOException, InterruptedException;
 
-  /** Whether the signal would change the command's role. */
+  /** Returns whether the signal would change the command's role. */
   boolean switchesRole(Signal signal);
 
   /**

@@ -14,8 +14,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the member's role changes to the command. The guard is armed before the command becomes
- * active, and disarmed only after it has stopped or become passive.
+ * Applies the member's role changes to the command. The guard is given the lease's deadline (armed)
+ * before the command becomes active. The deadline is removed only after the command has stopped or
+ * become passive.
  */
 final class CommandRoleListener implements RoleListener {
   private final RunSettings settings;
@@ -27,7 +28,10 @@ final class CommandRoleListener implements RoleListener {
   private final LeaseDeadline leaseDeadline;
   private volatile @Nullable Lease lease;
 
-  /** The time to stop a warm command at shutdown; follows the group's setting once it is known. */
+  /**
+   * The time allowed for stopping a warm command at shutdown. It is updated from the group's
+   * setting once that is known.
+   */
   private volatile Duration shutdownGrace;
 
   /**
@@ -167,8 +171,9 @@ final class CommandRoleListener implements RoleListener {
   }
 
   /**
-   * In a handover that the cluster requested, the coordinators apply the demote deadline, and the
-   * agent interrupts this thread if they force the handover.
+   * Returns the deadline for stopping the command. Without a configured stop grace, a handover that
+   * the cluster requested has no local deadline: the coordinators apply the demote deadline, and
+   * the agent interrupts this thread if they force the handover.
    */
   private Deadline stopDeadline(Lease ending, Cause cause) {
     Duration grace = settings.stop().grace();
@@ -178,7 +183,10 @@ final class CommandRoleListener implements RoleListener {
     return cause == Cause.CLOSING ? Deadline.after(ending.demoteDeadline()) : Deadline.NONE;
   }
 
-  /** Load balancers learn of the handover at the same time, and may still send a few requests. */
+  /**
+   * Keeps the command running briefly before it is stopped. Load balancers learn of the handover at
+   * the same time as this member, and may still send a few requests.
+   */
   private void linger(Deadline deadline) {
     try {
       if (command.isRunning()) {

@@ -2,9 +2,9 @@ package io.baton.run;
 
 import java.time.Duration;
 
-/** A point in time, by {@link System#nanoTime}. */
+/** A point in time, measured with {@link System#nanoTime}. */
 record Deadline(long nanos) {
-  /** Far enough ahead never to be reached. */
+  /** A deadline so far in the future that it is never reached. */
   static final Deadline NONE = after(Duration.ofDays(36_500));
 
   static Deadline after(Duration duration) {
@@ -20,7 +20,7 @@ record Deadline(long nanos) {
     return nanos - System.nanoTime() <= 0;
   }
 
-  /** Returns this deadline, or the end of the duration from now if that is earlier. */
+  /** Returns the earlier of this deadline and the current time plus the duration. */
   Deadline atMost(Duration duration) {
     return remaining().compareTo(duration) <= 0 ? this : after(duration);
   }

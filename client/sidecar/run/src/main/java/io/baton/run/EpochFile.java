@@ -35,7 +35,10 @@ final class EpochFile {
     }
   }
 
-  /** Fails now, at startup, if a promotion would fail to write the file. */
+  /**
+   * Checks at startup that the file can be written, so that the error does not first appear during
+   * a promotion.
+   */
   void requireWritable() throws IOException {
     Files.delete(writeTemporary(""));
   }

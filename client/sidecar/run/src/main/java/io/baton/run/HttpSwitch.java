@@ -24,7 +24,7 @@ final class HttpSwitch implements RoleSwitch {
   public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
       throws IOException, InterruptedException {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
-    // On a thread of its own, because the request cannot be interrupted.
+    // Send the request on a separate thread, because it cannot be interrupted.
     FutureTask<Integer> request = new FutureTask<>(() -> post(connection, environment));
     Thread thread = new Thread(request, "baton-role-request");
     thread.setDaemon(true);

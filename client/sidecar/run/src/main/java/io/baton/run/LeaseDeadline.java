@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the guard's deadline in step with the lease. Thread-safe. */
 final class LeaseDeadline {
-  /** Smaller differences are measuring noise, and far below the agent's safety margin. */
+  /**
+   * The smallest change of the deadline that is sent to the guard. Smaller changes are measurement
+   * noise, and are far below the agent's safety margin.
+   */
   private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final GuardClient guard;
@@ -41,7 +44,8 @@ final class LeaseDeadline {
     // The clock is read first, so that a pause in between makes the deadline earlier, not later.
     long now = KernelTimer.nowNanos();
     long left = lease.remainingToStop().toNanos();
-    // Zero may only mean that the agent is reconfirming the lease after the machine was suspended.
+    // A remaining time of zero need not be an expiry. It can also mean that the agent is
+    // reconfirming the lease after the machine was suspended.
     if (left > 0 && Math.abs(now + left - deadlineNanos) >= TOLERANCE_NANOS) {
       arm(now + left);
     }

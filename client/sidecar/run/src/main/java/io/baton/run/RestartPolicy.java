@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides whether and when a command that has exited is restarted on this member. It allows a
  * limited number of restarts within a time window: the first immediately, and the others after
- * delays that double. Beyond that limit the member gives up, so that another member can try, and is
- * not a candidate for a backoff period that also doubles. This class does no I/O. All times are
- * nanoseconds of the same clock.
+ * delays that double. Beyond that limit the member gives up, so that another member can try. The
+ * member is then not a candidate for a backoff period, which also doubles each time. This class
+ * does no I/O. All times are nanoseconds of the same clock.
  */
 final class RestartPolicy {
   private static final long INITIAL_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A way to make a warm command active or passive: a signal, an HTTP request or a shell hook. */
 interface RoleSwitch {
-  /** The switch has completed with a failure, so it cannot take effect later. */
+  /** Thrown if the switch has definitely failed, so that it cannot take effect later. */
   final class RefusedException extends IOException {
     RefusedException(String message) {
       super(message);
@@ -45,7 +45,10 @@ interface RoleSwitch {
   boolean tryApply(LeaseEnvironment environment, Deadline deadline)
       throws IOException, InterruptedException;
 
-  /** Returns the signal if this switch is one. Only a signal is not acknowledged. */
+  /**
+   * Returns the signal if this switch sends one. A signal is the only kind of switch that the
+   * command does not acknowledge.
+   */
   default Optional<Signal> signal() {
     return Optional.empty();
   }

@@ -49,7 +49,7 @@ public record RunSettings(
    * @param grace how long the command may take to stop, or null for the group's demote deadline
    */
   public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {
-    /** Returns the time to stop a command that runs under no lease. */
+    /** Returns the time allowed for stopping a command that runs under no lease. */
     Duration graceOrDefault() {
       return grace != null ? grace : Duration.ofSeconds(10);
     }

@@ -5,12 +5,12 @@ import java.time.Duration;
 
 /**
  * Gives a warm command time to act on its {@code --on-passive} signal. A signal is not
- * acknowledged, so the whole time is always spent, unless the command exits.
+ * acknowledged, so the wait always lasts its full duration, unless the command exits.
  */
 final class SignalWait {
   private static final Duration STEP = Duration.ofMillis(50);
 
-  /** Ends the wait before the lease's deadline, at which the command would be killed. */
+  /** How long the wait ends before the lease's deadline, at which the command would be killed. */
   private static final Duration LEASE_HEADROOM = Duration.ofMillis(250);
 
   private static final Duration DEFAULT_AFTER_START = Duration.ofSeconds(2);
@@ -24,15 +24,19 @@ final class SignalWait {
     this.stop = stop;
   }
 
-  /** Keeps a promotion's signal from arriving before the command has handled this one. */
+  /**
+   * Waits after the command has been started and signalled to become passive, so that a promotion's
+   * signal does not arrive before the command has handled the first signal.
+   */
   void afterStart() throws InterruptedException {
     Duration wait = stop.grace() != null ? stop.grace() : DEFAULT_AFTER_START;
     var unused = command.awaitExit(Deadline.after(wait).atMost(LONGEST_AFTER_START));
   }
 
   /**
-   * Waits for the stop grace. The default is the rest of the lease, and not the demote deadline,
-   * which may be hours. The wait ends early enough for the handover not to be forced.
+   * Waits for the configured stop grace after a demotion. If none is configured, it waits for the
+   * lease's remaining time instead of the demote deadline, which may be hours. The wait ends early
+   * enough for the handover not to be forced.
    */
   void afterDemotion(Lease lease) throws InterruptedException {
     Duration wait = stop.grace() != null ? stop.grace() : lease.remainingToStop();

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Tests whether a standby could start the command, so that it does not find out during a failover.
- * Used by one thread at a time.
+ * Tests whether a standby could start the command, so that a problem is not first discovered during
+ * a failover. Used by one thread at a time.
  */
 final class StartProbe {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ final class StartProbe {
     }
     nextProbe = Deadline.after(Duration.ZERO);
     try {
-      // Also replaces a guard that has died.
+      // This call also replaces a guard that has died.
       ProgramExit exit = guard.runCheck(NO_OP);
       if (!exit.isSuccess()) {
         return "cannot start processes: " + exit.describe("/bin/sh");

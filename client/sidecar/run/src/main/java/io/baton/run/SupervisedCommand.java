@@ -13,8 +13,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The supervised command, of which at most one instance runs. It counts as running until all of its
- * processes are gone. One thread at a time may start, stop or await it.
+ * Starts and stops the supervised command. At most one instance of the command runs at a time, and
+ * it counts as running until all of its processes have exited. One thread at a time may start, stop
+ * or await it.
  */
 final class SupervisedCommand {
   private final RunSettings settings;
@@ -74,8 +75,9 @@ final class SupervisedCommand {
   /**
    * Sends the stop signal, and returns when all processes are gone.
    *
-   * @throws ForcedStopException if they had to be killed: at the deadline, at the lease's expiry,
-   *     or because this thread was interrupted; or if the command failed while it stopped
+   * @throws ForcedStopException if the command failed while it was stopping, or if its processes
+   *     had to be killed. They are killed at the deadline, when the lease expires, and when this
+   *     thread is interrupted.
    */
   void stop(Deadline deadline) {
     if (!isRunning()) {
@@ -101,7 +103,10 @@ final class SupervisedCommand {
     }
   }
 
-  /** Throws a {@link ForcedStopException} if the lease's expiry or the guard's death killed it. */
+  /**
+   * Throws a {@link ForcedStopException} if the command was killed because the lease expired or the
+   * guard died.
+   */
   void requireNotKilled() {
     CompletableFuture<ProgramExit> latest = exit;
     if (latest != null && latest.isDone() && latest.join().wasKilledByBaton()) {

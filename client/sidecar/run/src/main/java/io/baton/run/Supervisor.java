@@ -32,7 +32,8 @@ public final class Supervisor implements AutoCloseable {
   private static final Duration CLOSE_ALLOWANCE = Duration.ofSeconds(5);
 
   /**
-   * One thread for each periodic task, since the start probe and a write to the guard can block.
+   * The number of threads. Each periodic task has its own, because the start probe and a write to
+   * the guard can block.
    */
   private static final int THREADS = 4;
 
@@ -56,7 +57,7 @@ public final class Supervisor implements AutoCloseable {
       Consumer<String> log)
       throws IOException, InterruptedException {
     this.log = log;
-    // Notifications to systemd are the supervisor's task.
+    // The supervisor notifies systemd itself, so the command must not do so.
     Inheritance inheritance =
         Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
@@ -187,7 +188,10 @@ public final class Supervisor implements AutoCloseable {
     return thread;
   }
 
-  /** An active member is not probed: its command is running, so a failover would only harm it. */
+  /**
+   * Tests whether the command could be started. An active member is not tested, because its command
+   * is already running and a failed test would cause a needless failover.
+   */
   private void probeStart() {
     try {
       String problem = listener.holdsLease() ? "" : probe.findProblem();

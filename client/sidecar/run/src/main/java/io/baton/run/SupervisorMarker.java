@@ -46,12 +46,15 @@ final class SupervisorMarker {
     return file;
   }
 
-  /** Whether every process of every earlier supervisor is known to be gone. */
+  /** Returns whether every process of every earlier supervisor is known to be gone. */
   boolean earlierCommandsAreGone() {
     return earlier.isEmpty();
   }
 
-  /** Call this once the agent has started, and has discarded the proofs that the markers void. */
+  /**
+   * Deletes the markers of earlier supervisors. Call this only after the agent has started, because
+   * the agent must first discard the proofs of death that those markers invalidate.
+   */
   void deleteEarlier() throws IOException {
     for (Path marker : earlier) {
       Files.deleteIfExists(marker);

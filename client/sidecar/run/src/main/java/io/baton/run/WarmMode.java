@@ -22,7 +22,10 @@ final class WarmMode implements CommandMode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
-  /** An upper bound for a restart under a lease, to which no promote deadline applies. */
+  /**
+   * The time limit for making the command active again after a restart under a lease. The promote
+   * deadline does not apply to such a restart.
+   */
   private static final Duration ACTIVATION_TIMEOUT = Duration.ofMinutes(10);
 
   /** For this long after a switch to passive, an orderly exit counts as an effect of the switch. */
@@ -32,13 +35,13 @@ final class WarmMode implements CommandMode {
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
 
   private enum Role {
-    /** Just started, or a switch is in progress or was interrupted. */
+    /** The command has just started, or a switch is in progress or was interrupted. */
     UNKNOWN,
-    /** Made active, or it has refused that; no switch is in progress. */
+    /** The command was made active, or refused to become active. No switch is in progress. */
     ACTIVE,
-    /** Made passive after it had started. */
+    /** The command was made passive right after it started. */
     PASSIVE,
-    /** Made passive after it had been active. */
+    /** The command was made passive after it had been active. */
     DEMOTED
   }
 
@@ -110,7 +113,7 @@ final class WarmMode implements CommandMode {
         role = Role.DEMOTED;
         exitWindow = Deadline.after(EXIT_WINDOW);
       } else if (cleanup(environment) != null) {
-        // The command is gone, but the hook may also undo things outside of it.
+        // The command is gone, but the hook may also have external changes to undo.
         boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
         killJobsOfEarlierHooks(onPassive, environment);
       }
@@ -138,14 +141,17 @@ final class WarmMode implements CommandMode {
         return Optional.of(exit);
       }
       if (role != Role.DEMOTED) {
-        // Another start would end in the same way.
+        // Do not restart the command, because it would exit again.
         return standByStopped("the command exited while it was made passive at its start");
       }
       status.log("the command exited when it was made passive; restarting it");
     }
   }
 
-  /** Background processes that a hook started belong to the role that has just ended. */
+  /**
+   * Kills the background processes of earlier hooks, because they belong to the role that has just
+   * ended.
+   */
   private void killJobsOfEarlierHooks(RoleSwitch applied, LeaseEnvironment environment)
       throws InterruptedException {
     guard.killHookJobs(applied.withoutCommand(environment) != null);
@@ -155,7 +161,7 @@ final class WarmMode implements CommandMode {
     return command.isRunning() && (role == Role.PASSIVE || role == Role.DEMOTED);
   }
 
-  /** Whether the command exited as it would after {@code pg_ctl stop} or {@code kill}. */
+  /** Returns whether the command exited as it would after {@code pg_ctl stop} or {@code kill}. */
   private static boolean isOrderly(ProgramExit exit) {
     return exit.isSuccess() || exit.status().equals(ExitStatus.killedBy(Signal.TERM));
   }

@@ -175,8 +175,8 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Reports that the holder stopped being active on its own, or failed to start. The agent repeats
-   * the report until the lease is revoked (protocol rule 14).
+   * Reports a lapse, which means that the holder stopped being active on its own, or failed to
+   * start. The agent repeats the report until the lease is revoked (protocol rule 14).
    */
   record Lapsed(long session, String group, int slot, long epoch, Cause cause, String detail)
       implements AgentCommand {

@@ -109,8 +109,8 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /**
-   * Acknowledges that a group has exhausted its flap budget or that its data was rolled back, so
-   * that the group can continue.
+   * Acknowledges that a group has exhausted its flap budget (the number of failovers allowed within
+   * the flap window) or that its data was rolled back, so that the group can continue.
    */
   record Acknowledge(String group) implements OperatorCommand {
     @Override

@@ -272,8 +272,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Revokes the lease of a holder that stopped being active on its own (protocol rule 14). The
-   * lease ends once the holder has stopped.
+   * Revokes a lapsed lease, which is one whose holder stopped being active on its own (protocol
+   * rule 14). The lease ends once the holder has stopped.
    */
   @Override
   public Decision lapsed(AgentCommand.Lapsed command) {

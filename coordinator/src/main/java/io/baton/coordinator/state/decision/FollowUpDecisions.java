@@ -41,8 +41,11 @@ public final class FollowUpDecisions {
 
   /**
    * Returns the next events that host drains cause in the given groups. Call this only when there
-   * are no other follow-up events. Returns the events of one group at most, the first by name,
-   * because applying them changes whose turn it is.
+   * are no other follow-up events.
+   *
+   * <p>A host is drained one group at a time, and the group that may move its leases next is said
+   * to have the <em>turn</em> (see {@link HostDrainOrder}). This method returns the events of at
+   * most one group, the first by name, because applying them can change which group is next.
    */
   public List<Event> ofHostDrains(SortedSet<String> groupNames) {
     if (state.hostDrains().isEmpty()) {
@@ -74,6 +77,7 @@ public final class FollowUpDecisions {
       return List.of();
     }
     GroupRules rules = new GroupRules(state, group, drainingHost);
+    // Withdraw the release requests whose reason no longer applies.
     List<Event> withdrawals = ObsoleteReleases.withoutReason(rules);
     if (!withdrawals.isEmpty()) {
       return withdrawals;

@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Decides {@link LockCommand}s. Reads the state but does not change it.
  *
  * <p>A lock is granted in request order: to the first claim, and to as many of the following claims
- * as the permits of all of them allow. A lock has no deadline of its own. It is held under its
- * member's deadline, and is ended by the same expiry commands as a lease.
+ * as possible. Each claim has a number of <em>permits</em>, which is the maximum number of
+ * concurrent holders that it allows, and no holder's limit may be exceeded. A lock has no deadline
+ * of its own. It is held under its member's deadline, and is ended by the same expiry commands as a
+ * lease.
  */
 public final class LockDecisions implements LockCommand.Handler<Decision> {
   private final ClusterState state;

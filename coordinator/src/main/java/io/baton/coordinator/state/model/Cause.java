@@ -50,7 +50,9 @@ public enum Cause {
   REBALANCED,
   /** The group's spec changed. */
   SPEC_CHANGED,
-  /** The group's flap budget was exhausted. */
+  /**
+   * The group exhausted its flap budget, the number of failovers allowed within the flap window.
+   */
   FLAPPING,
   /** A deadline passed, such as that of a planned switchover or a pause. */
   DEADLINE_PASSED,

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param readinessDetail the reason that the member reported for not being READY, such as the
  *     failed check and its output
  * @param readinessMillis the wall-clock time at which the readiness last changed, for display only
- * @param yieldedRevision the revision at which a lease of this member id last ended, for any cause;
- *     the member that gave up a lease most recently is chosen last
- * @param startFailed whether the member has failed to start under a lease since it joined, and has
- *     not started successfully since; failback skips such a member
+ * @param yieldedRevision the revision at which a lease of this member id last ended, for any cause.
+ *     Among equal candidates, the member with the highest value is chosen last.
+ * @param startFailed whether the member's most recent attempt to become active failed. The flag is
+ *     cleared when the member starts successfully or joins again. Failback skips a member that has
+ *     this flag.
  * @param gone how the membership ended, or null for a current member
  * @param handlesReleaseRequests whether the member's agent handles release requests; false below
  *     feature level 3

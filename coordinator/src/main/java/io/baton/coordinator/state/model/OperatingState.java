@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The part of a group's state that results from operator commands and failures, as opposed to its
  * spec.
  *
+ * <p>The <em>flap budget</em> is the number of failovers allowed within the flap window. A failover
+ * is <em>counted</em> against it when the first slot of the failed session is granted again.
+ *
  * @param pause the group's pause, or null if it is not paused
  * @param flappingSince the revision at which the group exhausted its flap budget, or 0 if it has
  *     not

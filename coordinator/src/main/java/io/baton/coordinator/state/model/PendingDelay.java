@@ -28,7 +28,10 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     LOCK_DELAY,
     /** Optional automatic moves are allowed again. */
     COOL_DOWN,
-    /** A failover no longer counts against the flap budget. */
+    /**
+     * A failover no longer counts against the flap budget, the number of failovers allowed within
+     * the flap window.
+     */
     FLAP,
     /** The pause ends. */
     PAUSE,

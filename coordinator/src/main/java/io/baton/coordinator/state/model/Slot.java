@@ -29,8 +29,8 @@ public record Slot(
    * @param epoch the epoch of the lease
    * @param target the intended successor, or empty for the best candidate
    * @param position the replication position of the previous holder
-   * @param approved whether an operator has approved the grant, even if the group is paused,
-   *     flapping or in manual failover
+   * @param approved whether an operator has approved the grant, even if the group is paused, in
+   *     manual failover, or flapping (waiting for an operator after too many failovers)
    * @param resumed whether this continues a handover that was not completed because its new holder
    *     never started
    * @param record the informational record of the handover, or null if no member has been active

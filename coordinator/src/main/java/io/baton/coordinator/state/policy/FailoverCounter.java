@@ -12,8 +12,14 @@ import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 
 /**
- * Counts failovers against the flap budget and starts their cool-down. All slots that one session
- * loses count as a single failover.
+ * Counts a group's failovers, and starts the cool-down after each one. The count is compared with
+ * the <em>flap budget</em>, which is the number of failovers allowed within the flap window before
+ * the group waits for an operator.
+ *
+ * <p>All slots that one session loses count as a single failover. The failover is <em>counted</em>
+ * when the first of those slots is granted again. The session is then recorded in {@link
+ * OperatingState#counted} until the failover has finished, so that its other slots are not counted
+ * again.
  */
 public final class FailoverCounter {
   private final RoundChanges changes;
@@ -47,8 +53,9 @@ public final class FailoverCounter {
   }
 
   /**
-   * Ends each counted failover in which none of the session's slots is still moving or about to
-   * move.
+   * Removes the record of each counted failover that has finished. A failover has finished when the
+   * failed session has no slot left that is being handed over, is revoked, or is held by an
+   * unhealthy member.
    */
   public void endFinishedFailovers(Group group) {
     for (long session : group.info().operating().counted().keySet()) {

@@ -21,13 +21,21 @@ import org.jspecify.annotations.Nullable;
  * Evaluates the failover policy for a group: what blocks the grant of its slots, and whether its
  * leases may move. It does not change the state, but caches results, so create a new instance for
  * each decision.
+ *
+ * <p>The <em>flap budget</em> is the number of failovers allowed within the flap window. A group
+ * that exceeds it is <em>flapping</em>, and waits for an operator. All slots that one session loses
+ * form one failover, which is <em>counted</em> against the budget when the first of them is granted
+ * again. Between the failure and that grant, the failover is <em>uncounted</em>.
  */
 public final class GroupRules {
   private final ClusterState state;
   private final Group group;
   private final GroupSpec spec;
   private final MemberRules members;
+
+  /** The sessions that have an uncounted failover, or null if not computed yet. */
   private @Nullable Set<Long> uncountedSessions;
+
   private @Nullable Boolean isGathering;
   private @Nullable List<Lease> releasingLeases;
 
@@ -93,8 +101,9 @@ public final class GroupRules {
 
   /**
    * Returns whether the lease may be moved automatically because its holder is unhealthy. A
-   * failover that has already been counted continues despite its own cool-down. A new failover must
-   * fit into the flap budget together with those that have begun but have not been counted yet.
+   * failover that has already been counted continues despite its own cool-down. A new failover is
+   * allowed only if the counted failovers, plus the uncounted failovers of other sessions, are
+   * fewer than the flap budget.
    */
   boolean mayMoveUnhealthy(Lease unhealthy) {
     if (isRecovering(unhealthy)) {
@@ -235,6 +244,11 @@ public final class GroupRules {
     return returning ? FailoverRule.RETURNING : null;
   }
 
+  /**
+   * Returns whether the group is <em>gathering</em>: it is new, and delays its first grants so that
+   * more members can join. This applies if the group is sharded, or if all of its candidates are
+   * already active in other groups.
+   */
   private boolean isGathering() {
     if (isGathering == null) {
       isGathering =

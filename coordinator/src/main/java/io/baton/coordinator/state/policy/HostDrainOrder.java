@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which group a host drain may move next. A host is drained one group at a time: the
- * drain takes no lease from a group while a lease that it took in another group is still moving.
- * Each host is ordered independently, and an unhealthy member does not wait for its group's turn.
+ * drain takes no lease from a group while a lease that it took in another group is still moving. A
+ * group has its <em>turn</em> when the drain may take its leases. Each host is ordered
+ * independently, and an unhealthy member does not wait for its group's turn.
  *
  * <p>A lease is moving until it has ended. If the slot passes to another member immediately or
  * after its lock delay, the move lasts until that member is active or fails. Each step has a

@@ -133,8 +133,8 @@ public final class MemberRules {
   }
 
   /**
-   * Returns whether a drain may take the member's leases now. A host drain may do so only in the
-   * group's turn.
+   * Returns whether a drain may take the member's leases now. A host is drained one group at a
+   * time, so a host drain may do so only in this group's turn (see {@link HostDrainOrder}).
    */
   boolean mayBeTakenByDrain(Member holder) {
     return isDrained(holder)

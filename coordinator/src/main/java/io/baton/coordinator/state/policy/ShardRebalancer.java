@@ -114,9 +114,10 @@ public final class ShardRebalancer {
   }
 
   /**
-   * Returns the grants for the free slots. Each call handles at most one uncounted failover, with
-   * all of its slots, because counting it determines whether the next one is allowed. The slots of
-   * a failover have the same candidates, so only its first grant lists them.
+   * Returns the grants for the free slots. Each call handles at most one new failover, with all of
+   * its slots. Its first grant counts it against the flap budget (the number of failovers allowed
+   * within the flap window), which determines whether the next failover is allowed. The slots of a
+   * failover have the same candidates, so only its first grant lists them.
    */
   private List<Event> grants(List<Slot> pool, int[] plan) {
     List<Event> grants = new ArrayList<>();

@@ -128,8 +128,8 @@ final class SlotReleases {
   }
 
   /**
-   * Returns whether the slot's holder would lose it for being unhealthy if the flap budget were not
-   * exhausted.
+   * Returns whether the slot's holder would lose it for being unhealthy if the group had not
+   * exhausted its flap budget, the number of failovers allowed within the flap window.
    */
   boolean triggersFlapping(Slot slot) {
     Lease lease = slot.lease();

@@ -12,7 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Kills the active member and the coordinator leader, either together or 2 s apart. */
+/**
+ * Kills both the active member and the coordinator leader, and measures the time until a standby's
+ * {@code onActive} is called. One variant kills both at once. The other kills the active member
+ * first and the leader 2 s later, and measures from the second kill.
+ */
 public final class DoubleFailureTrial {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final Duration KILL_DELAY = Duration.ofSeconds(2);

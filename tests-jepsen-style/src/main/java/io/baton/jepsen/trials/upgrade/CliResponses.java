@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON output of a set of subcommands of one release's CLI. */
+/**
+ * Holds the JSON output of several CLI subcommands, so that the output of two releases can be
+ * compared.
+ */
 final class CliResponses {
   /** Fields that are not compared, because they change over time or contain text for people. */
   private static final Set<String> IGNORED_FIELDS =

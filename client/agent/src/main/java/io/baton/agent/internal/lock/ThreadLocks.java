@@ -25,7 +25,11 @@ final class ThreadLocks {
     final HeldLock grant;
     final int permits;
 
-    /** The hold counts, keyed by the permits of the lock mode (read or write). */
+    /**
+     * How many times the thread has acquired the lock in each mode. A mode is identified by its
+     * number of permits, which is the maximum number of concurrent holders: 1 for a write lock, and
+     * {@link LockRequest#SHARED} for a read lock.
+     */
     final Map<Integer, Integer> holdCounts = new HashMap<>();
 
     Hold(HeldLock grant, int permits) {

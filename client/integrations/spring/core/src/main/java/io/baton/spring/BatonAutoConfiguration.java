@@ -61,7 +61,10 @@ import org.springframework.util.function.SingletonSupplier;
 public final class BatonAutoConfiguration {
   BatonAutoConfiguration() {}
 
-  /** Runs before any bean is created, so that a misspelled key is the first error. */
+  /**
+   * Reports unknown properties. The check runs before any bean is created, so that a misspelled key
+   * is the first error.
+   */
   @Bean
   static BeanFactoryPostProcessor batonUnknownProperties(Environment environment) {
     return beans -> UnknownProperties.report(environment);
@@ -150,7 +153,8 @@ public final class BatonAutoConfiguration {
       ApplicationRoles roles,
       Coordination coordination,
       ApplicationContext context) {
-    // An agent that the application supplies, such as a fake, is not promoted by the coordination.
+    // Skip afterReady if the application supplies its own agent, such as a fake, because the
+    // Coordination bean does not promote that agent.
     Runnable afterReady =
         context.containsLocalBean("batonAgent") ? () -> coordination.afterReady(agent) : () -> {};
     Runnable shutdown = new GracefulShutdown(agent, context.getEnvironment());

@@ -10,9 +10,9 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Marks a bean method that is called when this instance stops being active, even if an {@link
  * OnActive} method has thrown. Several such methods are called in the reverse order of their {@code
- * Order} annotations. The method takes a {@link io.baton.agent.Cause} or no parameter. The
- * successor waits for it, for up to the group's {@code demote-deadline}. If it throws, the other
- * methods are still called, and the stop counts as forced.
+ * Order} annotations. The method takes a {@link io.baton.agent.Cause} or no parameter. The next
+ * active member waits for the method to return, for up to the group's {@code demote-deadline}. If
+ * the method throws, the other methods are still called, and the stop counts as forced.
  */
 @Documented
 @Reflective

@@ -24,7 +24,7 @@ final class CommandTree {
   private static final int NO_PROCESS = 0;
 
   private enum State {
-    /** No command is running. Background processes of hooks may be. */
+    /** No command is running. Background processes of hooks may still be running. */
     IDLE,
     RUNNING,
     /** The stop signal was sent; processes that are left behind get it too. */
@@ -32,7 +32,10 @@ final class CommandTree {
     KILLING
   }
 
-  /** One start of the command, under the id of the request that its exit responds to. */
+  /**
+   * One run of the command. It has the id of the start request, because the command's exit is the
+   * response to that request.
+   */
   private record Run(long id, Child child, boolean forking) {}
 
   private final ProgramStarter starter;
@@ -117,7 +120,8 @@ final class CommandTree {
   private void beginKilling() {
     state = State.KILLING;
     if (mainPid != NO_PROCESS) {
-      // Needs no scan of /proc, and reaches most processes of most commands.
+      // Signal the process group first. This needs no scan of /proc, and reaches most processes of
+      // most commands.
       ThisProcess.signalChildGroup(mainPid, Signal.KILL);
       ThisProcess.signalChild(mainPid, Signal.KILL);
     }
@@ -137,7 +141,8 @@ final class CommandTree {
     }
     List<ProcessInfo> roots = guardHasChildren ? roots() : List.of();
     if (roots.isEmpty()) {
-      // If no hook accounts for the guard's children, /proc hides them (hidepid and setuid).
+      // If the guard still has children although no hook is running, /proc is hiding them.
+      // This happens to setuid processes if /proc is mounted with hidepid.
       boolean hidden = guardHasChildren && hooks.isEmpty();
       if (!hidden) {
         finish();
@@ -156,7 +161,8 @@ final class CommandTree {
     }
     for (ProcessInfo root : roots) {
       if (state == State.STOPPING) {
-        // Only the roots: a daemon such as nginx shuts its workers down itself.
+        // Signal only the top-level processes, because a daemon such as nginx shuts its workers
+        // down itself.
         sendStopSignal(root);
       } else {
         Descendants.killTree(root.pid());
@@ -171,7 +177,10 @@ final class CommandTree {
     return children;
   }
 
-  /** Returns the new main process of a command that has daemonized: the oldest one it left. */
+  /**
+   * Returns the new main process of a command that has daemonized: the oldest process that the
+   * command left behind.
+   */
   private Optional<ProcessInfo> daemon(List<ProcessInfo> roots) {
     return roots.stream()
         .filter(root -> !hooks.isBackgroundJob(root))

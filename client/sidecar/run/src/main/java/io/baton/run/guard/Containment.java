@@ -2,7 +2,7 @@ package io.baton.run.guard;
 
 import java.util.Locale;
 
-/** How the command's processes are kept from outliving the lease. */
+/** The mechanism that keeps the command's processes from outliving the lease. */
 public enum Containment {
   /** The guard and the supervisor are subreapers, and either of them kills the command. */
   SUBREAPER(

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class ControlSocket {
   private static final int READ_BYTES = 4_096;
 
-  /** A message and the id of the request that it is, or responds to. */
+  /**
+   * A message with a request id. A request carries its own id, and a response carries the id of its
+   * request.
+   */
   record Frame(long id, List<String> fields) {}
 
   private final Descriptor descriptor;

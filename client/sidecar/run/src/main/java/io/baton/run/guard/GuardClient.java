@@ -95,7 +95,7 @@ public final class GuardClient implements AutoCloseable {
     return Optional.ofNullable(connection).filter(open -> !open.isClosed());
   }
 
-  /** Whether a guard is running. */
+  /** Returns whether a guard is running. */
   public boolean isRunning() {
     return current().isPresent();
   }
@@ -104,8 +104,9 @@ public final class GuardClient implements AutoCloseable {
    * Sets the time at which the guard kills every process. After that time, nothing can be started
    * before {@link #disarm} is called.
    *
-   * @param deadlineNanos by {@link io.baton.run.os.KernelTimer#nowNanos}
-   * @param onExpiry runs after that kill, also if the supervisor dies before the deadline
+   * @param deadlineNanos the deadline, on the clock of {@link io.baton.run.os.KernelTimer#nowNanos}
+   * @param onExpiry the program to run after the processes have been killed, even if the supervisor
+   *     dies before the deadline
    */
   public synchronized void arm(long deadlineNanos, @Nullable Program onExpiry) {
     Request.Arm arm = new Request.Arm(deadlineNanos, onExpiry);
@@ -170,7 +171,9 @@ public final class GuardClient implements AutoCloseable {
     }
   }
 
-  /** Kills the background processes of role hooks that have exited, and waits for that. */
+  /**
+   * Kills the background processes of role hooks that have exited, and waits until they are gone.
+   */
   public void killHookJobs(boolean spareLatest) throws InterruptedException {
     var unused = request(new Request.KillHookJobs(spareLatest));
   }
@@ -180,12 +183,18 @@ public final class GuardClient implements AutoCloseable {
     current().ifPresent(guard -> send(guard, new Request.SendSignal(signal, false)));
   }
 
-  /** Signals the command's main process if that is prepared for it, and returns whether it was. */
+  /**
+   * Signals the command's main process if the process is ready to handle the signal. Returns
+   * whether the signal was sent.
+   */
   public boolean signalIfHandled(Signal signal) throws InterruptedException {
     return Response.OK.equals(request(new Request.SendSignal(signal, true)));
   }
 
-  /** Sends the stop signal to the command, and later to what it leaves behind. Does not wait. */
+  /**
+   * Sends the stop signal to the command, and later to any processes that the command leaves
+   * behind. Does not wait.
+   */
   public void stopCommand(Signal signal) {
     current().ifPresent(guard -> send(guard, new Request.StopCommand(signal)));
   }
@@ -214,7 +223,7 @@ public final class GuardClient implements AutoCloseable {
     return call;
   }
 
-  /** Returns null after the timeout. */
+  /** Waits for the response, and returns null if the timeout expires first. */
   private static @Nullable Response await(CompletableFuture<Response> response, Duration timeout)
       throws InterruptedException {
     try {

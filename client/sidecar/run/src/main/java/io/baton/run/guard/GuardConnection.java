@@ -82,7 +82,7 @@ final class GuardConnection {
         try {
           socket.write(call.id(), MessageCodec.encode(request));
         } catch (IOException guardHasDied) {
-          // The reader sees the end of the input, and completes the call.
+          // The reader thread will reach the end of the input, and completes the call.
         }
       }
       return call;

@@ -16,12 +16,15 @@ import java.util.Map;
 
 /** Builds the guard's command line and environment, and starts it as a child of the supervisor. */
 final class GuardLauncher {
-  /** The signal with which the JVM suspends threads, moved away from SIGUSR2. */
+  /** The signal that the guard's JVM uses to suspend threads, instead of its default, SIGUSR2. */
   static final Signal JVM_SIGNAL = new Signal(60);
 
   private static final int CAP_SYS_ADMIN = 21;
 
-  /** The guard reads SIGCHLD and SIGCONT from a signalfd, and must survive the others. */
+  /**
+   * The signals that are blocked in the guard. It reads SIGCHLD and SIGCONT from a signalfd, and
+   * must not be terminated by the other signals.
+   */
   private static final long BLOCKED =
       Signal.mask(
           Signal.CHLD,
@@ -82,7 +85,8 @@ final class GuardLauncher {
     if ((ProcessInfo.statusMask(ThisProcess.PID, "CapEff") & (1L << CAP_SYS_ADMIN)) == 0) {
       arguments.addAll(List.of("--user", "--map-current-user"));
     }
-    // The namespace needs a /proc of its own. As a slave it still sees file systems mounted later.
+    // The namespace needs a /proc of its own. With slave mount propagation, it still sees file
+    // systems mounted later.
     arguments.addAll(
         List.of("--pid", "--fork", "--kill-child", "--mount-proc", "--propagation", "slave"));
     return arguments;

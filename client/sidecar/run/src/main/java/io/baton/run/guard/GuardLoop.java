@@ -25,7 +25,10 @@ final class GuardLoop {
   private static final int RECHECK_MILLIS = 25;
   private static final long CLEANUP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The id of the cleanup hook's response, which the supervisor never uses for a request. */
+  /**
+   * The request id for the cleanup hook's response. The supervisor never uses this id for a
+   * request.
+   */
   private static final long CLEANUP_ID = -1;
 
   private enum State {
@@ -45,7 +48,10 @@ final class GuardLoop {
   private final RunningHooks hooks;
   private final CommandTree command;
 
-  /** A Disarm that waits for the cleanup after an expiry, and the requests that followed it. */
+  /**
+   * The deferred requests: a Disarm that must wait for the cleanup after an expiry, and all
+   * requests that arrived after that Disarm.
+   */
   private final Deque<Frame> deferred = new ArrayDeque<>();
 
   private State state = State.SERVING;
@@ -66,7 +72,8 @@ final class GuardLoop {
   /** Returns when the supervisor is gone and no process is left. */
   void run() throws IOException {
     while (true) {
-      // Requests come first: a guard that was frozen may find a later deadline among them.
+      // Handle requests before checking the deadline. If the guard was frozen, a pending request
+      // may extend the deadline.
       readRequests();
       expireIfDue();
       boolean hasChildren = ThisProcess.reapChildren(this::onExit);

@@ -15,7 +15,7 @@ public final class GuardMain {
 
   private GuardMain() {}
 
-  /** Takes the number of the control socket's descriptor. */
+  /** Runs the guard. The argument is the file descriptor number of the control socket. */
   public static void main(String[] args) throws IOException {
     ControlSocket socket = new ControlSocket(new Descriptor(Integer.parseInt(args[0])));
     Frame first = socket.take();

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * from one thread at a time.
  */
 public final class GuardMonitor implements Runnable {
-  /** Counted in runs and not in time, so that a paused machine does not look like a hung guard. */
+  /**
+   * The number of runs without a response after which the guard counts as hung. The limit is a
+   * count instead of a duration, so that a paused machine does not look like a hung guard.
+   */
   private static final int MAX_UNANSWERED_RUNS = 10;
 
   private final GuardClient client;

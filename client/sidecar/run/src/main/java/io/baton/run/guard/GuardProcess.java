@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A guard as the supervisor's child process. If the guard dies, the command's processes become the
- * supervisor's children, and this class kills them. Thread-safe.
+ * Manages the guard process, which is a child of the supervisor. If the guard dies, the command's
+ * processes become the supervisor's children, and this class kills them. Thread-safe.
  *
- * <p>The supervisor can have unrelated children: those of a shell that executed it, and a
- * container's orphans if it is PID 1. They are reaped, but never signalled. While the guard lives,
- * every child but the guard is unrelated.
+ * <p>The supervisor can have unrelated children. It inherits the children of a shell that started
+ * it with {@code exec}, and it adopts a container's orphans if it is PID 1. Unrelated children are
+ * reaped, but never signalled. While the guard lives, every child but the guard is unrelated.
  */
 final class GuardProcess {
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -54,7 +54,7 @@ final class GuardProcess {
     }
   }
 
-  /** Kills the guard's descendants without its help. */
+  /** Kills the guard's descendants directly, without a request to the guard. */
   synchronized void killDescendants() {
     if (reaped) {
       return;
@@ -72,7 +72,7 @@ final class GuardProcess {
       return;
     }
     List<ProcessInfo> children = Descendants.childrenOf(ThisProcess.PID);
-    // The list may include the command's processes if the guard died before it was complete.
+    // The list may include the command's processes if the guard died while the list was being read.
     reapGuard();
     if (!reaped) {
       unrelated.clear();

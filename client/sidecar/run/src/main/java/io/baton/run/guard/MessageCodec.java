@@ -17,8 +17,8 @@ import java.util.Map;
  */
 final class MessageCodec {
   /**
-   * Part of the first request. After an upgrade, a running supervisor may start a guard of another
-   * version, so this must change whenever a message does.
+   * The protocol version, which is sent in the first request. After an upgrade, a running
+   * supervisor may start a guard of another version, so this must change whenever a message does.
    */
   private static final String VERSION = "1";
 

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a program's output to the guard's own, and keeps its last lines for the cluster's history.
- * Each pipe is read to its end on a thread of its own, so the program never gets SIGPIPE, and a
- * blocked log never delays the guard.
+ * Copies a program's output to the guard's output, and keeps its last lines for the cluster's
+ * history. Each pipe is read to its end on a thread of its own, so the program never gets SIGPIPE,
+ * and a blocked log never delays the guard.
  */
 final class OutputRelay {
   private static final int KEPT_BYTES = 2_048;
@@ -25,9 +25,9 @@ final class OutputRelay {
   private long totalBytes;
 
   /**
-   * Starts to read a pipe, and closes it at its end.
+   * Starts to read a pipe, and closes the pipe at the end of its input.
    *
-   * @param target null discards the output
+   * @param target the destination, or null to discard the output
    */
   void copy(Descriptor pipe, @Nullable Descriptor target) {
     Thread thread = new Thread(() -> copyToEnd(pipe, target), "baton-output");

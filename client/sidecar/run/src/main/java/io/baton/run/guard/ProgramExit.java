@@ -4,7 +4,7 @@ import io.baton.run.os.ExitStatus;
 import java.util.List;
 
 /**
- * How the command or a hook terminated.
+ * Describes how the command or a hook terminated.
  *
  * @param lastLines the end of its output
  */
@@ -25,12 +25,12 @@ public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLin
     lastLines = List.copyOf(lastLines);
   }
 
-  /** Whether the program exited with status 0, and not because Baton was killing it. */
+  /** Returns whether the program exited with status 0, and not because Baton was killing it. */
   public boolean isSuccess() {
     return status.isSuccess() && !wasKilledByBaton();
   }
 
-  /** Whether it was killed because the lease expired or the guard died. */
+  /** Returns whether it was killed because the lease expired or the guard died. */
   public boolean wasKilledByBaton() {
     return reason == Reason.LEASE_EXPIRED || reason == Reason.GUARD_DIED;
   }

@@ -21,7 +21,10 @@ final class ProgramStarter {
   /** How long the guard's loop may wait for the last lines of a program that failed. */
   private static final Duration LAST_LINES_TIMEOUT = Duration.ofMillis(25);
 
-  /** SIGILL, SIGBUS, SIGFPE and SIGSEGV, which the JVM needs, and the guard's own signals. */
+  /**
+   * The signals that the guard never ignores: SIGILL, SIGBUS, SIGFPE and SIGSEGV, which the JVM
+   * needs, and the guard's own signals.
+   */
   private static final long NEVER_IGNORED =
       Signal.mask(
           new Signal(4),
@@ -34,7 +37,7 @@ final class ProgramStarter {
 
   /** A program that was started. */
   record Child(int pid, OutputRelay output) {
-    /** Describes its exit, with the last lines of output if it failed. */
+    /** Describes the program's exit, with the last lines of output if it failed. */
     ProgramExit exit(ExitStatus status, ProgramExit.Reason reason) {
       if (status.isSuccess() || reason == ProgramExit.Reason.LEASE_EXPIRED) {
         return new ProgramExit(status, reason, List.of());
@@ -50,7 +53,7 @@ final class ProgramStarter {
 
   ProgramStarter(Inheritance inheritance) {
     this.inheritance = inheritance;
-    // posix_spawn can only pass on an ignored signal that its caller ignores.
+    // posix_spawn can make a child ignore a signal only if the calling process ignores it too.
     for (int number = 1; number <= Signal.MAX; number++) {
       Signal signal = new Signal(number);
       if (signal.isIn(inheritance.ignoredSignals() & ~NEVER_IGNORED)) {
@@ -59,7 +62,10 @@ final class ProgramStarter {
     }
   }
 
-  /** With {@code 2>&1}, one pipe for both streams keeps their lines in order. */
+  /**
+   * Returns whether standard error and standard output are the same file, as with {@code 2>&1}. In
+   * that case, using one pipe for both streams keeps their lines in order.
+   */
   private static boolean isStderrSameAsStdout() {
     try {
       return Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/self/fd/2"));

@@ -18,7 +18,8 @@ sealed interface Request {
    * Sets the time at which everything is killed. After that time the guard starts nothing, and
    * ignores further deadlines, until it gets a {@link Disarm}.
    *
-   * @param onExpiry runs after that kill, also if the supervisor dies before the deadline
+   * @param onExpiry the program to run after the processes have been killed, even if the supervisor
+   *     dies before the deadline
    */
   record Arm(long deadlineNanos, @Nullable Program onExpiry) implements Request {}
 
@@ -45,11 +46,14 @@ sealed interface Request {
   /**
    * Signals the command's main process. The response says whether the signal was sent.
    *
-   * @param onlyIfHandled whether to hold it back if it could hit the process unprepared
+   * @param onlyIfHandled whether to send the signal only if the process is ready to handle it
    */
   record SendSignal(Signal signal, boolean onlyIfHandled) implements Request {}
 
-  /** Sends the stop signal to the command's main process, and later to what that leaves behind. */
+  /**
+   * Sends the stop signal to the command's main process, and later to any processes that it leaves
+   * behind.
+   */
   record StopCommand(Signal signal) implements Request {}
 
   /** Kills everything but running hooks. The response follows once those processes are gone. */

@@ -1,11 +1,14 @@
 package io.baton.run.guard;
 
-/** A message from the guard to the supervisor, under the id of the {@link Request}. */
+/**
+ * A message from the guard to the supervisor. It carries the id of the {@link Request} that it
+ * responds to.
+ */
 sealed interface Response {
   /** The request is complete. */
   Response OK = new Done(true);
 
-  /** The request is complete; {@code result} matters only where the request says so. */
+  /** The request is complete; {@code result} is meaningful only for requests that document it. */
   record Done(boolean result) implements Response {}
 
   /** The command is running. This is the only response that is not final. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The hooks and health checks that the guard runs. Used by the guard's loop only.
+ * Tracks the hooks and health checks that the guard runs. Used by the guard's loop only.
  *
  * <p>Each hook leads a session of its own, which identifies its background processes among the
  * guard's children. A process that leaves that session counts as part of the command.
@@ -48,12 +48,12 @@ final class RunningHooks {
     return running.isEmpty();
   }
 
-  /** Whether a child of the guard belongs to a hook that is still running. */
+  /** Returns whether a child of the guard belongs to a hook that is still running. */
   boolean owns(ProcessInfo child) {
     return running.containsKey(child.session());
   }
 
-  /** Whether a child of the guard was left running by a role hook that has exited. */
+  /** Returns whether a child of the guard was left running by a role hook that has exited. */
   boolean isBackgroundJob(ProcessInfo child) {
     return finishedSessions.contains(child.session());
   }

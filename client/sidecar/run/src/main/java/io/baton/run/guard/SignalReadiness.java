@@ -8,7 +8,7 @@ import io.baton.run.os.Signal;
  * is installed would kill the process or be lost. Used by the guard's loop only.
  */
 final class SignalReadiness {
-  /** Signals that are chosen for their default action. */
+  /** Signals that need no handler, because users choose them for their default action. */
   private static final long NEED_NO_HANDLER =
       Signal.mask(Signal.KILL, Signal.TERM, Signal.STOP, Signal.TSTP, Signal.CONT);
 
@@ -37,7 +37,8 @@ final class SignalReadiness {
       return true;
     }
     // A program that uses sigwait or a signalfd blocks the signal instead of catching it. Shells
-    // also block signals for a moment while they fork, so this must be seen twice in a row.
+    // also block signals for a moment while they fork, so the signal must be seen as blocked twice
+    // in a row.
     boolean waiting =
         signal.isIn(ProcessInfo.statusMask(pid, "SigBlk")) || ProcessInfo.isWaitingForSignal(pid);
     boolean confirmed = waiting && wasWaiting;

@@ -12,7 +12,10 @@ public final class BlockSignalsMain {
 
   private BlockSignalsMain() {}
 
-  /** Takes signal names separated by commas, then the program's path and its arguments. */
+  /**
+   * Runs the program. The arguments are a comma-separated list of signal names, then the program's
+   * path and its arguments.
+   */
   public static void main(String[] args) throws IOException {
     List<String> arguments = List.of(NativeText.exactArguments(args));
     long mask = 0;

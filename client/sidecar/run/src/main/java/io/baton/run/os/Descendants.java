@@ -34,7 +34,8 @@ public final class Descendants {
 
   /** Sends SIGKILL to a direct child, its process group and all of its descendants. */
   public static void killTree(int child) {
-    // Listed first: once the child has exited, its children are no longer listed under it.
+    // List the descendants before the kill. Once the child has exited, its children are no longer
+    // listed under it.
     List<Integer> below = descendantsOf(child);
     ThisProcess.signalChild(child, Signal.KILL);
     ThisProcess.signalChildGroup(child, Signal.KILL);
@@ -60,8 +61,9 @@ public final class Descendants {
   }
 
   /**
-   * Does nothing if the kernel has no pidfds (before Linux 5.3). The process then becomes a direct
-   * child when its parent has exited, and the caller kills it in a later pass.
+   * Kills the process if it is still a descendant. Does nothing if the kernel has no pidfds (before
+   * Linux 5.3). The process then becomes a direct child when its parent has exited, and the caller
+   * kills it in a later pass.
    */
   private static void killIfDescendant(int pid) {
     int pidfd = syscall(SYS_PIDFD_OPEN, pid, 0);
@@ -77,7 +79,8 @@ public final class Descendants {
     Optional<ProcessInfo> process = ProcessInfo.of(pid);
     while (process.isPresent() && process.get().parent() != ThisProcess.PID) {
       long started = process.get().startTicks();
-      // A parent that is younger than its child has only reused the real parent's PID.
+      // A parent that is younger than its child is an unrelated process that has reused the real
+      // parent's PID.
       process = ProcessInfo.of(process.get().parent()).filter(p -> p.startTicks() <= started);
     }
     return process.isPresent();

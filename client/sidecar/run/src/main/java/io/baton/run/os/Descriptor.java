@@ -17,7 +17,7 @@ public record Descriptor(int number) {
   private static final short POLLOUT = 4;
   private static final int POLLFD_BYTES = 8;
 
-  /** The two ends of a pipe, of which {@code near} is the read end, or of a socket pair. */
+  /** The two ends of a pipe or a socket pair. For a pipe, {@code near} is the read end. */
   public record Pair(Descriptor near, Descriptor far) {}
 
   /** Creates a pipe. */
@@ -37,7 +37,7 @@ public record Descriptor(int number) {
   /**
    * Waits until a read from one of the descriptors would not block.
    *
-   * @param timeoutMillis -1 waits without a limit
+   * @param timeoutMillis the timeout, or -1 to wait without a limit
    * @return false after the timeout, or if a signal handler ran
    */
   public static boolean awaitReadable(int timeoutMillis, Descriptor... descriptors) {
@@ -54,7 +54,7 @@ public record Descriptor(int number) {
     }
   }
 
-  /** Whether a read would return without blocking. */
+  /** Returns whether a read would return without blocking. */
   public boolean isReadable() {
     return awaitReadable(0, this);
   }
@@ -68,7 +68,7 @@ public record Descriptor(int number) {
     return Libc.check("read", count);
   }
 
-  /** Writes the first {@code length} bytes, also if another process made the file non-blocking. */
+  /** Writes the first {@code length} bytes, even if another process made the file non-blocking. */
   public void write(byte[] bytes, int length) throws IOException {
     byte[] rest = bytes;
     for (int left = length; left > 0; ) {

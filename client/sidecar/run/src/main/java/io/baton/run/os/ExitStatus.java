@@ -1,7 +1,7 @@
 package io.baton.run.os;
 
 /**
- * How a process terminated.
+ * Describes how a process terminated.
  *
  * @param waitStatus the status that {@code waitpid} returns
  */
@@ -11,12 +11,12 @@ public record ExitStatus(int waitStatus) {
     return new ExitStatus(signal.number());
   }
 
-  /** Whether the process exited with status 0. */
+  /** Returns whether the process exited with status 0. */
   public boolean isSuccess() {
     return waitStatus == 0;
   }
 
-  /** Whether the signal terminated it, or it exited with 128 plus the signal's number. */
+  /** Returns whether the signal terminated it, or it exited with 128 plus the signal's number. */
   public boolean isCausedBy(Signal signal) {
     return (waitStatus & 0x7F) == signal.number() || waitStatus == (128 + signal.number()) << 8;
   }

@@ -19,10 +19,16 @@ import java.util.Optional;
  */
 public record Inheritance(
     List<String> environment, long blockedSignals, long ignoredSignals, List<Integer> descriptors) {
-  /** Set by the launcher: the blocked and ignored signals in hexadecimal, then the descriptors. */
+  /**
+   * The variable in which the launcher saves the blocked and ignored signals in hexadecimal, then
+   * the descriptors.
+   */
   private static final String SAVED_STATE = "BATON_INHERITED";
 
-  /** Set by the launcher, with the suffixes 0, 1, ...: the environment in Base64. */
+  /**
+   * The prefix of the variables in which the launcher saves the environment, in Base64. Their names
+   * end in 0, 1, and so on.
+   */
   private static final String SAVED_ENVIRONMENT = "BATON_INHERITED_ENVIRONMENT_";
 
   public Inheritance {
@@ -30,7 +36,7 @@ public record Inheritance(
     descriptors = List.copyOf(descriptors);
   }
 
-  /** Whether the launcher script started this JVM for {@code baton run}. */
+  /** Returns whether the launcher script started this JVM for {@code baton run}. */
   public static boolean wasSavedByLauncher() {
     return System.getenv(SAVED_STATE) != null;
   }

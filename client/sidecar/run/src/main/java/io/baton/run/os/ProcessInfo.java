@@ -42,7 +42,7 @@ public record ProcessInfo(int pid, int parent, int session, long startTicks, boo
     return Long.parseUnsignedLong(value.strip(), 16);
   }
 
-  /** Whether the process's main thread is blocked in {@code sigwait} or a variant of it. */
+  /** Returns whether the process's main thread is blocked in {@code sigwait} or a variant of it. */
   public static boolean isWaitingForSignal(int pid) {
     return read(pid, "wchan").contains("sigtimedwait");
   }

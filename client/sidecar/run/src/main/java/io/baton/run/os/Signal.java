@@ -56,7 +56,7 @@ public record Signal(int number) {
     return mask;
   }
 
-  /** Whether the mask contains this signal. */
+  /** Returns whether the mask contains this signal. */
   public boolean isIn(long mask) {
     return (mask & mask(this)) != 0;
   }

@@ -21,7 +21,10 @@ public final class Spawner {
   private static final int X_OK = 1;
   private static final String DEFAULT_PATH = "/bin:/usr/bin";
 
-  /** More than any C library needs for its opaque attribute and file action types. */
+  /**
+   * A buffer size that is larger than any C library needs for its opaque attribute and file action
+   * types.
+   */
   private static final int OPAQUE_BYTES = 1_024;
 
   private Spawner() {}
@@ -29,7 +32,8 @@ public final class Spawner {
   /**
    * Starts a program and returns its PID. The caller must reap it.
    *
-   * @param inheritance a signal is ignored in the child only if this process ignores it too
+   * @param inheritance the state that the child inherits. A signal is ignored in the child only if
+   *     this process ignores it too
    * @throws IOException if the program cannot be found or executed
    */
   public static int spawn(
@@ -85,7 +89,10 @@ public final class Spawner {
     }
   }
 
-  /** The JVM opens most of its descriptors without close-on-exec. */
+  /**
+   * Arranges for the child to close all other descriptors. This is needed because the JVM opens
+   * most of its descriptors without close-on-exec.
+   */
   private static void closeAllBut(Memory actions, List<Integer> kept) {
     for (String name : Objects.requireNonNull(new File("/proc/self/fd").list())) {
       int fd = Integer.parseInt(name);

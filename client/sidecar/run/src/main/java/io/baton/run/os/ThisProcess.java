@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Process-wide settings of this JVM, and the reaping and signalling of its direct children. */
+/** Changes process-wide settings of this JVM, and reaps and signals its direct children. */
 public final class ThisProcess {
   /** The PID of this process in its own PID namespace. */
   public static final int PID = (int) ProcessHandle.current().pid();
@@ -55,7 +55,7 @@ public final class ThisProcess {
 
   /** Reaps the child if it has terminated, and returns its status; empty if it is still there. */
   public static Optional<ExitStatus> reap(int child) {
-    int[] status = {Signal.KILL.number()}; // Reported if the child is no longer known.
+    int[] status = {Signal.KILL.number()}; // The default, if waitpid finds no such child.
     return Libc.waitpid(child, status, WNOHANG | WALL) == 0
         ? Optional.empty()
         : Optional.of(new ExitStatus(status[0]));

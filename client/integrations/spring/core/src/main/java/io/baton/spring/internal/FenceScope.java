@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Marks the current thread's database work as belonging to an epoch, until it is closed. Scopes can
- * overlap in any order, because one can outlive its method to cover an enclosing transaction.
+ * Marks the current thread's database work as belonging to an epoch, until the scope is closed.
+ * Scopes need not be closed in the reverse order of opening, because a scope can stay open after
+ * its method has returned, in order to fence the commit of an enclosing transaction.
  */
 public final class FenceScope implements AutoCloseable {
   private static final ThreadLocal<List<FenceScope>> OPEN = new ThreadLocal<>();
@@ -26,7 +27,7 @@ public final class FenceScope implements AutoCloseable {
     return scope;
   }
 
-  /** The tokens of this thread's open scopes, outermost first. */
+  /** Returns the tokens of this thread's open scopes, outermost first. */
   public static List<FencingToken> tokens() {
     List<FenceScope> open = open();
     return open.isEmpty() ? List.of() : open.stream().map(scope -> scope.token).distinct().toList();

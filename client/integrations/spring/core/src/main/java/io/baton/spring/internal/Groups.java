@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The groups that the application is a member of. */
+/** Holds the groups that the application is a member of, and their settings. */
 public final class Groups {
   /**
    * One group and its settings.
@@ -66,12 +66,12 @@ public final class Groups {
     }
   }
 
-  /** The group of {@code baton.group}. */
+  /** Returns the group of {@code baton.group}. */
   public Membership defaultGroup() {
     return defaultGroup;
   }
 
-  /** The groups under {@code baton.groups}. */
+  /** Returns the groups under {@code baton.groups}. */
   public List<Membership> others() {
     return List.copyOf(others);
   }
@@ -82,7 +82,7 @@ public final class Groups {
   }
 
   /**
-   * The group that an annotation names; an empty name means the default group.
+   * Returns the group that an annotation names; an empty name means the default group.
    *
    * @param source the annotated element, for the error message
    * @throws ConfigurationException if the application is not a member of that group

@@ -17,7 +17,8 @@ public final class LeaseGuard {
   /**
    * Creates a guard.
    *
-   * @param preparedLease for a group, the lease whose {@code @OnActive} methods have returned
+   * @param preparedLease returns, for a given group, the lease whose {@code @OnActive} methods have
+   *     returned
    */
   public LeaseGuard(
       Supplier<Agent> agent,
@@ -31,9 +32,9 @@ public final class LeaseGuard {
   /**
    * Runs the task in a {@link LeaseScope} if the instance is active in the group, or is starting
    * its listeners for that role. If the thread is already under a lease of the group, the task runs
-   * under that one, because skipping a step would leave the caller's work half done.
+   * under that lease, because skipping a step would leave the caller's work half done.
    *
-   * <p>A failure that the database fence caused is rethrown as {@code FencedException}.
+   * <p>A failure caused by the database fence is rethrown as {@code FencedException}.
    *
    * @return whether the task ran
    */
@@ -47,7 +48,11 @@ public final class LeaseGuard {
         || runIfPrepared(group, task);
   }
 
-  /** Listeners receive messages before the agent reports the role as active. */
+  /**
+   * Runs the task under the lease whose {@code @OnActive} methods have returned, if that lease is
+   * still held. This is needed because listeners receive messages before the agent reports the role
+   * as active.
+   */
   private <E extends Exception> boolean runIfPrepared(String group, LeaseTask<E> task) throws E {
     Lease prepared = preparedLease.apply(group).filter(Lease::isHeld).orElse(null);
     if (prepared == null) {
@@ -64,7 +69,10 @@ public final class LeaseGuard {
     return agent.get().runIfActive(group, prepared.slot(), ifSameEpoch) && ran.get();
   }
 
-  /** Runs the task under a lease whose handover the caller delays by other means. */
+  /**
+   * Runs the task under the given lease. This method does not make a handover wait for the task, so
+   * the caller must ensure that.
+   */
   public <E extends Exception> void runUnder(Lease lease, LeaseTask<E> task) throws E {
     FencingToken token = FencingToken.of(lease);
     LeaseScope scope = LeaseScope.enter(lease);

@@ -5,8 +5,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the current thread as working under a lease, until it is closed. Scopes nest, also across
- * groups. An open scope includes a {@link FenceScope} for its lease.
+ * Marks the current thread as working under a lease, until the scope is closed. Scopes can be
+ * nested, even if they belong to different groups. An open scope includes a {@link FenceScope} for
+ * its lease.
  */
 public final class LeaseScope implements AutoCloseable {
   private static final ThreadLocal<LeaseScope> INNERMOST = new ThreadLocal<>();
@@ -28,12 +29,12 @@ public final class LeaseScope implements AutoCloseable {
     return scope;
   }
 
-  /** The lease of this thread's innermost scope. */
+  /** Returns the lease of this thread's innermost scope. */
   public static Optional<Lease> current() {
     return Optional.ofNullable(INNERMOST.get()).map(scope -> scope.lease);
   }
 
-  /** The lease of this thread's innermost scope for one group. */
+  /** Returns the lease of this thread's innermost scope for one group. */
   public static Optional<Lease> current(String group) {
     for (LeaseScope scope = INNERMOST.get(); scope != null; scope = scope.outer) {
       if (scope.lease.group().equals(group)) {

@@ -29,6 +29,8 @@ public interface TransactionFencing {
    */
   void coverEnclosingTransaction(FencingToken token);
 
-  /** The {@code FencedException} behind a failure, if the epoch has been superseded. */
+  /**
+   * Returns the {@code FencedException} that explains a failure, if the epoch has been superseded.
+   */
   Optional<RuntimeException> explain(Throwable failure, FencingToken token);
 }

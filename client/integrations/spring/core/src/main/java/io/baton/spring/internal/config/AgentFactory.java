@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** Builds the agent from the properties, and reports its errors under the properties' names. */
+/** Builds the agent from the properties, and reports invalid settings by their property names. */
 public final class AgentFactory {
   private static final Logger LOG = LoggerFactory.getLogger(AgentFactory.class);
 
@@ -70,7 +70,8 @@ public final class AgentFactory {
         .haltWhenStuck(properties.haltWhenStuck())
         .comesBack(extended.comesBack());
     Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
-    // The agent computes these defaults itself, which a property's constant cannot express.
+    // The agent computes these defaults itself, so they cannot be declared as constant defaults of
+    // the properties.
     Binder binder = Binder.get(environment);
     binder.bind("baton.host", String.class).ifBound(builder::host);
     binder.bind("baton.close-timeout", Duration.class).ifBound(builder::closeTimeout);

@@ -72,7 +72,7 @@ public final class ClusterCoordination implements Coordination {
     if (peers.bind().isEmpty() && !peers.address().isEmpty()) {
       throw new ConfigurationException(
           "baton.peers.bind",
-          "is not set, although baton.peers.address is",
+          "is required when baton.peers.address is set",
           "Set it to the host:port to listen on.");
     }
     builder
@@ -80,7 +80,10 @@ public final class ClusterCoordination implements Coordination {
         .insecurePeers(peers.insecure());
   }
 
-  /** The agent logs the connection error itself, but does not know the properties' names. */
+  /**
+   * Logs a delayed warning if the agent still cannot connect. The agent logs the connection error
+   * itself, but its message does not name the Spring properties to correct.
+   */
   @Override
   public void afterReady(Agent agent) {
     CompletableFuture.delayedExecutor(CONNECT_SECONDS, TimeUnit.SECONDS)

@@ -12,8 +12,9 @@ final class FollowedHealth implements Check {
   private final ObjectProvider<ApplicationHealth> health;
 
   /**
-   * Creates the check. It passes while the application is not ready, because such a member is not a
-   * candidate, whereas an unhealthy one would be promoted as a last resort.
+   * Creates the check. The check passes while the application is not ready. A member that is not
+   * ready is not a candidate, but if the check reported it as unhealthy, it could be promoted as a
+   * last resort.
    */
   FollowedHealth(String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) {
     this.path = path;

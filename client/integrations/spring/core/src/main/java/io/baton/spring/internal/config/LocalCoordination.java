@@ -16,7 +16,9 @@ public final class LocalCoordination implements Coordination {
 
   private final BatonProperties properties;
 
-  /** Ignores the properties that need a cluster or a prepared machine. */
+  /**
+   * Creates the local mode, which ignores the properties that need a cluster or a prepared machine.
+   */
   public LocalCoordination(BatonProperties properties) {
     this.properties = properties;
   }
@@ -31,7 +33,10 @@ public final class LocalCoordination implements Coordination {
     agent.groups().forEach(group -> awaitPromotion(agent, group));
   }
 
-  /** Lets a test call guarded methods as soon as the application has started. */
+  /**
+   * Waits for the promotion, so that a test can call guarded methods as soon as the application has
+   * started.
+   */
   static void awaitPromotion(Agent agent, String group) {
     try {
       if (agent.awaitActive(group, Duration.ofSeconds(30)).isEmpty()) {

@@ -20,7 +20,10 @@ import org.springframework.context.annotation.Configuration;
 public final class TestKitConfiguration {
   TestKitConfiguration() {}
 
-  /** Ignores ports, directories and credentials, which cached test contexts could not share. */
+  /**
+   * Connects the agent to the test cluster. Configured ports, directories and credentials are
+   * ignored, because cached test contexts could not share them.
+   */
   @Bean
   @ConditionalOnBean(TestCluster.class)
   Coordination batonTestCoordination(TestCluster cluster, Groups groups) {

@@ -22,9 +22,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Reports keys under {@code baton} that the starter does not have. An unknown key under {@code
+ * Reports keys under {@code baton} that the starter does not recognize. An unknown key under {@code
  * while-active} is an error, because the work that it should pause would run on every instance.
- * Other keys get a warning. Environment variables are exempt: the CLI's have the same prefix.
+ * Other unknown keys are logged as warnings. Environment variables are not checked, because the
+ * CLI's variables use the same prefix.
  */
 public final class UnknownProperties {
   private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);

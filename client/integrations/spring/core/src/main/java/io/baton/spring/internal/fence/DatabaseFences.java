@@ -8,14 +8,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/** The fences of one database, one for each resource. Thread-safe. */
+/** Holds the fences of one database. There is one fence for each resource. Thread-safe. */
 final class DatabaseFences {
   private final String beanName;
   private final DataSource database;
   private final Supplier<Groups> groups;
   private final Map<String, Fence> fences = new ConcurrentHashMap<>();
 
-  /** {@code database} is the data source without the fencing proxy. */
+  /**
+   * Creates the fences for {@code database}, which must be the data source without the fencing
+   * proxy.
+   */
   DatabaseFences(String beanName, DataSource database, Supplier<Groups> groups) {
     this.beanName = beanName;
     this.database = database;
@@ -26,7 +29,7 @@ final class DatabaseFences {
     return beanName;
   }
 
-  /** The fence of a token's resource. Its holder is this instance's member id. */
+  /** Returns the fence of a token's resource. Its holder is this instance's member id. */
   Fence of(FencingToken token) {
     return fences.computeIfAbsent(
         token.resource(),
@@ -34,7 +37,7 @@ final class DatabaseFences {
             new Fence(database, resource, groups.get().named(token.group(), token).member()));
   }
 
-  /** A fence for the operations that concern the whole table. */
+  /** Returns a fence for the operations that concern the whole table. */
   Fence any() {
     String group = groups.get().defaultGroup().group();
     return of(new FencingToken(group, group, 0));

@@ -7,7 +7,10 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Extends a {@link FenceScope} to the commit of a Spring transaction that began before it. */
+/**
+ * Keeps a {@link FenceScope} open until the commit of a Spring transaction that began before the
+ * scope was opened.
+ */
 final class EnclosingTransaction {
   private static final boolean SPRING_TX =
       ClassUtils.isPresent(
@@ -26,7 +29,10 @@ final class EnclosingTransaction {
     }
   }
 
-  /** Loaded only if spring-tx is present. */
+  /**
+   * Holds the code that depends on Spring's transaction support. This class is loaded only if
+   * spring-tx is present.
+   */
   private static final class CommitScope implements TransactionSynchronization {
     private final FencingToken token;
     private @Nullable FenceScope scope;

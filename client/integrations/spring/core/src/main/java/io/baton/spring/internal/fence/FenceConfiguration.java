@@ -21,8 +21,9 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /**
- * The beans behind {@code baton.fence.enabled}. Local mode has no fence: its epochs are unrelated
- * to a cluster's, so they must not be compared with, or written to, a shared fence table.
+ * Defines the beans that implement {@code baton.fence.enabled}. Local mode has no fence: its epochs
+ * are unrelated to a cluster's, so they must not be compared with, or written to, a shared fence
+ * table.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty("baton.fence.enabled")

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Intercepts a JDBC connection, and checks the thread's {@linkplain FenceScope fencing tokens} in
- * each transaction. Working below Spring's transaction managers covers JDBC, JPA and any other
- * library alike, and also statements outside a transaction.
+ * each transaction. Because this happens below Spring's transaction managers, it applies equally to
+ * JDBC, JPA and any other library, and to statements outside a transaction.
  *
  * <p>A token is checked before the first statement that runs under it. A transaction may have begun
- * before the token's scope, so the commit checks whatever is still unchecked. Like the connection,
- * an instance is used by one thread at a time.
+ * before the token's scope, so the commit checks any tokens that have not been checked yet. Like
+ * the connection, an instance is used by one thread at a time.
  */
 final class FencedConnection implements InvocationHandler {
   /** The execution of one statement. */
@@ -61,7 +61,8 @@ final class FencedConnection implements InvocationHandler {
         }
       }
       case "setSavepoint" -> {
-        // Checked first, so that a rollback to this savepoint keeps the fence's lock.
+        // Check the tokens before the savepoint is set, so that a rollback to this savepoint keeps
+        // the fence's lock.
         if (!target.getAutoCommit()) {
           check(FenceScope.tokens());
         }
@@ -92,7 +93,10 @@ final class FencedConnection implements InvocationHandler {
     return execution.run();
   }
 
-  /** Gives an auto-commit statement a transaction of its own, which the check needs. */
+  /**
+   * Executes an auto-commit statement in its own transaction, because the fence check needs a
+   * transaction.
+   */
   private @Nullable Object executeAlone(Statement statement, Execution execution) throws Throwable {
     // The commit would close a cursor, so the driver has to fetch the whole result.
     statement.setFetchSize(0);

@@ -38,7 +38,10 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
     this.groups = groups;
   }
 
-  /** Comes first, so that it also sees a data source that another post-processor depends on. */
+  /**
+   * Orders this post-processor first, so that it also wraps a data source that another
+   * post-processor depends on.
+   */
   @Override
   public int getOrder() {
     return HIGHEST_PRECEDENCE + 10;
@@ -64,7 +67,9 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
     return proxy.getProxy(beans.getBeanClassLoader());
   }
 
-  /** The fences of all selected data sources, which this call creates if they are lazy. */
+  /**
+   * Returns the fences of all selected data sources. Lazy data sources are created by this call.
+   */
   List<DatabaseFences> all() {
     List<DatabaseFences> all = new ArrayList<>();
     for (String name : selected()) {

@@ -29,7 +29,10 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
     this.createTable = createTable;
   }
 
-  /** Runs after all singletons exist, and so after schema migrations. */
+  /**
+   * Prepares the fence table. Spring calls this after all singletons have been created, so schema
+   * migrations have already run.
+   */
   @Override
   public void start() {
     try {
@@ -93,7 +96,11 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
     EnclosingTransaction.fenceCommit(token);
   }
 
-  /** Frameworks wrap a rejected commit, and replace a failure if the rollback fails too. */
+  /**
+   * Searches the failure's causes for a {@code FencedException}, and queries the databases if there
+   * is none. Both steps are needed: frameworks wrap the exception of a rejected commit, and replace
+   * the original exception if the rollback also fails.
+   */
   @Override
   public Optional<RuntimeException> explain(Throwable failure, FencingToken token) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());

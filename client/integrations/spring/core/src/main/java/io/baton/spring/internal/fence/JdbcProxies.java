@@ -20,7 +20,10 @@ final class JdbcProxies implements RuntimeHintsRegistrar {
         Proxy.newProxyInstance(JdbcProxies.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** Calls the target. The proxy keeps its own identity, and unwraps to itself where it can. */
+  /**
+   * Calls the target. The proxy keeps its own identity, and {@code unwrap} returns the proxy itself
+   * if it has the requested type.
+   */
   @SuppressWarnings("ReferenceEquality")
   static @Nullable Object forward(
       Object proxy, Object target, Method method, Object @Nullable [] arguments) throws Throwable {

@@ -44,7 +44,8 @@ final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostPro
     FencingToken token = FencingToken.of(groups.get().defaultGroup().group(), lock);
     FenceScope scope = FenceScope.enter(token);
     try (scope) {
-      // Inside a transaction the first check claims, so that no second connection is needed.
+      // Inside a transaction, the first fence check claims the epoch, so that no second connection
+      // is needed.
       if (EnclosingTransaction.exists()) {
         fencing.get().coverEnclosingTransaction(token);
       } else {

@@ -36,7 +36,7 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     Method method =
         AopUtils.getMostSpecificMethod(
             invocation.getMethod(), bean == null ? null : AopUtils.getTargetClass(bean));
-    // Null for a method that is guarded by baton.while-active.scheduled.
+    // The annotation is null for a method that is guarded by baton.while-active.scheduled.
     OnlyWhileActive annotation =
         AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
     String group = groups.get().named(annotation == null ? "" : annotation.group(), method).group();

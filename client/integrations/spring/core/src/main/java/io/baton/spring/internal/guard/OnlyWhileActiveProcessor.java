@@ -29,9 +29,9 @@ import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Adds the guard to methods that run only while active. The guard is outside the method's
- * transaction and inside {@code @Async}. A method that a proxy cannot guard fails startup, because
- * it would run on every instance.
+ * Adds the guard to methods that run only while active. The guard runs before the method's
+ * transaction begins, and after {@code @Async} has switched threads. A method that a proxy cannot
+ * guard fails startup, because it would run on every instance.
  */
 public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
   private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;

@@ -24,11 +24,12 @@ import org.springframework.scheduling.annotation.Schedules;
 
 /**
  * Counts the {@code @SchedulerLock} calls that do not get their lock. During an outage or a
- * shutdown the lock provider throws, and Spring would log a stack trace at every tick. For a {@code
- * Scheduled} method that exception becomes a skipped call; any other caller still receives it.
+ * shutdown the lock provider throws, and Spring would log a stack trace at every scheduled run. For
+ * a {@code Scheduled} method that exception becomes a skipped call; any other caller still receives
+ * it.
  *
- * <p>One advice runs outside ShedLock's and one inside it, so the outer one knows whether the
- * method itself has begun.
+ * <p>One advice runs outside ShedLock's and one inside it, so the outer advice can determine
+ * whether the method itself has begun.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass({BatonLockProvider.class, SchedulerLock.class})
@@ -87,7 +88,8 @@ public final class SchedulerLockSkips {
   }
 
   /**
-   * Runs before the post-processors of the role guard and {@code @Async}, so it is inside those.
+   * Adds the advices. This post-processor runs before the post-processors of the role guard and of
+   * {@code @Async}, so its advices run inside theirs.
    */
   static final class Advising extends AbstractBeanFactoryAwareAdvisingPostProcessor {
     Advising(boolean outside, MethodInterceptor advice) {
@@ -99,7 +101,7 @@ public final class SchedulerLockSkips {
       setOrder(LOWEST_PRECEDENCE - 3);
     }
 
-    /** A bean that ShedLock has not proxied is left alone. */
+    /** Excludes beans that ShedLock has not proxied. */
     @Override
     protected boolean isEligible(Object bean, String beanName) {
       return false;

@@ -20,7 +20,7 @@ public final class SkippedCalls {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedCalls.class);
   private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
-  /** A guarded method, by {@code Class.method}. */
+  /** Identifies a guarded method by {@code Class.method}. */
   public record GuardedMethod(String group, String name) {
     static GuardedMethod of(String group, Method method) {
       return new GuardedMethod(
@@ -75,7 +75,10 @@ public final class SkippedCalls {
     return created;
   }
 
-  /** Hands each method's counter to the observer, now or at the method's first skipped call. */
+  /**
+   * Passes each method's counter to the observer. Existing counters are passed immediately, and any
+   * other counter when its method is first skipped.
+   */
   public synchronized void observe(BiConsumer<GuardedMethod, AtomicLong> observer) {
     observers.add(observer);
     tallies.forEach((method, tally) -> observer.accept(method, tally.count));

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One period from a container's start to its stop, and the deliveries that are in progress during
- * it. A run without a lease admits no delivery. Thread-safe.
+ * Represents one run of a listener container, from its start to its stop, and tracks the message
+ * deliveries in progress. A run that has no lease rejects all deliveries. Thread-safe.
  */
 final class ContainerRun {
   private static final long POLL_MILLIS = 5;
@@ -31,7 +31,10 @@ final class ContainerRun {
     this.lease = lease;
   }
 
-  /** Begins a delivery on this thread, and returns its lease; or null if it is not admitted. */
+  /**
+   * Begins a delivery on this thread, and returns its lease. Returns null if the delivery is
+   * rejected.
+   */
   synchronized @Nullable Lease enter() {
     if (!isLeaseHeld() || (isStopRequested() && !container.acceptsWhileStopping())) {
       return null;
@@ -43,7 +46,7 @@ final class ContainerRun {
   /**
    * Ends this thread's delivery, and clears an interrupt that was meant for it.
    *
-   * @return whether the lease covered the delivery to its end
+   * @return whether the lease was held until the delivery ended
    */
   synchronized boolean exit() {
     if (Boolean.TRUE.equals(deliveries.remove(Thread.currentThread()))) {
@@ -61,12 +64,12 @@ final class ContainerRun {
     return processedAny;
   }
 
-  /** Whether the container should take no further message. */
+  /** Returns whether the container should take no further message. */
   boolean isEnding() {
     return isStopRequested() || lease == null || !lease.isHeld() || lease.isReleaseRequested();
   }
 
-  /** Whether a failure may be a consequence of a role change. */
+  /** Returns whether a failure may be a consequence of a role change. */
   boolean isInDoubt() {
     return isEnding() || lease == null || !lease.isActive();
   }
@@ -75,7 +78,9 @@ final class ContainerRun {
     return stopRequested.getCount() == 0;
   }
 
-  /** Whether other code, such as a restarted registry, started the container after this run. */
+  /**
+   * Returns whether other code, such as a restarted registry, started the container after this run.
+   */
   boolean wasRestarted() {
     return hasStopped != null && container.lifecycle().isRunning();
   }
@@ -103,8 +108,8 @@ final class ContainerRun {
 
   /**
    * Waits until the container has stopped and no delivery is in progress. An interrupt does not end
-   * the wait, because the agent would interpret a return as the end of the work. It is passed on to
-   * the deliveries instead.
+   * the wait, because the agent would interpret a return as the end of the work. The interrupt is
+   * forwarded to the delivering threads instead.
    */
   void awaitStopped() {
     awaitStoppedOr(() -> false);
@@ -119,8 +124,9 @@ final class ContainerRun {
   }
 
   /**
-   * Whether the lease has expired and no delivery is in progress. None can be admitted any more, so
-   * the agent need not wait for a container that is slow to stop, and must not consider it stuck.
+   * Returns whether the lease has expired and no delivery is in progress. No new delivery can begin
+   * in that state, so the agent need not wait for a container that is slow to stop, and must not
+   * consider it stuck.
    */
   synchronized boolean isCutOff() {
     return lease != null && !lease.isHeld() && lease.remainingToStop().isZero() && isIdle();

@@ -16,10 +16,12 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Runs one listener's deliveries under the lease, and decides which of them go back to the broker.
- * A refusal always stops the container first, so the container neither retries the message nor
- * acknowledges a later one. Thread-safe.
+ * Returning a message to the broker is called a refusal. The gate always stops the container before
+ * a refusal, so the container neither retries the message nor acknowledges a later one.
+ * Thread-safe.
  *
- * <p>A listener without a group joins one when a guarded method refuses one of its messages.
+ * <p>If a listener has no group and a guarded method refuses one of its messages, the listener is
+ * assigned to that method's group.
  */
 final class DeliveryGate {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryGate.class);
@@ -68,8 +70,9 @@ final class DeliveryGate {
   }
 
   /**
-   * Returns false if the message was not admitted, or if the lease ended while it was processed:
-   * the listener may have caught the exception that reported this.
+   * Calls the listener. Returns false if the message was not admitted, or if the lease ended during
+   * processing. A normal return does not prove success in the second case, because the listener may
+   * have caught the exception that reported the end of the lease.
    */
   private boolean process(Invocation invocation) throws Exception {
     if (listener.group() == null) {
@@ -91,7 +94,7 @@ final class DeliveryGate {
     return covered;
   }
 
-  /** Whether a failure is due to the instance's role rather than to the message. */
+  /** Returns whether a failure is due to the instance's role rather than to the message. */
   boolean isRefusal(Throwable failure) {
     boolean refused = causes(failure).anyMatch(DeliveryGate::signalsRefusal);
     if (listener.group() != null) {
@@ -136,7 +139,7 @@ final class DeliveryGate {
     return obstacle.isEmpty();
   }
 
-  /** Whether the container has been told to stop. */
+  /** Returns whether the container has been told to stop. */
   boolean isStopping() {
     return listener.group() != null && listener.currentRun().isStopRequested();
   }

@@ -2,15 +2,18 @@ package io.baton.spring.internal.listeners;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells a container's adapter to return a message to the broker. The container is stopping. */
+/**
+ * Thrown to make a container's adapter return a message to the broker. The container is already
+ * stopping when this is thrown.
+ */
 final class DeliveryRefusedException extends RuntimeException {
   DeliveryRefusedException(String listenerId, @Nullable Throwable cause) {
     super("listener \"" + listenerId + "\" returned its message to the broker", cause);
   }
 
   /**
-   * Carries a refusal out through framework code that catches every {@code Exception} to retry or
-   * recover. Baton always catches it before it reaches the container.
+   * Propagates a refused delivery through framework code that catches every {@code Exception} to
+   * retry or recover. Baton always catches it before it reaches the container.
    */
   static final class Signal extends Error {
     Signal(Throwable cause) {

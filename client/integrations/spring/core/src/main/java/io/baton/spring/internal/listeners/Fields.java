@@ -10,14 +10,14 @@ import org.springframework.util.ReflectionUtils;
 final class Fields {
   private Fields() {}
 
-  /** The value of a field, if the target has that field and it is not null. */
+  /** Returns the value of a field, if the target has that field and it is not null. */
   static Optional<Object> find(Object target, String name) {
     return ReflectionUtils.findField(target.getClass(), name) == null
         ? Optional.empty()
         : Optional.ofNullable(get(target, name));
   }
 
-  /** The value of a field that must exist. */
+  /** Returns the value of a field that must exist. */
   static @Nullable Object get(Object target, String name) {
     return ReflectionUtils.getField(field(target, name), target);
   }

@@ -12,11 +12,14 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** The listeners that run only while the instance is active in one group. Thread-safe. */
+/**
+ * Starts and stops the listeners that run only while the instance is active in one group.
+ * Thread-safe.
+ */
 public final class GroupListeners {
   private final LeaseGuard guard;
 
-  // Guarded by this, which is never held while waiting for a listener.
+  // Guarded by this object's monitor, which is never held while waiting for a listener.
   private final Set<Listener> listeners = new LinkedHashSet<>();
   private final Map<Listener, ListenerRunner> runners = new HashMap<>();
   private final Map<Listener, ListenerRunner> earlierRunners = new HashMap<>();
@@ -32,7 +35,7 @@ public final class GroupListeners {
     return beans.getBean(ListenerCatalog.class).listenersOf(group.group());
   }
 
-  /** Whether the group has no listeners. */
+  /** Returns whether the group has no listeners. */
   public synchronized boolean isEmpty() {
     return listeners.isEmpty();
   }
@@ -51,7 +54,7 @@ public final class GroupListeners {
     return keepJvmAlive != null;
   }
 
-  /** Adds a listener unless it is there, and starts it if the instance is active. */
+  /** Adds a listener unless it has already been added, and starts it if the instance is active. */
   synchronized void add(Listener listener) {
     if (listeners.isEmpty() && keepJvmAlive != null) {
       keepJvmAlive.run();
@@ -97,7 +100,10 @@ public final class GroupListeners {
     Thread.interrupted();
   }
 
-  /** Stops the listeners that a restarted registry has started regardless of the role. */
+  /**
+   * Stops the listeners unless the instance is active. This is needed because a listener registry
+   * that is restarted starts its containers regardless of the role.
+   */
   public void stopUnlessActive() {
     List<Listener> all;
     synchronized (this) {

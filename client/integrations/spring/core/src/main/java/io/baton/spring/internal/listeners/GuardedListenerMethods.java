@@ -61,8 +61,14 @@ final class GuardedListenerMethods implements BeanPostProcessor {
   }
 
   /**
-   * Checks the methods against the registries' containers. A method without any container is fine.
-   * So is one that cannot be skipped, if its unsupported container at least stops with the role.
+   * Checks that Baton controls the container of every guarded listener method. A method that
+   * belongs to no supported container is accepted in two cases:
+   *
+   * <ul>
+   *   <li>The application has no unsupported container, so no container calls the method.
+   *   <li>The method throws on a passive instance instead of being skipped, and at least one
+   *       unsupported container is stopped while the instance is passive.
+   * </ul>
    */
   void verify(List<Listener> containers) {
     verified = true;

@@ -115,7 +115,11 @@ final class JmsContainer implements ListenerContainer {
         });
   }
 
-  /** The container's own callback is never called if a stop follows a restart immediately. */
+  /**
+   * Stops the container, and detects completion from its number of active consumers. The
+   * container's stop callback is not used, because it is never called if a stop immediately follows
+   * a restart.
+   */
   @Override
   public BooleanSupplier stop() {
     if (!(container instanceof DefaultMessageListenerContainer polling)) {

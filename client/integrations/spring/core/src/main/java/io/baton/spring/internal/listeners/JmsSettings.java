@@ -49,7 +49,11 @@ final class JmsSettings {
     return Optional.empty();
   }
 
-  /** Other providers use the number of Artemis's PRE_ACKNOWLEDGE for modes that are safe. */
+  /**
+   * Returns whether the mode acknowledges a message too early for a safe handover. The number of
+   * Artemis's PRE_ACKNOWLEDGE mode counts only with Artemis, because other providers use the same
+   * number for safe modes.
+   */
   private boolean acknowledgesEarly(int mode) {
     return mode == Session.AUTO_ACKNOWLEDGE
         || mode == Session.DUPS_OK_ACKNOWLEDGE
@@ -65,7 +69,10 @@ final class JmsSettings {
         .isPresent();
   }
 
-  /** Looks through Spring's connection factory wrappers and pooled-jms. */
+  /**
+   * Returns the Artemis server locator behind the factory, after unwrapping Spring's connection
+   * factory wrappers and pooled-jms.
+   */
   private static Optional<Object> artemisLocator(@Nullable Object factory) {
     if (factory == null) {
       return Optional.empty();
@@ -78,7 +85,10 @@ final class JmsSettings {
                     .flatMap(JmsSettings::artemisLocator));
   }
 
-  /** A transaction manager for another single resource, such as a database, does not count. */
+  /**
+   * Returns whether messages are received in a transaction. A transaction manager that manages only
+   * another resource, such as a database, does not count.
+   */
   boolean isTransacted() {
     return container.isSessionTransacted()
         || Fields.find(container, "transactionManager")

@@ -37,7 +37,10 @@ import org.springframework.kafka.support.TopicPartitionOffset;
 
 /** Adapts the listener containers of Spring for Apache Kafka. */
 final class KafkaContainer implements ListenerContainer {
-  /** The container decides how to call a listener by which of these it implements. */
+  /**
+   * The listener interfaces. The container decides how to call a listener by which of them the
+   * listener implements.
+   */
   private static final List<Class<?>> LISTENER_TYPES =
       List.of(
           MessageListener.class,
@@ -97,7 +100,10 @@ final class KafkaContainer implements ListenerContainer {
     KafkaErrorHandling.install(container, gate);
   }
 
-  /** Spring Kafka 3 disables the retry topics of an asynchronous listener that is a proxy. */
+  /**
+   * Returns whether the listener is asynchronous and uses retry topics. Spring Kafka 3 disables the
+   * retry topics of such a listener if it is wrapped in a proxy.
+   */
   private boolean retriesAsynchronously(Object listener) {
     return listener instanceof KafkaBackoffAwareMessageListenerAdapter
         && handlerMethods.stream().anyMatch(Listener::isAsynchronous);
@@ -119,7 +125,11 @@ final class KafkaContainer implements ListenerContainer {
     return ListenerAdapters.proxy(listener, interceptor, types);
   }
 
-  /** Spring Kafka 4 adds default methods to DelegatingMessageListener, which the listener lacks. */
+  /**
+   * Forwards a call to the listener, or runs the interface's default method if the listener does
+   * not implement that interface. Spring Kafka 4 adds such default methods to
+   * DelegatingMessageListener.
+   */
   private static @Nullable Object forward(MethodInvocation call, Object listener) throws Throwable {
     Method method = call.getMethod();
     if (method.getDeclaringClass().isInstance(listener)) {
@@ -130,9 +140,9 @@ final class KafkaContainer implements ListenerContainer {
   }
 
   /**
-   * By default the container finishes its whole poll before it stops. With {@code fixTxOffsets} it
-   * would commit the end of a poll that it abandons, so there the gate refuses the next record,
-   * which rewinds the consumer.
+   * Makes the container stop after the current record, instead of after the whole poll. This is not
+   * done if {@code fixTxOffsets} is set, because the container would then commit the end offset of
+   * the abandoned poll. In that case the gate refuses the next record, which rewinds the consumer.
    */
   @Override
   public void prepareForHandovers() {

@@ -56,7 +56,10 @@ final class KafkaErrorHandling {
     }
   }
 
-  /** The getter of {@code transactionManager} is deprecated for removal. */
+  /**
+   * Returns whether the container uses transactions. It avoids the getter of {@code
+   * transactionManager}, which is deprecated for removal.
+   */
   private static boolean isTransactional(ContainerProperties properties) {
     return properties.getKafkaAwareTransactionManager() != null
         || Fields.find(properties, "transactionManager").isPresent();
@@ -64,7 +67,8 @@ final class KafkaErrorHandling {
 
   private @Nullable Object aroundErrorHandler(MethodInvocation call) throws Throwable {
     return switch (call.getMethod().getName()) {
-      // If this is true, the container passes on the rest of the poll, which can be rewound.
+      // If this returns true, the container passes the remaining records of the poll to the
+      // handler, so the consumer can be rewound to them.
       case "seeksAfterHandling" -> gate.isStopping() || Boolean.TRUE.equals(call.proceed());
       case "handleOne" -> !stopIfRefused(call) && Boolean.TRUE.equals(call.proceed());
       case "handleRemaining", "handleBatch", "handleBatchAndReturnRemaining" -> handleMany(call);
@@ -92,7 +96,10 @@ final class KafkaErrorHandling {
         argument(call, Exception.class));
   }
 
-  /** A handler retries a failed batch itself, and recovers it when the last attempt fails. */
+  /**
+   * Wraps the retry of a batch so that a refusal aborts it. An error handler would otherwise keep
+   * retrying the batch, and pass it to its recoverer after the last attempt.
+   */
   private Runnable abortingIfRefused(Runnable retry) {
     return () -> {
       try {
@@ -114,7 +121,10 @@ final class KafkaErrorHandling {
     return call.proceed();
   }
 
-  /** Also covers failures outside the listener, such as the commit of a container transaction. */
+  /**
+   * Stops the container if the failure is a refusal, and returns whether it is. This includes
+   * failures outside the listener, such as a failed commit of a container transaction.
+   */
   private boolean stopIfRefused(MethodInvocation call) {
     Exception failure = argument(call, Exception.class);
     boolean refused = gate.isRefusal(failure);

@@ -14,8 +14,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 
 /**
- * A listener container or lifecycle bean, its group and its latest run. Until it is assigned to a
- * group it runs on every instance. Thread-safe.
+ * Wraps a message listener container or a lifecycle bean that Baton can start and stop. It records
+ * the group whose role the listener follows, and the listener's latest {@link ContainerRun}. A
+ * listener that is not assigned to a group runs on every instance. Thread-safe.
  */
 final class Listener {
   private final String id;
@@ -37,12 +38,12 @@ final class Listener {
     return container;
   }
 
-  /** Whether Baton sees the individual deliveries. */
+  /** Returns whether Baton intercepts the individual deliveries. */
   boolean isIntercepted() {
     return !(container instanceof ListenerContainer.Plain);
   }
 
-  /** The group that the listener runs for, or null if it runs on every instance. */
+  /** Returns the group that the listener runs for, or null if it runs on every instance. */
   @Nullable GroupListeners group() {
     return group;
   }
@@ -55,7 +56,7 @@ final class Listener {
     }
   }
 
-  /** The first reason why a message could be lost at a handover. */
+  /** Returns the first reason why a message could be lost at a handover. */
   Optional<ListenerContainer.Hazard> hazard() {
     return container.handlerMethods().stream()
         .filter(Listener::isAsynchronous)

@@ -27,7 +27,7 @@ final class ListenerAdapters {
 
   private ListenerAdapters() {}
 
-  /** The application's methods behind a container's listener. */
+  /** Returns the application's methods behind a container's listener. */
   static List<Method> handlerMethods(@Nullable Object listener) {
     return Stream.ofNullable(listener).flatMap(ListenerAdapters::methodsOf).distinct().toList();
   }
@@ -46,8 +46,9 @@ final class ListenerAdapters {
   }
 
   /**
-   * Wraps the handler of a listener annotation's {@code errorHandler} attribute. That handler runs
-   * inside the adapter, and the message counts as processed if it returns normally.
+   * Wraps the handler that a listener annotation names in its {@code errorHandler} attribute, so
+   * that the handler does not receive refused deliveries. That handler runs inside the adapter, and
+   * the message counts as processed if it returns normally.
    */
   static Object hideRefusalsFrom(Object errorHandler, Class<?> type, DeliveryGate gate) {
     return proxy(
@@ -63,7 +64,10 @@ final class ListenerAdapters {
         List.of(type));
   }
 
-  /** A proxy also forwards the methods that only newer versions of an interface have. */
+  /**
+   * Creates a proxy. Unlike a hand-written wrapper, a proxy also forwards the methods that only
+   * newer versions of an interface have.
+   */
   static Object proxy(Object target, MethodInterceptor interceptor, List<Class<?>> interfaces) {
     ProxyFactory factory = new ProxyFactory();
     factory.setTarget(target);

@@ -68,7 +68,8 @@ final class ListenerCatalog {
     inStartOrder.addAll(groupOf.keySet());
     for (Listener listener : inStartOrder) {
       String group = groupOf.getOrDefault(listener, named.get(listener));
-      // A listener that is only annotated keeps its autoStartup=false until other code starts it.
+      // If a listener has autoStartup=false and is assigned by annotation only, it stays stopped
+      // until other code starts it.
       boolean starts =
           named.containsKey(listener) || listener.container().lifecycle().isAutoStartup();
       manage(listener, group(Objects.requireNonNull(group)), starts);
@@ -90,7 +91,10 @@ final class ListenerCatalog {
         .map(annotation -> groups.named(annotation.group(), method).group());
   }
 
-  /** The listeners of the properties, in their order. A wildcard yields to an explicit group. */
+  /**
+   * Returns the listeners that the properties name, in that order, each with its group. A group
+   * that is named explicitly for a listener takes precedence over a wildcard.
+   */
   private Map<Listener, String> named(ListenerDiscovery discovery, Map<Listener, String> explicit) {
     Map<Listener, String> named = new LinkedHashMap<>();
     for (Groups.Membership each : groups.all()) {
@@ -138,7 +142,10 @@ final class ListenerCatalog {
     }
   }
 
-  /** Also names the method, because generated ids are not descriptive. */
+  /**
+   * Creates a configuration error for the listener. The message also names the listener method,
+   * because generated ids are not descriptive.
+   */
   private static ConfigurationException mistake(Listener listener, String problem, String fix) {
     String method =
         listener.container().handlerMethods().stream()

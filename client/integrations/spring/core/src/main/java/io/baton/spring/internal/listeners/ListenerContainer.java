@@ -45,12 +45,12 @@ interface ListenerContainer {
 
   SmartLifecycle lifecycle();
 
-  /** The annotated methods that receive this container's messages. */
+  /** Returns the annotated methods that receive this container's messages. */
   default List<Method> handlerMethods() {
     return List.of();
   }
 
-  /** For the container of a Kafka retry topic, the id of the listener that it belongs to. */
+  /** Returns the id of the main listener, if this is the container of a Kafka retry topic. */
   default Optional<String> mainListenerId() {
     return Optional.empty();
   }
@@ -61,22 +61,28 @@ interface ListenerContainer {
   /** Replaces the framework defaults that are unsuitable for handovers. */
   default void prepareForHandovers() {}
 
-  /** The first setting that could lose messages. */
+  /** Returns the first setting that could lose messages. */
   default Optional<Hazard> hazard() {
     return Optional.empty();
   }
 
-  /** Whether each instance is known to receive its own copy of every message. */
+  /** Returns whether each instance is known to receive its own copy of every message. */
   default boolean isBroadcast() {
     return false;
   }
 
-  /** Whether the container interrupts a listener that is still running some time after a stop. */
+  /**
+   * Returns whether the container interrupts a listener that is still running some time after a
+   * stop.
+   */
   default boolean interruptsOnStop() {
     return false;
   }
 
-  /** Whether a message that arrives during a stop should be processed rather than handed back. */
+  /**
+   * Returns whether a message that arrives during a stop should be processed rather than handed
+   * back.
+   */
   default boolean acceptsWhileStopping() {
     return true;
   }

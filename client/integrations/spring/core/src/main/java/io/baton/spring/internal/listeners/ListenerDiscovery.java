@@ -61,18 +61,18 @@ final class ListenerDiscovery {
     return method == null ? null : ReflectionUtils.invokeMethod(method, bean, (Object[]) arguments);
   }
 
-  /** The containers in registries, and the lifecycle beans. */
+  /** Returns the containers in registries, and the lifecycle beans. */
   List<Listener> all() {
     return List.copyOf(all);
   }
 
-  /** The containers in registries. */
+  /** Returns the containers in registries. */
   List<Listener> registered() {
     return List.copyOf(registered);
   }
 
   /**
-   * The listeners that one entry of a {@code while-active.listeners} property means.
+   * Returns the listeners that match one entry of a {@code while-active.listeners} property.
    *
    * @throws ConfigurationException if there is none
    */

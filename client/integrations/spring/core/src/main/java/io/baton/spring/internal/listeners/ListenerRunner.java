@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * thread, so a listener that is slow to start or stop does not delay the others.
  *
  * <p>The runner polls the lease. The agent's onPassive would be too late to stop the listener,
- * because onPassive waits for guarded methods, and one of them may hang.
+ * because onPassive waits for guarded methods, and a guarded method may hang.
  */
 final class ListenerRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
@@ -37,7 +37,8 @@ final class ListenerRunner {
   }
 
   /**
-   * {@code previous} is the listener's runner under an earlier lease, which may still be stopping.
+   * Starts a runner. {@code previous} is the listener's runner under an earlier lease, which may
+   * still be stopping.
    */
   static ListenerRunner start(
       Lease lease, Listener listener, LeaseGuard guard, @Nullable ListenerRunner previous) {
@@ -77,7 +78,10 @@ final class ListenerRunner {
     }
   }
 
-  /** Starts the listener again after an aborted handover, a confirmed lease or a refusal. */
+  /**
+   * Starts and stops the listener as the lease changes. The listener is restarted after a handover
+   * is aborted, after the lease is confirmed again, and after a delivery is refused.
+   */
   private void followLease(CountDownLatch mayBegin) {
     try {
       mayBegin.await();
@@ -104,7 +108,10 @@ final class ListenerRunner {
     }
   }
 
-  /** Returns false if the run ended early: the start failed, or a delivery was refused. */
+  /**
+   * Runs the listener until the state of the lease changes. Returns false if the run ended early
+   * because the start failed, or a delivery was refused.
+   */
   private boolean runUntilLeaseChanges(ContainerRun run) throws InterruptedException {
     try {
       if (listener.isIntercepted()) {
@@ -129,9 +136,10 @@ final class ListenerRunner {
   }
 
   /**
-   * Makes the whole run one guarded task. The lease then stays valid until the container has
-   * acknowledged its last message, which happens after the listener method has returned. Nothing
-   * waits for this thread, because a fake agent blocks it during role changes.
+   * Makes a handover wait for the container to stop, by treating the container's whole run as one
+   * guarded task. The lease then stays valid until the container has acknowledged its last message,
+   * which happens after the listener method has returned. Nothing waits for this thread, because a
+   * fake agent blocks it during role changes.
    */
   private void delayHandoverUntilStopped(ContainerRun run) {
     startThread(

@@ -3,7 +3,11 @@ package io.baton.spring.internal.listeners;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Marks the current thread as handling a message, until it is closed. */
+/**
+ * Records in a thread-local variable that the current thread is handling a message, until this
+ * object is closed. This lets an {@code @OnlyWhileActive} method detect that it was called from a
+ * message listener.
+ */
 public final class MessageDelivery implements AutoCloseable {
   private static final ThreadLocal<MessageDelivery> CURRENT = new ThreadLocal<>();
 
@@ -18,10 +22,13 @@ public final class MessageDelivery implements AutoCloseable {
   }
 
   /**
-   * Records that the current thread calls a guarded method of the group.
+   * Returns whether the current thread is handling a message, and if so, records {@code group} for
+   * {@link #lastGuardedGroup}. This is called for each call of an {@code @OnlyWhileActive} method
+   * of that group.
    *
-   * @return whether the thread is handling a message. The call must then throw rather than be
-   *     skipped, because the container would acknowledge the message
+   * <p>If the result is true and the instance is passive, the caller must throw an exception
+   * instead of skipping the method. A skipped call returns normally, so the container would
+   * acknowledge a message that was never processed.
    */
   public static boolean onGuardedCall(String group) {
     MessageDelivery delivery = CURRENT.get();
@@ -31,7 +38,9 @@ public final class MessageDelivery implements AutoCloseable {
     return delivery != null;
   }
 
-  /** The group of the last guarded method that was called for the current thread's message. */
+  /**
+   * Returns the group of the last guarded method that was called for the current thread's message.
+   */
   static Optional<String> lastGuardedGroup() {
     return Optional.ofNullable(CURRENT.get()).map(delivery -> delivery.lastGroup);
   }

@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 
-/** The beans that tie message listeners to the role. */
+/** Defines the beans that start and stop message listeners when the instance's role changes. */
 @Configuration(proxyBeanMethods = false)
 public final class MessageListenersConfiguration {
   MessageListenersConfiguration() {}

@@ -27,8 +27,9 @@ final class RabbitAdviceChain {
   }
 
   /**
-   * The error handler for a listener with {@code returnExceptions} but no handler of its own. Such
-   * a listener would send a refusal to the caller as its reply, and acknowledge the request.
+   * Returns the error handler for a listener with {@code returnExceptions} but no handler of its
+   * own. Such a listener would send a refusal to the caller as its reply, and acknowledge the
+   * request.
    */
   static RabbitListenerErrorHandler rethrowingErrorHandler() {
     return (amqpMessage, channel, message, failure) -> {
@@ -41,7 +42,7 @@ final class RabbitAdviceChain {
     chain.add((MethodInterceptor) this::deliver);
     for (Advice advice : advices) {
       if (advice instanceof TransactionInterceptor) {
-        chain.add(advice); // It must see the refusal, to roll back.
+        chain.add(advice); // This advice must see the refusal to roll back.
       } else {
         chain.add((MethodInterceptor) this::rethrowRefusal);
         chain.add(advice);
@@ -51,7 +52,11 @@ final class RabbitAdviceChain {
     return chain.toArray(Advice[]::new);
   }
 
-  /** The exception has no cause, because the container would search it for other instructions. */
+  /**
+   * Delivers a message through the gate, and requeues it if it is refused. The requeue exception
+   * has no cause, because the container searches the causes for exceptions that request a different
+   * handling.
+   */
   @SuppressWarnings("UnusedException")
   private @Nullable Object deliver(MethodInvocation call) throws Throwable {
     try {

@@ -63,7 +63,10 @@ final class RabbitContainer implements ListenerContainer {
     container.shutdown();
   }
 
-  /** By default a container works through all prefetched messages before it stops. */
+  /**
+   * Makes a simple container stop after the current message, instead of after all prefetched
+   * messages. A direct container is handled in {@link #stop}.
+   */
   @Override
   public void prepareForHandovers() {
     container.setForceStop(!isDirect());
@@ -74,7 +77,10 @@ final class RabbitContainer implements ListenerContainer {
     return true;
   }
 
-  /** A direct container discards its scheduler when it stops, and must be initialized again. */
+  /**
+   * Starts the container. A direct container discards its scheduler when it stops, so it must be
+   * initialized again first.
+   */
   @Override
   public void start() {
     if (isDirect() && !container.isRunning()) {
@@ -84,9 +90,10 @@ final class RabbitContainer implements ListenerContainer {
   }
 
   /**
-   * With {@code forceStop}, a direct container never notices that an idle consumer could stop. So
-   * its consumers are cancelled normally, and {@code stopNow} makes the busy ones close their
-   * channels after the current message, which requeues the prefetched messages.
+   * Stops the container. With {@code forceStop}, a direct container never notices that an idle
+   * consumer could stop. So its consumers are cancelled normally, and {@code stopNow} makes the
+   * busy consumers close their channels after the current message, which requeues the prefetched
+   * messages.
    */
   @Override
   public BooleanSupplier stop() {
@@ -97,7 +104,8 @@ final class RabbitContainer implements ListenerContainer {
         (AtomicBoolean) Objects.requireNonNull(Fields.get(container, "stopNow"));
     long timeoutMillis = (Long) Objects.requireNonNull(Fields.get(container, "shutdownTimeout"));
     BooleanSupplier stopped = ListenerContainer.super.stop();
-    // Not earlier: cancelling a consumer whose channel is closed would open the channel again.
+    // This must not happen earlier, because cancelling a consumer whose channel is closed would
+    // open the channel again.
     stopNow.set(true);
     long begun = System.nanoTime();
     return () -> {
@@ -141,7 +149,7 @@ final class RabbitContainer implements ListenerContainer {
         && queues().filter(Queue::isExclusive).count() == container.getQueueNames().length;
   }
 
-  /** The container's queues, as far as the application declares them. */
+  /** Returns those of the container's queues that the application declares. */
   private Stream<Queue> queues() {
     List<String> names = List.of(container.getQueueNames());
     return Stream.concat(

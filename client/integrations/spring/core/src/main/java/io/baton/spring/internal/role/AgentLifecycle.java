@@ -16,8 +16,9 @@ import org.springframework.core.Ordered;
 
 /**
  * Ties the agent to the application's lifecycle. The member is a candidate while the application
- * accepts traffic. It hands over as the first step of the shutdown, while executors, pools and the
- * web server still run. A context that is stopped, to be restarted later, hands over too.
+ * accepts traffic. The member hands over its leases as the first step of the shutdown, while
+ * executors, pools and the web server still run. The leases are also handed over if the context is
+ * only stopped, to be restarted later.
  */
 public final class AgentLifecycle
     implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
@@ -54,7 +55,10 @@ public final class AgentLifecycle
     this.shutdown = shutdown;
   }
 
-  /** Also receives the events of child contexts, such as the management port's. */
+  /**
+   * Handles lifecycle and availability events. Spring also delivers the events of child contexts
+   * here, such as the context of the management port.
+   */
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ContextClosedEvent end && end.getApplicationContext().equals(context)) {
@@ -71,7 +75,11 @@ public final class AgentLifecycle
     return event.getSource() instanceof ApplicationContext source && !source.equals(context);
   }
 
-  /** A closing context refuses traffic first. Reporting UNHEALTHY would count as a failover. */
+  /**
+   * Updates the member's readiness from the application's. Refusing traffic is not reported as
+   * UNHEALTHY, because a closing context refuses traffic first, and every shutdown would then count
+   * as a failover.
+   */
   private void follow(AvailabilityChangeEvent<?> change) {
     if (change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
       accepting = true;

@@ -55,7 +55,7 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
     return role(group);
   }
 
-  /** The lease whose {@code @OnActive} methods have returned, until the demotion begins. */
+  /** Returns the lease whose {@code @OnActive} methods have returned, until the demotion begins. */
   public Optional<Lease> preparedLease(String group) {
     return role(group).prepared();
   }
@@ -99,7 +99,10 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
     return methods.stream().filter(method -> method.group().equals(membership.group())).toList();
   }
 
-  /** A standby whose listeners are stopped may have no other non-daemon thread. */
+  /**
+   * Keeps the JVM from exiting. A standby whose listeners are stopped may have no other non-daemon
+   * thread.
+   */
   private void keepJvmAlive() {
     Thread thread = new Thread(this::awaitDestruction, "baton-standby");
     thread.setDaemon(false);
@@ -119,7 +122,10 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
     destroyed.countDown();
   }
 
-  /** Keeps the participants, because a demotion can follow the stop of the context. */
+  /**
+   * Does nothing. The role methods and listeners stay registered, because a demotion can happen
+   * after the context has stopped.
+   */
   @Override
   public void stop() {}
 

@@ -17,9 +17,9 @@ import org.springframework.core.env.Environment;
 /**
  * Closes the agent when the application shuts down, and waits for guarded work and held locks.
  *
- * <p>The wait is bounded, but renewal is not. Spring may wait for a job again when it stops the
- * executors, and JDBC ignores interrupts. So leases and locks stay renewed until the work has ended
- * or the JVM has exited.
+ * <p>The wait has a time limit, but the work may continue beyond it: Spring may wait for a job
+ * again when it stops the executors, and JDBC ignores interrupts. So leases and locks stay renewed
+ * until the work has ended or the JVM has exited.
  */
 public final class GracefulShutdown implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);

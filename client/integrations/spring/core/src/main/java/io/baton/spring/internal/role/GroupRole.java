@@ -51,7 +51,7 @@ final class GroupRole implements RoleListener {
     participants = found;
   }
 
-  /** The lease whose {@code @OnActive} methods have returned, until the demotion begins. */
+  /** Returns the lease whose {@code @OnActive} methods have returned, until the demotion begins. */
   Optional<Lease> prepared() {
     return Optional.ofNullable(prepared);
   }
@@ -77,7 +77,10 @@ final class GroupRole implements RoleListener {
     all.listeners().start(lease);
   }
 
-  /** Writes of the demotion are fenced too: after a lost lease, the successor is already active. */
+  /**
+   * Carries out a demotion. Its database writes are fenced too, because another member may already
+   * be active if the lease was lost.
+   */
   @Override
   public void onPassive(Cause cause) {
     Participants all = participants;

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * The two deadlines of a shutdown, counted from its beginning.
+ * Holds the two deadlines of a shutdown, which are measured from the start of the shutdown.
  *
  * @param interrupt when guarded work is interrupted
  * @param proceed when the rest of the application's shutdown continues
@@ -18,7 +18,8 @@ record ShutdownTimes(Duration interrupt, Duration proceed) {
   private static final Duration SPRING_DEFAULT = Duration.ofSeconds(30);
 
   /**
-   * Uses {@code baton.close-timeout}, or else the longest time that any setting allows the work.
+   * Computes the deadlines from {@code baton.close-timeout}. If that is not set, it uses the
+   * longest time that any other setting allows for the work to finish.
    */
   static ShutdownTimes of(Environment environment, Duration demoteDeadline) {
     Binder binder = Binder.get(environment);
