@@ -4,6 +4,7 @@ import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.invariant.Violation;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The entry point of {@code scripts/simulate}. Runs either a single seed, or consecutive seeds
@@ -37,7 +38,7 @@ public final class SimulationMain {
     SimulationOptions options;
     try {
       options = SimulationOptions.parse(args);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | ParameterException e) {
       err.println("invalid arguments: " + e.getMessage() + " (see --help)");
       return EXIT_USAGE;
     }

@@ -1,12 +1,15 @@
 package io.baton.simulation;
 
 import io.baton.simulation.fault.FaultSchedule;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
 
 /**
  * The parsed command line of {@code scripts/simulate}. Options that would have no effect are
@@ -26,142 +29,127 @@ record SimulationOptions(
     @Nullable Double hours,
     int threads) {
   private static final int MAX_COUNT = 1_000;
-  private static final List<String> OPTIONS_WITH_VALUE =
-      List.of(
-          "--minutes",
-          "--seconds",
-          "--hours",
-          "--seed",
-          "--schedule",
-          "--threads",
-          "--rounds",
-          "--level");
+  private static final String SINGLE_SEED_ONLY =
+      " applies to a single seed: it requires --seed and cannot be combined with"
+          + " --minutes, --seconds or --hours";
 
   /** Returns whether a single seed is run, rather than consecutive seeds. */
   boolean one() {
     return seed != null && nanos == null && hours == null;
   }
 
+  /**
+   * Parses the command line.
+   *
+   * @throws CommandLine.ParameterException if an option is repeated or its value is malformed
+   * @throws IllegalArgumentException if an option is unknown, out of range or has no effect
+   */
   static SimulationOptions parse(String... args) {
-    Map<String, String> given = new HashMap<>();
-    Scenario scenario = null;
-    for (int i = 0; i < args.length; i++) {
-      String option = args[i];
-      if (OPTIONS_WITH_VALUE.contains(option)) {
-        if (i + 1 == args.length) {
-          throw new IllegalArgumentException(option + " requires a value");
-        }
-        put(given, option, args[++i]);
-      } else if (option.equals("--trace")) {
-        put(given, option, "");
-      } else if (scenario == null) {
-        scenario = Scenario.of(option);
-      } else {
-        Scenario.of(option);
-        throw new IllegalArgumentException(
-            "only one scenario is allowed, but " + option + " was also given");
-      }
-    }
-    Integer rounds = value(given, "--rounds", SimulationOptions::parseCount);
-    Scenario chosen = scenario == null ? Scenario.STANDARD : scenario;
-    Scenario limited = value(given, "--level", text -> chosen.withLevel(Integer.parseInt(text)));
-    Scenario effective = limited == null ? chosen : limited;
-    return of(rounds == null ? effective : effective.withRounds(rounds), given);
-  }
-
-  private static void put(Map<String, String> given, String option, String value) {
-    if (given.put(option, value) != null) {
-      throw new IllegalArgumentException(option + " was given twice");
-    }
-  }
-
-  private static SimulationOptions of(Scenario scenario, Map<String, String> given) {
-    rejectBoth(given, "--minutes", "--seconds");
-    Long minutes = value(given, "--minutes", SimulationOptions::parsePositive);
-    Long seconds = value(given, "--seconds", SimulationOptions::parsePositive);
-    Long nanos =
-        seconds != null
-            ? Long.valueOf(TimeUnit.SECONDS.toNanos(seconds))
-            : minutes != null ? Long.valueOf(TimeUnit.MINUTES.toNanos(minutes)) : null;
-    Integer threads = value(given, "--threads", SimulationOptions::parseCount);
+    Arguments given = new Arguments();
+    new CommandLine(given).setSeparator(" ").setExpandAtFiles(false).parseArgs(args);
+    given.checkRanges();
+    Scenario scenario = given.scenario();
     SimulationOptions options =
         new SimulationOptions(
             scenario,
-            value(given, "--seed", SimulationOptions::parseNonNegative),
-            value(given, "--schedule", text -> FaultSchedule.parse(text).validate(scenario)),
-            given.containsKey("--trace"),
-            nanos,
-            value(given, "--hours", SimulationOptions::hours),
-            threads == null ? Runtime.getRuntime().availableProcessors() : threads);
-    rejectIgnoredOptions(options, given);
+            given.seed,
+            convert(
+                "--schedule", given.schedule, text -> FaultSchedule.parse(text).validate(scenario)),
+            given.trace,
+            given.nanos(),
+            given.hours,
+            given.threads == null ? Runtime.getRuntime().availableProcessors() : given.threads);
+    require(options.one() || given.schedule == null, "--schedule" + SINGLE_SEED_ONLY);
+    require(options.one() || !given.trace, "--trace" + SINGLE_SEED_ONLY);
+    require(
+        !options.one() || given.threads == null,
+        "--threads has no effect when running a single seed");
     return options;
   }
 
-  private static void rejectBoth(Map<String, String> given, String one, String other) {
-    if (given.containsKey(one) && given.containsKey(other)) {
-      throw new IllegalArgumentException(one + " and " + other + " cannot be combined");
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 
-  private static void rejectIgnoredOptions(SimulationOptions options, Map<String, String> given) {
-    for (String single : List.of("--schedule", "--trace")) {
-      if (given.containsKey(single) && !options.one()) {
-        throw new IllegalArgumentException(
-            single
-                + " applies to a single seed: it requires --seed and cannot be combined with"
-                + " --minutes, --seconds or --hours");
-      }
-    }
-    if (given.containsKey("--threads") && options.one()) {
-      throw new IllegalArgumentException("--threads has no effect when running a single seed");
-    }
-  }
-
-  private static <T> @Nullable T value(
-      Map<String, String> given, String option, Function<String, T> parser) {
-    String text = given.get(option);
-    if (text == null) {
-      return null;
-    }
+  /** Converts an option's value, if there is one, and adds the option's name to any error. */
+  private static <V, T> @Nullable T convert(
+      String option, @Nullable V value, Function<V, T> converter) {
     try {
-      return parser.apply(text);
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(option + " requires a number, but was '" + text + "'", e);
+      return value == null ? null : converter.apply(value);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
     }
   }
 
-  private static Long parseNonNegative(String text) {
-    long number = Long.parseLong(text);
-    if (number < 0) {
-      throw new IllegalArgumentException("must not be negative, but was " + text);
-    }
-    return number;
-  }
+  /** The arguments as picocli reads them. A field is null if its option was not given. */
+  static final class Arguments {
+    @Option(names = "--minutes")
+    @Nullable Long minutes;
 
-  private static Long parsePositive(String text) {
-    long number = Long.parseLong(text);
-    if (number <= 0) {
-      throw new IllegalArgumentException("must be positive, but was " + text);
-    }
-    return number;
-  }
+    @Option(names = "--seconds")
+    @Nullable Long seconds;
 
-  private static Integer parseCount(String text) {
-    int number = Integer.parseInt(text);
-    if (number < 1 || number > MAX_COUNT) {
-      throw new IllegalArgumentException(
-          "must be between 1 and " + MAX_COUNT + ", but was " + text);
-    }
-    return number;
-  }
+    @Option(names = "--hours")
+    @Nullable Double hours;
 
-  private static Double hours(String text) {
-    double number = Double.parseDouble(text);
-    if (!(number > 0 && number < Double.POSITIVE_INFINITY)) {
-      throw new IllegalArgumentException("must be positive and finite, but was " + text);
+    @Option(names = "--seed")
+    @Nullable Long seed;
+
+    @Option(names = "--schedule")
+    @Nullable String schedule;
+
+    @Option(names = "--threads")
+    @Nullable Integer threads;
+
+    @Option(names = "--rounds")
+    @Nullable Integer rounds;
+
+    @Option(names = "--level")
+    @Nullable Integer level;
+
+    @Option(names = "--trace")
+    boolean trace;
+
+    /** All other arguments. Each must be the option of a {@link Scenario}. */
+    @Unmatched List<String> others = new ArrayList<>();
+
+    void checkRanges() {
+      require(minutes == null || seconds == null, "--minutes and --seconds cannot be combined");
+      require(minutes == null || minutes > 0, "--minutes: must be positive, but was " + minutes);
+      require(seconds == null || seconds > 0, "--seconds: must be positive, but was " + seconds);
+      require(
+          hours == null || (hours > 0 && Double.isFinite(hours)),
+          "--hours: must be positive and finite, but was " + hours);
+      require(seed == null || seed >= 0, "--seed: must not be negative, but was " + seed);
+      checkCount("--threads", threads);
+      checkCount("--rounds", rounds);
     }
-    return number;
+
+    private static void checkCount(String option, @Nullable Integer count) {
+      require(
+          count == null || (count >= 1 && count <= MAX_COUNT),
+          option + ": must be between 1 and " + MAX_COUNT + ", but was " + count);
+    }
+
+    Scenario scenario() {
+      List<Scenario> named = others.stream().map(Scenario::of).toList();
+      if (named.size() > 1) {
+        throw new IllegalArgumentException(
+            "only one scenario is allowed, but " + others.get(1) + " was also given");
+      }
+      Scenario chosen = named.isEmpty() ? Scenario.STANDARD : named.get(0);
+      Scenario limited =
+          Objects.requireNonNullElse(convert("--level", level, chosen::withLevel), chosen);
+      return rounds == null ? limited : limited.withRounds(rounds);
+    }
+
+    @Nullable Long nanos() {
+      if (seconds != null) {
+        return TimeUnit.SECONDS.toNanos(seconds);
+      }
+      return minutes == null ? null : TimeUnit.MINUTES.toNanos(minutes);
+    }
   }
 }

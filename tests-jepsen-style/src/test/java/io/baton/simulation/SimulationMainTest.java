@@ -25,14 +25,15 @@ final class SimulationMainTest {
         "--threads -1                   | --threads: must be between 1 and 1000, but was -1",
         "--seconds 0                    | --seconds: must be positive, but was 0",
         "--minutes -1                   | --minutes: must be positive, but was -1",
-        "--hours 0                      | --hours: must be positive and finite, but was 0",
+        "--hours 0                      | --hours: must be positive and finite, but was 0.0",
         "--hours NaN                    | --hours: must be positive and finite, but was NaN",
         "--hours Infinity               | --hours: must be positive and finite, but was Infinity",
-        "--seconds                      | --seconds requires a value",
-        "--seconds soon                 | --seconds requires a number, but was 'soon'",
+        "--seconds                      | Missing required parameter for option '--seconds'",
+        "--seconds soon                 | Invalid value for option '--seconds': 'soon' is not a"
+            + " long",
         "--seconds 1 --minutes 1        | --minutes and --seconds cannot be combined",
         "--seed -5                      | --seed: must not be negative, but was -5",
-        "--seed 1 --seed 2              | --seed was given twice",
+        "--seed 1 --seed 2              | option '--seed' (<seed>) should be specified only once",
         "--seed 1 --threads 2           | --threads has no effect",
         "--trace                        | --trace applies to a single seed",
         "--seed 1 --seconds 1 --trace   | --trace applies to a single seed",
@@ -40,7 +41,11 @@ final class SimulationMainTest {
         "--seed 1 --seconds 1 --schedule nothing | --schedule applies to a single seed",
         "--seed 1 --hours 1 --schedule nothing   | --schedule applies to a single seed",
         "--stormy --agents-well         | only one scenario is allowed, but --agents-well",
+        "--seed 1 --trace --trace       | option '--trace' should be specified only once",
+        "--rounds 1001                  | --rounds: must be between 1 and 1000, but was 1001",
+        "--level 0                      | --level: this scenario needs a level from 1 to",
         "--calm                         | unknown option --calm",
+        "--seed=1                       | unknown option --seed=1",
       })
   void invalidArgumentsAreRejected(String args, String message) {
     assertThat(run(args.split(" "))).isEqualTo(SimulationMain.EXIT_USAGE);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The entry point of {@code scripts/bench peers}. Benchmarks Baton, etcd and ZooKeeper in turn, and
@@ -30,7 +31,7 @@ public final class PeersMain {
       options =
           PeersOptions.parse(
               Arrays.asList(arguments), Path.of(System.getProperty("baton.home", ".")));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | ParameterException e) {
       System.err.println("bench peers: " + e.getMessage() + " (try --help)");
       System.exit(EXIT_USAGE);
       return;

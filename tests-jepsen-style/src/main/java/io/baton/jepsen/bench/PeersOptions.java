@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
 
 /**
  * The options of {@code scripts/bench peers}.
@@ -44,7 +46,6 @@ record PeersOptions(
   private static final int WARM_UP_SECONDS = 30;
   private static final int IDLE_SECONDS = 10;
   private static final int FAILOVERS = 2;
-  private static final int ROUNDS = 3;
 
   PeersOptions {
     only = Set.copyOf(only);
@@ -55,40 +56,32 @@ record PeersOptions(
    * Parses the command line.
    *
    * @param home the distribution that is compared with the targets
-   * @throws IllegalArgumentException if an argument is invalid
+   * @throws CommandLine.ParameterException if an option is unknown or has no value
+   * @throws IllegalArgumentException if a value is invalid
    */
   static PeersOptions parse(List<String> arguments, Path home) {
-    PeersOptions options =
-        new PeersOptions(
-            Map.of(PRIMARY_NAME, home),
-            Set.of(),
-            ROUNDS,
-            seconds(SECONDS),
-            seconds(WARM_UP_SECONDS),
-            seconds(IDLE_SECONDS),
-            FAILOVERS,
-            true,
-            null);
-    Map<String, Path> homes = new LinkedHashMap<>(options.homes());
-    List<String> remaining = new ArrayList<>(arguments);
-    while (!remaining.isEmpty()) {
-      String option = remaining.remove(0);
-      options =
-          switch (option) {
-            case "--quick" -> options.quick();
-            case "--only" -> options.withOnly(Set.of(value(option, remaining).split(",")));
-            case "--rounds" -> options.withRounds(count(option, remaining));
-            case "--page" -> options.withPage(Path.of(value(option, remaining)));
-            case "--home" -> {
-              String value = value(option, remaining);
-              String name = value.substring(0, Math.max(0, value.indexOf('=')));
-              homes.put("Baton " + name, distribution(value.substring(name.length() + 1)));
-              yield options;
-            }
-            default -> throw new IllegalArgumentException("unknown option " + option);
-          };
+    Arguments given = new Arguments();
+    new CommandLine(given)
+        .setSeparator(" ")
+        .setExpandAtFiles(false)
+        .setOverwrittenOptionsAllowed(true)
+        .parseArgs(arguments.toArray(String[]::new));
+    Map<String, Path> homes = new LinkedHashMap<>(Map.of(PRIMARY_NAME, home));
+    for (String value : given.homes) {
+      String name = value.substring(0, Math.max(0, value.indexOf('=')));
+      homes.put("Baton " + name, distribution(value.substring(name.length() + 1)));
     }
-    return options.withHomes(homes).validate();
+    return new PeersOptions(
+            homes,
+            given.only == null ? Set.of() : Set.of(given.only.split(",")),
+            parseRounds(given.rounds),
+            seconds(given.quick ? 2 : SECONDS),
+            seconds(given.quick ? 8 : WARM_UP_SECONDS),
+            seconds(given.quick ? IDLE_SECONDS / 3 : IDLE_SECONDS),
+            given.quick ? 1 : FAILOVERS,
+            !given.quick,
+            given.page)
+        .validate();
   }
 
   /** Returns the names of all available systems, in the order in which they are measured. */
@@ -118,18 +111,9 @@ record PeersOptions(
     return this;
   }
 
-  private static String value(String option, List<String> remaining) {
-    if (remaining.isEmpty()) {
-      throw new IllegalArgumentException(option + " needs a value");
-    }
-    return remaining.remove(0);
-  }
-
-  private static int count(String option, List<String> remaining) {
-    String value = value(option, remaining);
+  private static int parseRounds(String value) {
     if (!value.matches("[1-9][0-9]{0,2}")) {
-      throw new IllegalArgumentException(
-          option + ": '" + value + "' is not a number from 1 to 999");
+      throw new IllegalArgumentException("--rounds: '" + value + "' is not a number from 1 to 999");
     }
     return Integer.parseInt(value);
   }
@@ -146,11 +130,6 @@ record PeersOptions(
     return Duration.ofSeconds(seconds);
   }
 
-  private PeersOptions quick() {
-    return new PeersOptions(
-        homes, only, 1, seconds(2), seconds(8), seconds(IDLE_SECONDS / 3), 1, false, page);
-  }
-
   /**
    * Returns the options for rounds after the first, which skip the measurements that take minutes.
    */
@@ -158,25 +137,33 @@ record PeersOptions(
     return new PeersOptions(homes, only, rounds, time, warmUp, idleTime, failovers, false, page);
   }
 
-  private PeersOptions withHomes(Map<String, Path> others) {
-    return new PeersOptions(others, only, rounds, time, warmUp, idleTime, failovers, large, page);
-  }
-
-  private PeersOptions withOnly(Set<String> names) {
-    return new PeersOptions(homes, names, rounds, time, warmUp, idleTime, failovers, large, page);
-  }
-
-  private PeersOptions withRounds(int other) {
-    return new PeersOptions(homes, only, other, time, warmUp, idleTime, failovers, large, page);
-  }
-
-  private PeersOptions withPage(Path file) {
-    return new PeersOptions(homes, only, rounds, time, warmUp, idleTime, failovers, large, file);
-  }
-
   /** Returns a copy in which each workload and the warm-up last the given number of seconds. */
   PeersOptions withSeconds(int each) {
     return new PeersOptions(
         homes, only, rounds, seconds(each), seconds(each), idleTime, failovers, large, page);
+  }
+
+  /** The arguments as picocli reads them. */
+  static final class Arguments {
+    @Option(names = "--home")
+    List<String> homes = new ArrayList<>();
+
+    @Option(names = "--only")
+    @Nullable String only;
+
+    @Option(names = "--rounds")
+    String rounds = "3";
+
+    @Option(names = "--page")
+    @Nullable Path page;
+
+    boolean quick;
+
+    /** Selects one short round. A later {@code --rounds} overrides the number of rounds. */
+    @Option(names = "--quick")
+    void setQuick(boolean value) {
+      quick = value;
+      rounds = "1";
+    }
   }
 }

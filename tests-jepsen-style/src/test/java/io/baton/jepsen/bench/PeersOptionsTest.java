@@ -1,7 +1,7 @@
 package io.baton.jepsen.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ParameterException;
 
 class PeersOptionsTest {
   private static final Path HERE = Path.of("here");
@@ -53,9 +54,17 @@ class PeersOptionsTest {
   }
 
   @Test
+  void quickOverridesEarlierRoundsAndSkipsTheLargeMeasurements() {
+    PeersOptions options = PeersOptions.parse(List.of("--rounds", "7", "--quick", "--quick"), HERE);
+
+    assertThat(options.rounds()).isEqualTo(1);
+    assertThat(options.large()).isFalse();
+  }
+
+  @Test
   void rejectsAnInvalidOptionAndNamesIt() {
-    assertRejected("unknown option --hom", "--hom", "x");
-    assertRejected("--rounds needs a value", "--rounds");
+    assertRejected("Unknown options: '--hom', 'x'", "--hom", "x");
+    assertRejected("Missing required parameter for option '--rounds'", "--rounds");
     assertRejected("--rounds: '0' is not a number from 1 to 999", "--rounds", "0");
     assertRejected(
         "--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
@@ -63,8 +72,8 @@ class PeersOptionsTest {
   }
 
   private static void assertRejected(String message, String... arguments) {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> PeersOptions.parse(List.of(arguments), HERE))
-        .withMessageContaining(message);
+    assertThatThrownBy(() -> PeersOptions.parse(List.of(arguments), HERE))
+        .isInstanceOfAny(IllegalArgumentException.class, ParameterException.class)
+        .hasMessageContaining(message);
   }
 }
