@@ -1,5 +1,7 @@
 package io.baton.jepsen.history;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -13,6 +15,8 @@ import java.util.Map;
  * and {@code at} is its time in nanoseconds since the start of the run. Thread-safe.
  */
 public final class HistoryFile implements AutoCloseable {
+  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
   private final long startNanos = System.nanoTime();
   private final Writer out;
 
@@ -46,7 +50,7 @@ public final class HistoryFile implements AutoCloseable {
     all.put("at", sinceStart(nanos));
     all.put("type", type);
     all.putAll(fields);
-    String line = JsonWriter.of(all);
+    String line = GSON.toJson(all);
     try {
       synchronized (out) {
         out.write(line);

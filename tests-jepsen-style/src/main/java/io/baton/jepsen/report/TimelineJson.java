@@ -1,27 +1,33 @@
 package io.baton.jepsen.report;
 
-import io.baton.jepsen.history.JsonWriter;
+import com.google.gson.Gson;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts a {@link RunTimeline} to the JSON that the report's script reads. */
+/**
+ * Converts a {@link RunTimeline} to the JSON that the report's script reads. The JSON is safe to
+ * embed in an HTML script element, because Gson escapes {@code <}, {@code >} and {@code &} by
+ * default.
+ */
 final class TimelineJson {
   private TimelineJson() {}
 
   static String of(RunTimeline timeline) {
-    return JsonWriter.of(
-        object(
-            "title", timeline.title(),
-            "verdict", timeline.verdict().name(),
-            "duration", timeline.durationNanos(),
-            "kinds", Arrays.stream(BarKind.values()).map(BarKind::name).toList(),
-            "facts", timeline.summary().stream().map(f -> List.of(f.name(), f.value())).toList(),
-            "checks", timeline.checks().stream().map(TimelineJson::check).toList(),
-            "lanes", timeline.lanes().stream().map(TimelineJson::lane).toList(),
-            "bands", timeline.bands().stream().map(TimelineJson::band).toList(),
-            "marks", timeline.marks().stream().map(TimelineJson::mark).toList()));
+    return new Gson()
+        .toJson(
+            object(
+                "title", timeline.title(),
+                "verdict", timeline.verdict().name(),
+                "duration", timeline.durationNanos(),
+                "kinds", Arrays.stream(BarKind.values()).map(BarKind::name).toList(),
+                "facts",
+                    timeline.summary().stream().map(f -> List.of(f.name(), f.value())).toList(),
+                "checks", timeline.checks().stream().map(TimelineJson::check).toList(),
+                "lanes", timeline.lanes().stream().map(TimelineJson::lane).toList(),
+                "bands", timeline.bands().stream().map(TimelineJson::band).toList(),
+                "marks", timeline.marks().stream().map(TimelineJson::mark).toList()));
   }
 
   private static Object check(CheckSummary check) {
