@@ -71,7 +71,7 @@ final class EffectDispatcher implements CoreEffects {
   private final Executor emergencyExecutor;
   private final EmergencyHook emergencyHook;
   private final AsyncLog log;
-  private final List<ObserverMailbox> observers = new ArrayList<>();
+  private final List<LatestValueMailbox<List<ActiveMember>>> observers = new ArrayList<>();
   private final ProblemReporter problems;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean gaveUp;
@@ -102,7 +102,7 @@ final class EffectDispatcher implements CoreEffects {
    */
   boolean retry() {
     boolean done = outbox.retry();
-    for (ObserverMailbox observer : observers) {
+    for (LatestValueMailbox<List<ActiveMember>> observer : observers) {
       done &= observer.retry();
     }
     return done;
@@ -273,13 +273,14 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void viewChanged(String group, int slots, List<ActiveMember> active) {
     groupRuntimes.get(group).updateView(slots, active);
-    for (ObserverMailbox observer : observers) {
+    for (LatestValueMailbox<List<ActiveMember>> observer : observers) {
       observer.changed(group, active);
     }
   }
 
   void observe(ActiveObserver observer) {
-    ObserverMailbox mailbox = new ObserverMailbox(observer, observerExecutor, log);
+    LatestValueMailbox<List<ActiveMember>> mailbox =
+        new LatestValueMailbox<>("an observer", observer::changed, observerExecutor, log);
     observers.add(mailbox);
     for (String group : groupRuntimes.names()) {
       mailbox.changed(group, groupRuntimes.get(group).membersView().active());

@@ -2,6 +2,7 @@ package io.baton.agent.internal.watch;
 
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
+import io.baton.agent.internal.runtime.LatestValueMailbox;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupSnapshot;
@@ -43,7 +44,7 @@ public final class RunningGroupWatch implements GroupWatch {
   private final WatchSettings settings;
   private final SharedRuntime runtime;
   private final KnownCluster cluster;
-  private final ListenerMailbox mailbox;
+  private final LatestValueMailbox<GroupSnapshot> mailbox;
   private final List<String> endpoints;
   private final GroupViewAssembler assembler;
   private final CountDownLatch firstView = new CountDownLatch(1);
@@ -76,7 +77,12 @@ public final class RunningGroupWatch implements GroupWatch {
     this.settings = settings;
     this.runtime = runtime;
     this.cluster = cluster;
-    this.mailbox = new ListenerMailbox(settings.listener(), runtime.observers(), runtime.log());
+    this.mailbox =
+        new LatestValueMailbox<>(
+            "a listener",
+            (unused, view) -> settings.listener().changed(view),
+            runtime.observers(),
+            runtime.log());
     this.endpoints = new ArrayList<>(settings.endpoints());
     Collections.shuffle(endpoints);
     this.assembler = new GroupViewAssembler(settings.group());
@@ -165,7 +171,7 @@ public final class RunningGroupWatch implements GroupWatch {
       unpublished = false;
       latest = assembler.snapshot();
       firstView.countDown();
-      mailbox.changed(latest);
+      mailbox.changed(latest.group(), latest);
     }
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that an observer always receives the latest view, and that a slow observer skips
  * intermediate views.
  */
-class ObserverMailboxTest {
+class LatestValueMailboxTest {
   private final List<String> delivered = new ArrayList<>();
   private final List<Runnable> threads = new ArrayList<>();
   private final AsyncLog log = new AsyncLog(Thread::new);
@@ -43,7 +43,8 @@ class ObserverMailboxTest {
 
   @Test
   void aBusyObserverUsesOneThreadAndReceivesOnlyTheLatestView() {
-    ObserverMailbox mailbox = new ObserverMailbox(this::record, threads::add, log);
+    LatestValueMailbox<List<ActiveMember>> mailbox =
+        new LatestValueMailbox<>("an observer", this::record, threads::add, log);
     for (int i = 1; i <= 1_000; i++) {
       mailbox.changed("a", epoch(i));
       mailbox.changed("b", epoch(i));
@@ -55,9 +56,10 @@ class ObserverMailboxTest {
 
   @Test
   void aChangeDuringACallIsDeliveredAfterIt() {
-    List<ObserverMailbox> self = new ArrayList<>();
+    List<LatestValueMailbox<List<ActiveMember>>> self = new ArrayList<>();
     self.add(
-        new ObserverMailbox(
+        new LatestValueMailbox<>(
+            "an observer",
             (group, active) -> {
               if (delivered.isEmpty()) {
                 self.get(0).changed(group, epoch(2));
@@ -73,6 +75,18 @@ class ObserverMailboxTest {
     self.get(0).changed("a", epoch(4));
     runThreads();
     assertThat(delivered).endsWith("a4");
+  }
+
+  @Test
+  void nothingIsDeliveredAfterClose() {
+    LatestValueMailbox<List<ActiveMember>> mailbox =
+        new LatestValueMailbox<>("a listener", this::record, threads::add, log);
+    mailbox.changed("a", epoch(1));
+    mailbox.close();
+    runThreads();
+    mailbox.changed("a", epoch(2));
+    assertThat(threads).isEmpty();
+    assertThat(delivered).isEmpty();
   }
 
   static List<Throwable> observerFailures() {
@@ -91,8 +105,9 @@ class ObserverMailboxTest {
   @ParameterizedTest
   @MethodSource("observerFailures")
   void anObserverThatThrowsStillReceivesTheNextView(Throwable thrown) {
-    ObserverMailbox mailbox =
-        new ObserverMailbox(
+    LatestValueMailbox<List<ActiveMember>> mailbox =
+        new LatestValueMailbox<>(
+            "an observer",
             (group, active) -> {
               record(group, active);
               throwUndeclared(thrown);
@@ -122,7 +137,8 @@ class ObserverMailboxTest {
           }
           task.run();
         };
-    ObserverMailbox mailbox = new ObserverMailbox(this::record, pool, log);
+    LatestValueMailbox<List<ActiveMember>> mailbox =
+        new LatestValueMailbox<>("an observer", this::record, pool, log);
     mailbox.changed("a", epoch(1));
     assertThat(mailbox.retry()).isFalse();
     full[0] = false;

@@ -1,0 +1,100 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.concurrent.AsyncLog;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the latest view of each group to one observer or listener, one at a time and in order.
+ * Views that are superseded while the receiver is busy are dropped, so a blocked receiver occupies
+ * one thread and no queue grows. Submitting a view never blocks. Thread-safe.
+ *
+ * @param <V> the type of a group's view
+ */
+public final class LatestValueMailbox<V> {
+  private final String description;
+  private final BiConsumer<String, V> receiver;
+  private final Executor threads;
+  private final AsyncLog log;
+  private final Map<String, V> pending = new LinkedHashMap<>();
+  private boolean delivering;
+  private boolean closed;
+
+  /**
+   * Creates an empty mailbox.
+   *
+   * @param description the receiver's name in the log, such as "an observer"
+   * @param receiver the callback, which is passed a group's name and its view
+   */
+  public LatestValueMailbox(
+      String description, BiConsumer<String, V> receiver, Executor threads, AsyncLog log) {
+    this.description = description;
+    this.receiver = receiver;
+    this.threads = threads;
+    this.log = log;
+  }
+
+  /**
+   * Submits a view. If no thread is available, the view waits for the next change or {@link
+   * #retry}.
+   */
+  public void changed(String group, V view) {
+    synchronized (pending) {
+      pending.put(group, view);
+    }
+    boolean unused = retry();
+  }
+
+  /**
+   * Schedules the delivery of pending views. Returns false if there still is no thread available.
+   */
+  public boolean retry() {
+    synchronized (pending) {
+      if (delivering || closed || pending.isEmpty()) {
+        return true;
+      }
+      delivering = true;
+    }
+    try {
+      threads.execute(this::deliver);
+      return true;
+    } catch (RuntimeException | Error e) {
+      synchronized (pending) {
+        delivering = false;
+      }
+      return false;
+    }
+  }
+
+  /** Stops further deliveries. Does not wait for a call that is in progress. */
+  public void close() {
+    synchronized (pending) {
+      closed = true;
+    }
+  }
+
+  private void deliver() {
+    for (Map.Entry<String, V> view = next(); view != null; view = next()) {
+      try {
+        receiver.accept(view.getKey(), view.getValue());
+      } catch (Throwable e) { // Kotlin and Scala can throw undeclared checked exceptions
+        log.error(
+            description + " of group " + view.getKey() + " failed: " + CallbackRun.describe(e), e);
+      }
+    }
+  }
+
+  private Map.@Nullable Entry<String, V> next() {
+    synchronized (pending) {
+      delivering = !closed && !pending.isEmpty();
+      if (!delivering) {
+        return null;
+      }
+      String group = pending.keySet().iterator().next();
+      return Map.entry(group, pending.remove(group));
+    }
+  }
+}
