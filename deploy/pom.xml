@@ -73,6 +73,30 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Removes RocksDB's native libraries for unsupported platforms. Must be declared after the assembly. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>trim-rocksdb</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <!-- The timestamps in the rewritten jar would otherwise depend on the time zone. -->
+                <argument>-Duser.timezone=UTC</argument>
+                <argument>${project.basedir}/src/build/TrimRocksDbJar.java</argument>
+                <argument>${project.build.directory}/baton/lib/rocksdbjni-${rocksdb.version}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

@@ -137,9 +137,7 @@ blob() {
 
 # Prints the OCI name of this machine's architecture.
 image_architecture() {
-  local debian
-  debian=$(dpkg --print-architecture)
-  echo "${debian/ppc64el/ppc64le}"
+  dpkg --print-architecture
 }
 
 # image_config DIGEST...: prints the image configuration. The digests are those of the uncompressed layers.
