@@ -178,7 +178,7 @@ public final class DataDirectory implements Closeable {
   /** Returns instructions for replacing a coordinator whose directory can no longer be trusted. */
   public static String rejoinAdvice() {
     return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start"
-               + " the server with a new id, and add it with 'baton coordinator add'.";
+        + " the server with a new id, and add it with 'baton coordinator add'.";
   }
 
   /** Returns the directory's path. */

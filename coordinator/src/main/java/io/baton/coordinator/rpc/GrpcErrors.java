@@ -177,7 +177,7 @@ public final class GrpcErrors {
         hint.apiAddress().isEmpty()
             ? "no coordinator leader is currently known, so the request was not executed; try again"
             : "this coordinator is not the leader and did not execute the request; send it to"
-                  + " coordinator "
+                + " coordinator "
                 + hint.leaderId()
                 + " at "
                 + hint.apiAddress();

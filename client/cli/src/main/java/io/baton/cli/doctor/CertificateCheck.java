@@ -111,7 +111,7 @@ final class CertificateCheck {
   private static String renewalAdvice(CertificateFacts certificate) {
     return certificate.authority()
         ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all"
-              + " certificates from it"
+            + " certificates from it"
         : "baton certs issue "
             + certificate.name()
             + ", then copy the new files over the old ones; no restart is needed";

@@ -90,7 +90,7 @@ final class PortCheck {
     return contact.failedWith(ContactFailure.Kind.SILENT)
         ? "open the port in the firewall, and check that the process is not stalled"
         : "check that the coordinator is running and listens on this address (api.bind), and open"
-              + " the port in the firewall";
+            + " the port in the firewall";
   }
 
   /** Returns the links between coordinators, keyed by target id and then by source id. */

@@ -87,9 +87,8 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     return checkAuthorized();
   }
 
-  @SuppressWarnings(
-      "ReferenceEquality") // every change creates a new instance, and equals() may compare
-                           // thousands of accounts
+  // every change creates a new instance, and equals() may compare thousands of accounts
+  @SuppressWarnings("ReferenceEquality")
   private boolean checkAuthorized() {
     AccessControl now = auth.access();
     if (now != checkedAccess && firstRequest != null && !denied) {

@@ -447,7 +447,7 @@ public final class AgentCore {
           .log(
               unmeasured
                   ? "the machine may have been paused; leases are invalid until a coordinator"
-                        + " confirms them"
+                      + " confirms them"
                   : "the machine was suspended");
     }
   }

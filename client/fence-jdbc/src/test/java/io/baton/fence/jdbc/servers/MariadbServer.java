@@ -87,7 +87,7 @@ public final class MariadbServer extends Server {
   @Override
   String waitingSessionQuery() {
     return "SELECT 1 FROM information_schema.global_status WHERE variable_name ="
-               + " 'INNODB_ROW_LOCK_CURRENT_WAITS' AND variable_value > 0";
+        + " 'INNODB_ROW_LOCK_CURRENT_WAITS' AND variable_value > 0";
   }
 
   @Override

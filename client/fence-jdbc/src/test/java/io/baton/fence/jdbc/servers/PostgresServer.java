@@ -146,9 +146,9 @@ public final class PostgresServer extends Server {
   @Override
   public String sessionStateQuery() {
     return "SELECT concat((SELECT string_agg(name || '=' || setting, ',' ORDER BY name) FROM"
-               + " pg_settings WHERE source = 'session' AND name !~ '^(application|transaction)_'),"
-               + " current_setting('transaction_isolation'), current_setting('lock_timeout'),"
-               + " (SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'))";
+        + " pg_settings WHERE source = 'session' AND name !~ '^(application|transaction)_'),"
+        + " current_setting('transaction_isolation'), current_setting('lock_timeout'),"
+        + " (SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'))";
   }
 
   @Override
