@@ -114,6 +114,13 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <excludes>
+              <exclude>io.baton.agent.internal</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
         <executions>
           <execution>
             <id>offered-by-0.1.0</id>
