@@ -137,8 +137,8 @@ final class LauncherTest {
   }
 
   private void writeJar(String content) throws IOException {
-    Path writeJar = Files.writeString(home.resolve("lib/baton-cli.jar"), content);
-    Files.setLastModifiedTime(writeJar, FileTime.fromMillis(0));
+    Path jar = Files.writeString(home.resolve("lib/baton-cli.jar"), content);
+    Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
   }
 
   @Test

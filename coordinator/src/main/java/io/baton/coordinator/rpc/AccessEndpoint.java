@@ -96,7 +96,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
               api.read(
                   true,
                   view -> precheck(view, caller, request),
-                  UnaryResponse.then(out, precheck -> submitIfAllowed(precheck, change, out))));
+                  UnaryResponse.then(out, precondition -> submitIfAllowed(precondition, change, out))));
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }
@@ -122,14 +122,14 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   }
 
   private void submitIfAllowed(
-      Precheck precheck, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
-    if (precheck.rejectionReason().isPresent()) {
-      reject(precheck.rejectionReason().get(), out);
+      Precheck precondition, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
+    if (precondition.rejectionReason().isPresent()) {
+      reject(precondition.rejectionReason().get(), out);
       return;
     }
     var unused =
         voterChanges
-            .findNotRequiringTls(precheck.coordinatorsToCheck())
+            .findNotRequiringTls(precondition.coordinatorsToCheck())
             .thenAcceptAsync(
                 withoutTls -> {
                   if (withoutTls.isEmpty()) {

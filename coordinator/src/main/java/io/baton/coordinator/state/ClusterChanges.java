@@ -76,7 +76,7 @@ final class ClusterChanges {
         new HostDrain(event.host(), new DrainRecord(state.revision(), changes.actor()));
     state.put(drain);
     changes.touch(drain.key());
-    state.groups().values().forEach(locks::dropWaitingOfDrained);
+    state.groups().values().forEach(locks::endWaitingClaimsOfDrainedMembers);
     hostDrainChanged(event.host(), true);
     changes.unsettleAllGroups();
   }

@@ -89,7 +89,7 @@ final class LockChanges {
   /**
    * Ends the waiting claims of the group's drained members, because a drained member gets no locks.
    */
-  void dropWaitingOfDrained(Group group) {
+  void endWaitingClaimsOfDrainedMembers(Group group) {
     for (Member member : group.members().values()) {
       Session session = state.session(member.session());
       if (session != null && MemberRules.isDrained(state, group, member)) {

@@ -155,7 +155,7 @@ final class MemberChanges {
     DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.updateOperatingState(event.group(), s -> s.drain(event.member(), drain));
     Group group = state.requireGroup(event.group());
-    locks.dropWaitingOfDrained(group);
+    locks.endWaitingClaimsOfDrainedMembers(group);
     releases.drainChanged(group, member -> member.id().equals(event.member()), true);
   }
 

@@ -43,7 +43,7 @@ public final class RoundChanges {
   private final TreeSet<String> unsettledGroups = new TreeSet<>();
   private final TreeSet<Long> unsettledSessions = new TreeSet<>();
   private Actor actor = Actor.SYSTEM;
-  private boolean recheckHostDrains;
+  private boolean hostDrainsNeedRecheck;
 
   RoundChanges(ClusterState state, long atMillis) {
     this.state = state;
@@ -165,7 +165,7 @@ public final class RoundChanges {
   }
 
   private void endDrain(@Nullable Slot before) {
-    recheckHostDrains |= before != null && before.drainedFrom() != null;
+    hostDrainsNeedRecheck |= before != null && before.drainedFrom() != null;
   }
 
   void put(Group group, Member member) {
@@ -266,13 +266,13 @@ public final class RoundChanges {
    * to continue with another group.
    */
   void recheckHostDrains() {
-    recheckHostDrains = true;
+    hostDrainsNeedRecheck = true;
   }
 
   /** Returns and clears the flag that a host drain may be able to continue with another group. */
   boolean takeRecheckHostDrains() {
-    boolean recheck = recheckHostDrains;
-    recheckHostDrains = false;
+    boolean recheck = hostDrainsNeedRecheck;
+    hostDrainsNeedRecheck = false;
     return recheck;
   }
 

@@ -118,9 +118,9 @@ final class PageApiHandler {
     Message.Builder apiRequest = Objects.requireNonNull(empty).newBuilderForType();
     try {
       JsonFormat.parser().merge(request.body(), apiRequest);
-      A handle = call.apply((Q) apiRequest.build());
+      A response = call.apply((Q) apiRequest.build());
       return RouteResponse.json(
-          200, JsonFormat.printer().omittingInsignificantWhitespace().print(handle));
+          200, JsonFormat.printer().omittingInsignificantWhitespace().print(response));
     } catch (InvalidProtocolBufferException e) {
       return HttpErrors.of(400, String.valueOf(e.getMessage()));
     }

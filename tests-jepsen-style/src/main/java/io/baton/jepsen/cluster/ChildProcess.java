@@ -118,9 +118,9 @@ public final class ChildProcess {
       throttles.forEach(ProcessThrottle::pause);
       signal("STOP");
     }
-    Freeze freeze = new Freeze();
-    freezes.add(freeze);
-    return freeze;
+    Freeze suspension = new Freeze();
+    freezes.add(suspension);
+    return suspension;
   }
 
   synchronized boolean isFrozen() {

@@ -112,11 +112,11 @@ public final class ClusterOperator implements Operator {
   @Override
   public Switchover switchover(SwitchoverRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    SwitchoverRequest withActor =
+    SwitchoverRequest requestWithActor =
         request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
-        request.getForce() ? control().forcePending(withActor) : Optional.empty();
-    return new RunningSwitchover(clients, request, sent, forced.orElseGet(() -> send(withActor)));
+        request.getForce() ? control().forcePending(requestWithActor) : Optional.empty();
+    return new RunningSwitchover(clients, request, sent, forced.orElseGet(() -> send(requestWithActor)));
   }
 
   private SwitchoverResponse send(SwitchoverRequest request) {
@@ -155,9 +155,9 @@ public final class ClusterOperator implements Operator {
 
   private RunningDrain startDrain(DrainRequest request) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    DrainRequest withActor =
+    DrainRequest requestWithActor =
         request.toBuilder().setUndrain(false).setActor(withActor(request.getActor())).build();
-    return new RunningDrain(clients, withActor, sent, send(withActor));
+    return new RunningDrain(clients, requestWithActor, sent, send(requestWithActor));
   }
 
   @Override
@@ -186,8 +186,8 @@ public final class ClusterOperator implements Operator {
   }
 
   private DrainResponse send(DrainRequest request) {
-    DrainRequest withActor = request.toBuilder().setActor(withActor(request.getActor())).build();
-    return clients.get().command((stub, id) -> stub.drain(withActor.toBuilder().setId(id).build()));
+    DrainRequest requestWithActor = request.toBuilder().setActor(withActor(request.getActor())).build();
+    return clients.get().command((stub, id) -> stub.drain(requestWithActor.toBuilder().setId(id).build()));
   }
 
   @Override

@@ -67,14 +67,14 @@ final class HaproxyCommands {
     return member
         .socketAddress()
         .filter(
-            addressCommand ->
-                addressCommand.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
+            address ->
+                address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
         .map(
-            addressCommand ->
+            address ->
                 "set server %s addr %s port %d"
                     .formatted(
                         qualifiedName(member.member()),
-                        addressCommand.getHostString(),
-                        addressCommand.getPort()));
+                        address.getHostString(),
+                        address.getPort()));
   }
 }

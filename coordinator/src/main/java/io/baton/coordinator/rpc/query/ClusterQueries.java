@@ -31,7 +31,7 @@ public final class ClusterQueries {
    * Advertises that this coordinator can replace a whole group spec, and validate one without
    * storing it.
    */
-  private static final String WHOLE_SPECS = "whole-specs";
+  private static final String WHOLE_SPECS_FEATURE = "whole-specs";
 
   /** Advertises that this coordinator accepts many groups in one request. */
   private static final String APPLY_GROUPS = "apply-groups";
@@ -64,7 +64,7 @@ public final class ClusterQueries {
         .setVersion(identity.version())
         .setProtocolMin(AgentMessageCodec.PROTOCOL)
         .setProtocolMax(AgentMessageCodec.PROTOCOL)
-        .addFeatures(WHOLE_SPECS)
+        .addFeatures(WHOLE_SPECS_FEATURE)
         .addFeatures(APPLY_GROUPS)
         .setRevision(view.state().revision())
         .setLeader(GrpcErrors.leader(view.leader()))

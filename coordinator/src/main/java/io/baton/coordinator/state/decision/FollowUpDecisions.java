@@ -78,7 +78,7 @@ public final class FollowUpDecisions {
     }
     GroupRules rules = new GroupRules(state, group, drainingHost);
     // Withdraw the release requests whose reason no longer applies.
-    List<Event> withdrawals = ObsoleteReleases.withoutReason(rules);
+    List<Event> withdrawals = ObsoleteReleases.findObsolete(rules);
     if (!withdrawals.isEmpty()) {
       return withdrawals;
     }

@@ -20,7 +20,7 @@ public final class ObsoleteReleases {
   private ObsoleteReleases() {}
 
   /** Returns the events that withdraw the requests whose reason no longer applies. */
-  static List<Event> withoutReason(GroupRules rules) {
+  static List<Event> findObsolete(GroupRules rules) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : rules.releasingLeases()) {
       Member holder = rules.group().holder(lease);

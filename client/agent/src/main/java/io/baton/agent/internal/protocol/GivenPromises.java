@@ -15,7 +15,7 @@ final class GivenPromises {
   private final LeaseDurations durations;
   private long until = NanoTimes.DISTANT_PAST;
   private long predecessorsUntil = NanoTimes.DISTANT_PAST;
-  private boolean honorPredecessors;
+  private boolean afterPredecessors;
 
   GivenPromises(LeaseDurations durations) {
     this.durations = durations;
@@ -36,12 +36,12 @@ final class GivenPromises {
 
   /** Sets whether the promises of this member's earlier processes must be honored too. */
   void honorPredecessors(boolean honor) {
-    honorPredecessors = honor;
+    afterPredecessors = honor;
   }
 
   /** Returns the earliest time at which a lease may be started. */
   long expiresAt() {
-    return honorPredecessors ? Math.max(until, predecessorsUntil) : until;
+    return afterPredecessors ? Math.max(until, predecessorsUntil) : until;
   }
 
   /**

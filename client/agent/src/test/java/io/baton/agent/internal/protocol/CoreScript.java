@@ -348,9 +348,9 @@ final class CoreScript implements CoreEffects {
 
   /** Returns and clears the effects that were recorded since the last call. */
   List<String> takeEffects() {
-    List<String> takeEffects = List.copyOf(lines);
+    List<String> newEffects = List.copyOf(lines);
     lines.clear();
-    return takeEffects;
+    return newEffects;
   }
 
   <T extends OutboundMessage> List<T> sent(Class<T> type) {
@@ -483,8 +483,8 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void viewChanged(String group, int slots, List<ActiveMember> activate) {
-    lines.add("view " + activate.stream().map(ActiveMember::member).toList());
+  public void viewChanged(String group, int slots, List<ActiveMember> active) {
+    lines.add("view " + active.stream().map(ActiveMember::member).toList());
   }
 
   @Override

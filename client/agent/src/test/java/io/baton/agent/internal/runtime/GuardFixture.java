@@ -100,7 +100,7 @@ final class GuardFixture {
     RuntimeThreads threads = new RuntimeThreads(io, callbacks, spare, blocking, observers);
     runtime =
         new SharedRuntime(
-            clock, log, watchdog, threads, network, (shutDown, millis) -> run(millis));
+            clock, log, watchdog, threads, network, (end, millis) -> run(millis));
     agent =
         RunningAgent.start(
             AgentSettings.of(
@@ -174,7 +174,7 @@ final class GuardFixture {
   }
 
   void run(long millis) {
-    for (long shutDown = monotonic + millis * MILLI; monotonic < shutDown; ) {
+    for (long end = monotonic + millis * MILLI; monotonic < end; ) {
       monotonic += random.nextLong(1, 20) * MILLI;
       step();
     }
