@@ -18,5 +18,6 @@
     <module>tls</module>
     <module>http</module>
     <module>files</module>
+    <module>health</module>
   </modules>
 </project>

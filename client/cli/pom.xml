@@ -70,6 +70,10 @@
       <artifactId>baton-files</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-health</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

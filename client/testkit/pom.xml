@@ -138,6 +138,10 @@
                   <shadedPattern>io.baton.testkit.shaded.disk</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>io.baton.health</pattern>
+                  <shadedPattern>io.baton.testkit.shaded.health</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>io.baton.http</pattern>
                   <shadedPattern>io.baton.testkit.shaded.http</shadedPattern>
                 </relocation>

@@ -10,6 +10,8 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.health.GroupHealth;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +20,9 @@ import java.util.function.Function;
 /**
  * A snapshot of one group's statistics.
  *
- * @param slots the number of slots that should have an active member; at least 1, even in modes
- *     where slots exist only while they are leased
+ * @param slots the number of slots that should have an active member, and at least 1. In an
+ *     all-active group, only leased slots count, whereas the CLI and the status page also count the
+ *     members that could be granted one.
  * @param active the number of slots whose holder has reported that it is active
  * @param waiting the number of handovers that are waiting for a holder to finish its work
  * @param epoch the highest epoch of the current leases, or 0 if there is no lease
@@ -66,31 +69,20 @@ record GroupStats(
       candidates += exclusionRule.apply(member).isEmpty() ? 1 : 0;
     }
     GroupInfo info = group.info();
+    GroupMode mode = info.spec().mode();
     return new GroupStats(
         info.name(),
-        Math.max(1, info.spec().mode().hasSlotPerMember() ? held : info.spec().slots()),
+        Math.max(1, mode.hasSlotPerMember() ? held : info.spec().slots()),
         active,
         waiting,
         epoch,
         byReadiness.getOrDefault(Readiness.READY, 0),
         byReadiness.getOrDefault(Readiness.SYNCING, 0),
         byReadiness.getOrDefault(Readiness.UNHEALTHY, 0),
-        standbys(info, held, candidates),
+        GroupHealth.standbys(mode.isSharded(), mode.hasSlotPerMember(), held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),
         failovers);
-  }
-
-  /**
-   * Returns the number of standbys. In all-active and sharded groups, every other member counts as
-   * a standby for the one that fails.
-   */
-  private static int standbys(GroupInfo info, int held, int candidates) {
-    return switch (info.spec().mode()) {
-      case SHARDED -> Math.max(0, candidates - 1);
-      case ALL_ACTIVE -> Math.max(0, held + candidates - 1);
-      case ACTIVE_PASSIVE, N_ACTIVE -> candidates;
-    };
   }
 
   int members() {

@@ -1,17 +1,16 @@
 package io.baton.coordinator.ui;
 
+import io.baton.health.GroupHealth;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
-import io.baton.proto.v1.Presence;
-import io.baton.proto.v1.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the problems of a group, most severe first. The resulting health must match what {@code
- * baton status} reports, and a CLI test compares the two. Performs no I/O.
+ * Describes the problems of a group for the status page, most severe first. The page and {@code
+ * baton status} must report a problem in the same cases: both use {@link GroupHealth}, and a CLI
+ * test compares them. Performs no I/O.
  */
 public final class GroupProblems {
   private final Group group;
@@ -35,63 +34,27 @@ public final class GroupProblems {
     return List.copyOf(finder.problems);
   }
 
-  /** Returns the number of slots that should be held. */
-  static int desiredSlots(Group group) {
-    return switch (group.getSpec().getMode()) {
-      case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
-      case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates();
-      default -> 1;
-    };
-  }
-
-  /** Returns the number of slots whose holder has started. */
-  static int startedSlots(Group group) {
-    return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
-  }
-
   private void checkSlots(long atMillis) {
-    int held = startedSlots(group);
-    if (held == 0) {
+    if (GroupHealth.isDown(group)) {
       problems.add(new Problem(true, "no active member: " + noActiveReason(), command("explain")));
       return;
     }
-    if (held < desiredSlots(group)) {
-      warn(
-          "only " + held + " of " + desiredSlots(group) + " slots have an active member", "status");
+    int active = GroupHealth.activeLeases(group).size();
+    int desired = GroupHealth.desiredSlots(group);
+    if (active < desired) {
+      warn("only " + active + " of " + desired + " slots have an active member", "status");
     }
-    if (standbys() < 1) {
+    if (GroupHealth.standbys(group) == 0) {
       warn("no standby could take over", "explain");
     }
     warnIfAny(
-        group.getLeasesList().stream()
-            .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
-            .map(Lease::getMember)
-            .distinct()
-            .toList(),
-        "finishing work for a handover",
-        "leases");
-    long slowStartCutoffMillis = atMillis - group.getSpec().getPromoteMillis() / 2;
+        holders(GroupHealth.releasingLeases(group)), "finishing work for a handover", "leases");
     warnIfAny(
-        group.getLeasesList().stream()
-            .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
-            .filter(lease -> lease.getGrantedAtMillis() < slowStartCutoffMillis)
-            .map(Lease::getMember)
-            .distinct()
-            .toList(),
-        "slow to become active",
-        "history");
+        holders(GroupHealth.slowToStart(group, atMillis)), "slow to become active", "history");
   }
 
-  /**
-   * Returns the number of standbys. In all-active and sharded groups, every other member counts as
-   * a standby for the one that fails.
-   */
-  private int standbys() {
-    return switch (group.getSpec().getMode()) {
-      case MODE_SHARDED -> group.getCandidates() - 1;
-      case MODE_ALL_ACTIVE -> desiredSlots(group) - 1;
-      default -> group.getCandidates();
-    };
+  private static List<String> holders(List<Lease> leases) {
+    return leases.stream().map(Lease::getMember).distinct().toList();
   }
 
   private String noActiveReason() {
@@ -111,9 +74,7 @@ public final class GroupProblems {
   }
 
   private void checkOperatorActions() {
-    if (group.getHeldBackList().stream()
-        .map(HeldBack::getRule)
-        .anyMatch(List.of("MANUAL", "OBSERVE")::contains)) {
+    if (GroupHealth.waitsForOperator(group)) {
       warn("is waiting for an operator to fail it over", "failover");
     }
     if (group.getFlappingSinceRevision() != 0) {
@@ -131,11 +92,7 @@ public final class GroupProblems {
 
   private void checkMembers() {
     warnIfAny(
-        members.stream()
-            .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
-            .filter(member -> member.getReadiness() == Readiness.READINESS_UNHEALTHY)
-            .map(Member::getId)
-            .toList(),
+        members.stream().filter(GroupHealth::isUnhealthy).map(Member::getId).toList(),
         "unhealthy",
         "members");
     List<String> drained = group.getDrainedList();

@@ -2,6 +2,7 @@ package io.baton.coordinator.ui;
 
 import com.google.gson.Gson;
 import io.baton.coordinator.state.model.Cause;
+import io.baton.health.GroupHealth;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -63,8 +64,8 @@ final class PageJson {
                 "mode", displayName(group.getSpec().getMode()).replace(' ', '-'),
                 "ttlMillis", group.getSpec().getTtlMillis(),
                 "deleting", group.getDeleting(),
-                "held", GroupProblems.startedSlots(group),
-                "wanted", GroupProblems.desiredSlots(group),
+                "held", GroupHealth.activeLeases(group).size(),
+                "wanted", GroupHealth.desiredSlots(group),
                 "present", group.getMembersPresent(),
                 "members", listed,
                 "more", members.size() - listed.size(),

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -21,22 +22,20 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   static final int MAX_NAMES = 3;
 
   static ActiveSummary of(GetStatusResponse status, Group group) {
-    List<Lease> started = started(group);
+    List<Lease> started = GroupHealth.activeLeases(group);
     List<String> holders = started.stream().map(Lease::getMember).distinct().sorted().toList();
     return new ActiveSummary(started.size(), wanted(status, group), holders);
   }
 
-  /** A holder counts as active only once it has reported that it started. */
-  static List<Lease> started(Group group) {
-    return group.getLeasesList().stream().filter(Lease::getStarted).toList();
-  }
-
+  /**
+   * Returns the number of slots that should have a holder. For an all-active group, the CLI counts
+   * the eligible members, whereas the status page uses the number of candidates, which older
+   * coordinators do not report.
+   */
   private static int wanted(GetStatusResponse status, Group group) {
-    return switch (group.getSpec().getMode()) {
-      case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
-      case MODE_ALL_ACTIVE -> Math.max(group.getLeasesCount(), countEligibleMembers(status, group));
-      default -> 1;
-    };
+    return group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
+        ? Math.max(group.getLeasesCount(), countEligibleMembers(status, group))
+        : GroupHealth.desiredSlots(group);
   }
 
   private static int countEligibleMembers(GetStatusResponse status, Group group) {

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
@@ -141,7 +142,7 @@ public final class ClusterStatusText {
   }
 
   private static String wasActive(Group group) {
-    List<Lease> started = ActiveSummary.started(group);
+    List<Lease> started = GroupHealth.activeLeases(group);
     return started.isEmpty()
         ? "   had no active member"
         : "   last active " + ListTables.actives(started);

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -28,7 +29,7 @@ public enum HealthStatus {
     if (group.getDeleting()) {
       return DELETING;
     }
-    if (ActiveSummary.started(group).isEmpty()) {
+    if (GroupHealth.isDown(group)) {
       return DOWN;
     }
     return ProblemFinder.ofGroup(status, group).isEmpty() ? OK : WARNING;

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.ReleaseDescriptions;
 import io.baton.operator.internal.TimeFormats;
@@ -43,15 +44,9 @@ final class LeaseText {
         : "a handover was aborted at revision " + lease.getHandoverAbortedAtRevision();
   }
 
-  /** Returns the group's leases whose holders are finishing their work. */
-  static List<Lease> releasing(Group group) {
-    return group.getLeasesList().stream().filter(ReleaseDescriptions::isPending).toList();
-  }
-
   /** Returns the members that hold a lease of the group but have not started yet. */
   static List<String> starting(Group group) {
-    return group.getLeasesList().stream()
-        .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
+    return GroupHealth.startingLeases(group).stream()
         .map(Lease::getMember)
         .distinct()
         .sorted()
@@ -60,7 +55,7 @@ final class LeaseText {
 
   /** Returns one line about the group's pending handovers, with the command to try. */
   static Optional<String> releaseProblem(Group group, long nowMillis) {
-    List<Lease> leases = releasing(group);
+    List<Lease> leases = GroupHealth.releasingLeases(group);
     if (leases.isEmpty()) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
@@ -35,7 +36,7 @@ public final class ListTables {
   }
 
   private static String actives(Group group) {
-    return actives(ActiveSummary.started(group));
+    return actives(GroupHealth.activeLeases(group));
   }
 
   /** Returns the names of the lease holders, or their count if there are many. */
@@ -46,7 +47,7 @@ public final class ListTables {
   private static String epochs(Group group) {
     return group.getLeasesCount() > ActiveSummary.MAX_NAMES
         ? ""
-        : ActiveSummary.started(group).stream()
+        : GroupHealth.activeLeases(group).stream()
             .map(lease -> Long.toString(lease.getEpoch()))
             .collect(Collectors.joining(", "));
   }

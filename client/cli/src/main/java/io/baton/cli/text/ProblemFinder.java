@@ -1,10 +1,10 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
-import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
@@ -113,21 +113,22 @@ final class ProblemFinder {
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
     List<String> starting = LeaseText.starting(group);
-    if (actives.held() == 0 && !starting.isEmpty()) {
+    boolean down = GroupHealth.isDown(group);
+    if (down && !starting.isEmpty()) {
       problems.add(
           name
               + " has no active member yet; starting: "
               + ActiveSummary.names(starting)
               + ". Try: baton leases "
               + name);
-    } else if (actives.held() == 0) {
+    } else if (down) {
       String hint = group.getHeldBackCount() > 0 ? "explain " : "members ";
       problems.add(
           name + " has no active member: " + noActiveReason(group) + ". Try: baton " + hint + name);
     } else if (lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
-    if (actives.held() > 0 && actives.held() < actives.wanted()) {
+    if (!down && actives.held() < actives.wanted()) {
       String hint =
           group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
               ? ". Try: baton members " + name
@@ -137,21 +138,15 @@ final class ProblemFinder {
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
     problems.addAll(operatorProblems(group));
-    for (Lease lease : group.getLeasesList()) {
-      if (!lease.getStarted()
-          && lease.getRevokedAtRevision() == 0
-          && isLate(status, group, lease)) {
-        problems.add(
-            lease.getMember()
-                + " has not finished its promotion in "
-                + name
-                + ". Try: check its log");
-      }
+    for (Lease lease : GroupHealth.slowToStart(group, status.getAtMillis())) {
+      problems.add(
+          lease.getMember()
+              + " has not finished its promotion in "
+              + name
+              + ". Try: check its log");
     }
     for (Member member : status.getMembersList()) {
-      if (member.getGroup().equals(name)
-          && !ListTables.isGone(member)
-          && member.getReadiness() == Readiness.READINESS_UNHEALTHY) {
+      if (member.getGroup().equals(name) && GroupHealth.isUnhealthy(member)) {
         problems.add(
             member.getId() + " of " + name + " reports that it is unhealthy. Try: check its log");
       }
@@ -193,7 +188,7 @@ final class ProblemFinder {
               + name
               + " --holder-is-dead");
     }
-    if (waitsForOperator(group)) {
+    if (GroupHealth.waitsForOperator(group)) {
       problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
     }
     for (String member : group.getDrainedList()) {
@@ -203,25 +198,11 @@ final class ProblemFinder {
     return problems;
   }
 
-  static boolean waitsForOperator(Group group) {
-    return group.getHeldBackList().stream()
-        .map(HeldBack::getRule)
-        .anyMatch(rule -> rule.equals("MANUAL") || rule.equals("OBSERVE"));
-  }
-
-  /**
-   * Returns whether no member could take over. In sharded and all-active groups, the active members
-   * are standbys for each other.
-   */
+  /** Returns whether no member could take over. */
   private static boolean lacksStandby(GetStatusResponse status, Group group) {
-    if (!group.hasCandidates()) {
-      return lacksReadyMembers(status, group);
-    }
-    return switch (group.getSpec().getMode()) {
-      case MODE_SHARDED -> group.getCandidates() <= 1;
-      case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates() <= 1;
-      default -> group.getCandidates() == 0;
-    };
+    return group.hasCandidates()
+        ? GroupHealth.standbys(group) == 0
+        : lacksReadyMembers(status, group);
   }
 
   /**
@@ -258,11 +239,6 @@ final class ProblemFinder {
         .filter(m -> m.getGroup().equals(group.getName()) && m.getEpoch() != 0)
         .filter(m -> !ListTables.isGone(m) && m.getReadiness() == Readiness.READINESS_READY)
         .count();
-  }
-
-  private static boolean isLate(GetStatusResponse status, Group group, Lease lease) {
-    long sinceMillis = status.getAtMillis() - lease.getGrantedAtMillis();
-    return sinceMillis > group.getSpec().getPromoteMillis() / 2;
   }
 
   private static String ttlAdvice(GetStatusResponse status, Group group) {

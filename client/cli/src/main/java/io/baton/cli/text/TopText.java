@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Actor;
@@ -67,7 +68,7 @@ public final class TopText {
     if (!starting.isEmpty()) {
       notes.add("starting: " + ActiveSummary.names(starting));
     }
-    List<Lease> releasing = LeaseText.releasing(group);
+    List<Lease> releasing = GroupHealth.releasingLeases(group);
     if (!releasing.isEmpty()) {
       notes.add("releasing: " + ListTables.actives(releasing));
     }
@@ -77,7 +78,7 @@ public final class TopText {
     if (group.getFlappingSinceRevision() != 0) {
       notes.add("flapping: needs an operator");
     }
-    if (ProblemFinder.waitsForOperator(group)) {
+    if (GroupHealth.waitsForOperator(group)) {
       notes.add("needs a manual failover");
     }
     String withheld = WithheldText.text(group);

@@ -1,0 +1,105 @@
+package io.baton.health;
+
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Readiness;
+import java.util.List;
+
+/**
+ * The rules by which the CLI, the status page and the metrics assess a group. Each caller chooses
+ * its own wording and order for the problems that these rules detect.
+ *
+ * <p>The rules read a group as the gRPC API reports it, so that the CLI can also apply them to the
+ * response of an older coordinator.
+ */
+public final class GroupHealth {
+  private GroupHealth() {}
+
+  /** Returns whether the group has no active member. A group that is being deleted is not down. */
+  public static boolean isDown(Group group) {
+    return !group.getDeleting() && activeLeases(group).isEmpty();
+  }
+
+  /**
+   * Returns the leases whose holder has reported that it started, including those that are being
+   * released or revoked.
+   */
+  public static List<Lease> activeLeases(Group group) {
+    return group.getLeasesList().stream().filter(Lease::getStarted).toList();
+  }
+
+  /** Returns the unrevoked leases whose holder has not started yet. */
+  public static List<Lease> startingLeases(Group group) {
+    return group.getLeasesList().stream()
+        .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
+        .toList();
+  }
+
+  /**
+   * Returns the starting leases that have used more than half of the promotion timeout.
+   *
+   * @param atMillis the coordinator's wall-clock time
+   */
+  public static List<Lease> slowToStart(Group group, long atMillis) {
+    long limitMillis = group.getSpec().getPromoteMillis() / 2;
+    return startingLeases(group).stream()
+        .filter(lease -> atMillis - lease.getGrantedAtMillis() > limitMillis)
+        .toList();
+  }
+
+  /** Returns the unrevoked leases whose holder is finishing its work for a handover. */
+  public static List<Lease> releasingLeases(Group group) {
+    return group.getLeasesList().stream()
+        .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
+        .toList();
+  }
+
+  /** Returns the number of slots that should have an active member. */
+  public static int desiredSlots(Group group) {
+    return switch (group.getSpec().getMode()) {
+      case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
+      case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates();
+      default -> 1;
+    };
+  }
+
+  /**
+   * Returns the number of members that could take over if one active member were lost. The result
+   * is meaningful only if {@link Group#hasCandidates()}, which is false for older coordinators.
+   */
+  public static int standbys(Group group) {
+    Mode mode = group.getSpec().getMode();
+    return standbys(
+        mode == Mode.MODE_SHARDED,
+        mode == Mode.MODE_ALL_ACTIVE,
+        group.getLeasesCount(),
+        group.getCandidates());
+  }
+
+  /**
+   * Returns the number of standbys, for a caller that has no gRPC message. In all-active and
+   * sharded groups, every other member counts as a standby for the one that fails.
+   *
+   * @param candidates the number of members that could be granted a slot, which includes the
+   *     current holders only in a sharded group
+   */
+  public static int standbys(boolean sharded, boolean allActive, int leases, int candidates) {
+    int members = allActive ? leases + candidates : candidates;
+    return sharded || allActive ? Math.max(0, members - 1) : members;
+  }
+
+  /** Returns whether a slot stays free until an operator fails it over. */
+  public static boolean waitsForOperator(Group group) {
+    return group.getHeldBackList().stream()
+        .anyMatch(slot -> slot.getRule().equals("MANUAL") || slot.getRule().equals("OBSERVE"));
+  }
+
+  /** Returns whether a member reports that it is unhealthy and is not gone. */
+  public static boolean isUnhealthy(Member member) {
+    return member.getPresence() != Presence.PRESENCE_GONE
+        && member.getReadiness() == Readiness.READINESS_UNHEALTHY;
+  }
+}
