@@ -136,6 +136,7 @@ final class PagesTest {
             "coordinator",
             "client/agent",
             "client/cli",
+            "client/integrations/spring/core",
             "client/sidecar/run",
             "examples/scheduler",
             "tests-jepsen-style")) {

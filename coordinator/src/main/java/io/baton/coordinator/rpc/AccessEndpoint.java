@@ -96,7 +96,8 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
               api.read(
                   true,
                   view -> precheck(view, caller, request),
-                  UnaryResponse.then(out, precondition -> submitIfAllowed(precondition, change, out))));
+                  UnaryResponse.then(
+                      out, precondition -> submitIfAllowed(precondition, change, out))));
     } catch (InvalidRequestException invalid) {
       out.onError(GrpcErrors.of(invalid));
     }

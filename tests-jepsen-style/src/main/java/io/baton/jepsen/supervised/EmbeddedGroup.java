@@ -76,7 +76,7 @@ public final class EmbeddedGroup implements MemberPair {
             /* writeMillis= */ 0,
             /* stateDirectory= */ "",
             stopTime.toMillis(),
-            /* troublePercent= */ 0,
+            /* faultPercent= */ 0,
             /* shardWeight= */ 0,
             /* machine= */ "",
             /* zone= */ "",

@@ -39,11 +39,8 @@ public final class Mutator {
   /** Tokens that have a special meaning in one of the parsed formats. */
   private static final List<String> TOKENS =
       List.of(
-          ("\0| |\t|\n"
-                  + "|\r\n"
-                  + "|: |- |,|.|..|/|=|%|#|?|'|\"|[|]|{|}|[]|{}|~|\\|\\u|\\U|\\x|---\n"
-                  + "|&a |*a |<<: |<<: *a\n"
-                  + "|!!int |!|>|${|${A}|${B:-}|e99|FFFFFFFF|\u00e9|\u2212|\ufeff|\ud83d\ude00")
+          ("\0| |\t|\n|\r\n|: |- |,|.|..|/|=|%|#|?|'|\"|[|]|{|}|[]|{}|~|\\|\\u|\\U|\\x|---\n|&a |*a |<<: |"
+                  + "<<: *a\n|!!int |!|>|${|${A}|${B:-}|e99|FFFFFFFF|\u00e9|\u2212|\ufeff|\ud83d\ude00")
               .split("\\|", -1));
 
   private final SplittableRandom random;

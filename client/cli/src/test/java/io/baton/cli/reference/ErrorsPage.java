@@ -100,7 +100,7 @@ final class ErrorsPage {
         CallFailure.of(
             Endpoint.parse("localhost:7000"),
             GrpcErrors.of(ErrorDetail.newBuilder().setCode(error).build()),
-            /* handedOver= */ true);
+            /* sent= */ true);
     CommandFailure reported = (CommandFailure) Internals.call(failure, "toFailure");
     String status = failure.status().name();
     return List.of(

@@ -116,7 +116,8 @@ public final class ClusterOperator implements Operator {
         request.toBuilder().setActor(withActor(request.getActor())).build();
     Optional<SwitchoverResponse> forced =
         request.getForce() ? control().forcePending(requestWithActor) : Optional.empty();
-    return new RunningSwitchover(clients, request, sent, forced.orElseGet(() -> send(requestWithActor)));
+    return new RunningSwitchover(
+        clients, request, sent, forced.orElseGet(() -> send(requestWithActor)));
   }
 
   private SwitchoverResponse send(SwitchoverRequest request) {
@@ -186,8 +187,11 @@ public final class ClusterOperator implements Operator {
   }
 
   private DrainResponse send(DrainRequest request) {
-    DrainRequest requestWithActor = request.toBuilder().setActor(withActor(request.getActor())).build();
-    return clients.get().command((stub, id) -> stub.drain(requestWithActor.toBuilder().setId(id).build()));
+    DrainRequest requestWithActor =
+        request.toBuilder().setActor(withActor(request.getActor())).build();
+    return clients
+        .get()
+        .command((stub, id) -> stub.drain(requestWithActor.toBuilder().setId(id).build()));
   }
 
   @Override

@@ -66,9 +66,7 @@ final class HaproxyCommands {
   private Optional<String> addressCommand(ActiveMember member) {
     return member
         .socketAddress()
-        .filter(
-            address ->
-                address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
+        .filter(address -> address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
         .map(
             address ->
                 "set server %s addr %s port %d"

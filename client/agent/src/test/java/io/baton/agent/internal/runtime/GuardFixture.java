@@ -99,8 +99,7 @@ final class GuardFixture {
     watchdog = new DeadlineWatchdog(clock, log);
     RuntimeThreads threads = new RuntimeThreads(io, callbacks, spare, blocking, observers);
     runtime =
-        new SharedRuntime(
-            clock, log, watchdog, threads, network, (end, millis) -> run(millis));
+        new SharedRuntime(clock, log, watchdog, threads, network, (end, millis) -> run(millis));
     agent =
         RunningAgent.start(
             AgentSettings.of(

@@ -6,7 +6,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 
 /** Provides the shared tests with the parts that are specific to Spring Boot 4. */
 final class OwnVersion {
-  static final String BEGINS = "4.";
+  static final String VERSION_PREFIX = "4.";
 
   private OwnVersion() {}
 
