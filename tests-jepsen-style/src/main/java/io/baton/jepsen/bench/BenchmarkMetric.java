@@ -6,7 +6,7 @@ public enum BenchmarkMetric {
   FAILOVER("failover after kill -9, minimum TTL", "s", Better.LESS, 1, Reference.BEST),
   PAUSE_KILLED("longest write pause, leader killed", "s", Better.LESS, 1 / 3.0, Reference.BEST),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", Better.LESS, 1 / 3.0, Reference.BEST),
-  LOST("sessions lost in the two leader tests, of 200", "", Better.LESS, 0, Reference.NOBODY),
+  LOST("sessions lost in the two leader tests, of 200", "", Better.LESS, 0, Reference.NONE),
   RESTART(
       "time to first write after kill -9 of all nodes", "s", Better.LESS, 1, Reference.ZOOKEEPER),
   RESTART_LONG(
@@ -37,10 +37,10 @@ public enum BenchmarkMetric {
   IDLE_MEMORY_200("idle memory, 200 members", "MB", Better.LESS, 1, Reference.ZOOKEEPER),
   IDLE_MEMORY_5000("idle memory, 5,000 sessions", "MB", Better.LESS, 1, Reference.ZOOKEEPER),
   EXPIRY("time beyond the TTL to expire 5,000 sessions", "s", Better.LESS, 1, Reference.BEST),
-  LOST_OF_MOST("sessions lost while keeping 20,000 alive", "", Better.LESS, 0, Reference.NOBODY),
-  DEV("time to first write, baton server --dev", "s", Better.LESS, 1.5, Reference.NOBODY),
-  VERSION("CPU time of baton version", "s", Better.LESS, 0.2, Reference.NOBODY),
-  STATUS("CPU time of baton status", "s", Better.LESS, 0.5, Reference.NOBODY);
+  LOST_OF_MOST("sessions lost while keeping 20,000 alive", "", Better.LESS, 0, Reference.NONE),
+  DEV("time to first write, baton server --dev", "s", Better.LESS, 1.5, Reference.NONE),
+  VERSION("CPU time of baton version", "s", Better.LESS, 0.2, Reference.NONE),
+  STATUS("CPU time of baton status", "s", Better.LESS, 0.5, Reference.NONE);
 
   /** Whether lower or higher values are better. */
   enum Better {
@@ -54,7 +54,7 @@ public enum BenchmarkMetric {
     ZOOKEEPER,
     BEST,
     /** The target is an absolute value. */
-    NOBODY
+    NONE
   }
 
   final String title;

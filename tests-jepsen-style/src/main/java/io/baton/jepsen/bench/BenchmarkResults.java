@@ -41,7 +41,7 @@ final class BenchmarkResults {
       case ETCD -> etcd;
       case ZOOKEEPER -> zooKeeper;
       case BEST -> best;
-      case NOBODY -> 1;
+      case NONE -> 1;
     };
   }
 

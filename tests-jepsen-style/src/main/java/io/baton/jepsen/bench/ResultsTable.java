@@ -66,7 +66,7 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
           case ETCD -> " × etcd";
           case ZOOKEEPER -> " × ZooKeeper";
           case BEST -> " × best peer";
-          case NOBODY -> "";
+          case NONE -> "";
         };
     String target =
         "%s %.2g%s"

@@ -131,7 +131,7 @@ public final class SupervisorProcess implements AutoCloseable {
     }
   }
 
-  /** Stops it in good order. */
+  /** Stops the supervisor gracefully. */
   @Override
   public void close() {
     if (supervisor.isAlive()) {

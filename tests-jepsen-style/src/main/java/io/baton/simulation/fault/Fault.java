@@ -36,7 +36,7 @@ public record Fault(Kind kind, String target, long amount) {
 
   /** The type of target that a kind of fault applies to. */
   enum TargetType {
-    NOBODY,
+    NONE,
     PROCESS,
     COORDINATOR,
     AGENT,
@@ -57,48 +57,48 @@ public record Fault(Kind kind, String target, long amount) {
     CUT(TargetType.PEER_LINK, Unit.MILLIS, 2),
     UNPLUG(TargetType.AGENT_LINK, Unit.MILLIS, 2),
     RESET(TargetType.AGENT, Unit.NONE, 0),
-    LAG(TargetType.NOBODY, Unit.MILLIS, 1),
+    LAG(TargetType.NONE, Unit.MILLIS, 1),
     STALL(TargetType.COORDINATOR, Unit.MILLIS, 2),
     /**
      * Starts a second process with the same member ID. Its proof of death, if any, comes from a
      * different directory.
      */
     TWIN(TargetType.AGENT, Unit.MILLIS, 3),
-    SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
-    TTL(TargetType.NOBODY, Unit.TTL, 0),
-    RECREATE(TargetType.NOBODY, Unit.TTL, 0),
+    SWITCHOVER(TargetType.NONE, Unit.NONE, 0),
+    TTL(TargetType.NONE, Unit.TTL, 0),
+    RECREATE(TargetType.NONE, Unit.TTL, 0),
     RESIGN(TargetType.AGENT, Unit.NONE, 0),
     CLOSE(TargetType.AGENT, Unit.MILLIS, 3),
-    TRANSFER(TargetType.NOBODY, Unit.NONE, 0),
+    TRANSFER(TargetType.NONE, Unit.NONE, 0),
     /** Changes the leader after each of the next log entries. */
-    DEPOSE(TargetType.NOBODY, Unit.TIMES, 0),
+    DEPOSE(TargetType.NONE, Unit.TIMES, 0),
     /** Disrupts all coordinators at once. */
-    BLACKOUT(TargetType.NOBODY, Unit.MILLIS, 2),
+    BLACKOUT(TargetType.NONE, Unit.MILLIS, 2),
     /** Makes a member's health checks fail. */
     UNFIT(TargetType.AGENT, Unit.MILLIS, 3),
     /** Makes the health checks of all members of one group fail. */
-    UNFIT_ALL(TargetType.NOBODY, Unit.MILLIS, 3),
+    UNFIT_ALL(TargetType.NONE, Unit.MILLIS, 3),
     /** Makes a member report that it is catching up on its data. */
     CATCH_UP(TargetType.AGENT, Unit.MILLIS, 3),
     DRAIN(TargetType.AGENT, Unit.MILLIS, 3),
     /** Drains an agent's host, including all other members on that host. */
     DRAIN_HOST(TargetType.AGENT, Unit.MILLIS, 3),
     /** An operator pauses one group or the whole cluster. */
-    HOLD_STILL(TargetType.NOBODY, Unit.MILLIS, 4),
-    FAILOVER(TargetType.NOBODY, Unit.NONE, 0),
-    REVOKE(TargetType.NOBODY, Unit.NONE, 0),
+    HOLD_STILL(TargetType.NONE, Unit.MILLIS, 4),
+    FAILOVER(TargetType.NONE, Unit.NONE, 0),
+    REVOKE(TargetType.NONE, Unit.NONE, 0),
     /** Changes the policy of a group. */
-    POLICY(TargetType.NOBODY, Unit.NONE, 0),
+    POLICY(TargetType.NONE, Unit.NONE, 0),
     /** Suspends an agent's machine and makes the clock that measures suspensions unreadable. */
     LOSE_CLOCK(TargetType.AGENT, Unit.MILLIS, 2),
     /** Makes thread creation fail for an agent's next callbacks. */
     STARVE(TargetType.AGENT, Unit.TIMES, 0),
     /** An operator forces a pending handover, and starts one first if there is none. */
-    FORCE(TargetType.NOBODY, Unit.NONE, 0),
+    FORCE(TargetType.NONE, Unit.NONE, 0),
     /** An operator aborts a pending handover, and starts one first if there is none. */
-    ABORT(TargetType.NOBODY, Unit.NONE, 0),
+    ABORT(TargetType.NONE, Unit.NONE, 0),
     /** An operator starts a switchover that does not wait for the holder. */
-    FORCE_SWITCHOVER(TargetType.NOBODY, Unit.NONE, 0),
+    FORCE_SWITCHOVER(TargetType.NONE, Unit.NONE, 0),
     /** The service reports that it has failed. */
     FAIL(TargetType.AGENT, Unit.NONE, 0);
 
@@ -142,7 +142,7 @@ public record Fault(Kind kind, String target, long amount) {
       List<String> agents = names("m", scenario.agents());
       List<String> all = new ArrayList<>();
       switch (targetType) {
-        case NOBODY -> all.add("");
+        case NONE -> all.add("");
         case PROCESS -> {
           all.addAll(withRole(coordinators, "leader"));
           if (scenario.hasAgentFaults()) {

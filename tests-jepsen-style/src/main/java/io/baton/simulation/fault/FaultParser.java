@@ -28,7 +28,7 @@ final class FaultParser {
 
   private static Fault parse(List<String> words, String text) {
     Fault.Kind kind = Fault.Kind.of(words.get(0));
-    int targets = kind.targetType() == Fault.TargetType.NOBODY ? 0 : 1;
+    int targets = kind.targetType() == Fault.TargetType.NONE ? 0 : 1;
     String amountKeyword = kind.unit().keyword().trim();
     int amounts = amountKeyword.isEmpty() ? 0 : 2;
     boolean wellFormed =

@@ -33,8 +33,8 @@ public final class ChangeTable {
       table.text("SLOTS", Row::slots);
     }
     return table
-        .text("FROM", r -> orNobody(r.from()))
-        .text("TO", r -> orNobody(r.to()))
+        .text("FROM", r -> memberOrPlaceholder(r.from()))
+        .text("TO", r -> memberOrPlaceholder(r.to()))
         .text("CAUSE", r -> EnumNames.of(r.cause()))
         .text("STOP", r -> EnumNames.of(r.stop()))
         .omitIfEmpty()
@@ -42,7 +42,7 @@ public final class ChangeTable {
         .render(rows, display);
   }
 
-  private static String orNobody(String member) {
+  private static String memberOrPlaceholder(String member) {
     return member.isEmpty() ? "(nobody)" : member;
   }
 }
