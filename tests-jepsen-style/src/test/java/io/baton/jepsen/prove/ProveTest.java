@@ -167,9 +167,9 @@ final class ProveTest {
     prove("simulation");
 
     String commit = run("git", "rev-parse", "--short", "HEAD").said().strip();
+    String line = "[0-9-]+T[0-9:]+Z\t%s\t[0-9a-f]{12}\t" + commit + "\t\\d+\tpassed\t\\d+\n";
     assertThat(Files.readString(repository.resolve(".prove/results.tsv")))
-        .matches(
-            "[0-9-]+T[0-9:]+Z\tsimulation-20\t[0-9a-f]{12}\t" + commit + "\t\\d+\tpassed\t\\d+\n");
+        .matches(line.formatted("simulation-20") + line.formatted("simulation-handovers-20"));
   }
 
   // ------------------------------------------------------------------ helpers
