@@ -134,18 +134,19 @@ build_if_needed() {
   package deploy,examples/scheduler "$example/built"
 }
 
-# Like build_if_needed, but also builds the programs in tests-jepsen-style. Sets tests_classpath.
+# Like build_if_needed, but also builds the simulation and the fault tests. Sets tests_classpath.
 build_tests_if_needed() {
   local tests=$root/tests-jepsen-style
   find_java
   if ! is_built || [[ ! -e $tests/target/built || $example/built -nt $tests/target/built ]] ||
-    is_newer "$tests/target/built" "$tests"; then
+    is_newer "$tests/target/built" "$tests"/{simulation,harness,faults}; then
     check_build_tools
     echo "Building Baton and its test programs (the first build downloads dependencies and takes a few minutes) ..."
-    package tests-jepsen-style,examples/scheduler "$example/built" "$tests/target/built"
+    mkdir -p "$tests/target"
+    package :baton-tests-simulation,:baton-tests-faults,examples/scheduler "$example/built" "$tests/target/built"
   fi
-  # shellcheck disable=SC2034 # Used by the calling script.
-  tests_classpath="$tests/target/classes:$(libraries "$root/deploy/target/baton"):$tests/target/lib/*"
+  tests_classpath=$(printf '%s:' "$tests"/{simulation,harness,faults}/target/classes)
+  tests_classpath+="$(libraries "$root/deploy/target/baton"):$tests/faults/target/lib/*"
 }
 
 # libraries DISTRIBUTION: prints its jars as a class path, without slf4j-simple, which only the CLI uses.

@@ -41,7 +41,7 @@ class_path() (
 
 # compile_member VERSION: compiles the members' program for the released agent; both agents run these same classes.
 compile_member() {
-  local sources=$root/tests-jepsen-style/src/main/java
+  local sources=$root/tests-jepsen-style/harness/src/main/java
   "$(dirname "$(readlink -f "$java")")/javac" -nowarn -proc:none --release 17 -d "$dir/member-$1" \
     -cp "$(class_path "$old_home"/lib/{baton-agent,jspecify}-*.jar)" -sourcepath "$sources" \
     "$sources/io/baton/jepsen/cluster/AgentMain.java" ||

@@ -139,7 +139,9 @@ final class PagesTest {
             "client/integrations/spring/core",
             "client/sidecar/run",
             "examples/scheduler",
-            "tests-jepsen-style")) {
+            "tests-jepsen-style/simulation",
+            "tests-jepsen-style/harness",
+            "tests-jepsen-style/faults")) {
       try (Stream<Path> files = Files.walk(Page.ROOT.resolve(module).resolve("src/main"))) {
         files
             .map(file -> file.getFileName().toString())

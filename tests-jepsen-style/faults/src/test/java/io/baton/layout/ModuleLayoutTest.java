@@ -1,0 +1,133 @@
+package io.baton.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks the module dependencies that docs/internals/architecture.md describes. */
+final class ModuleLayoutTest {
+  private static final Path ROOT = Path.of("../..");
+  private static final int MAX_FILES_PER_PACKAGE = 60;
+
+  /** The directories that a module's main code may depend on. The longest matching key applies. */
+  private static final Map<String, List<String>> ALLOWED =
+      Map.of(
+          "proto", List.of(),
+          "common", List.of("proto", "common"),
+          "coordinator", List.of("proto", "common"),
+          "client", List.of("proto", "common", "client/agent", "client/fence-jdbc"),
+          "client/integrations",
+              List.of("client/agent", "client/fence-jdbc", "client/integrations", "client/testkit"),
+          "client/sidecar",
+              List.of("common", "client/agent", "client/fence-jdbc", "client/sidecar"),
+          "client/cli",
+              List.of("proto", "common", "client/agent", "client/operator", "client/sidecar"),
+          "client/testkit", List.of("client/agent", "coordinator"),
+          "deploy", List.of("client/cli", "coordinator"),
+          "examples", List.of("client/agent", "client/fence-jdbc", "client/integrations"));
+
+  private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
+  private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(baton-.*?)</artifactId>");
+  private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>(.*?)</dependency>");
+  private static final Pattern IGNORED =
+      Pattern.compile("(?s)<(parent|dependencyManagement|exclusions)>.*?</\\1>");
+
+  private record Module(String directory, String artifact, List<String> dependencies) {}
+
+  @Test
+  void modulesDependOnlyOnWhatTheArchitectureAllows() {
+    List<Module> modules = modulesBelow(ROOT).toList();
+    Map<String, String> directories = new TreeMap<>();
+    modules.forEach(module -> directories.put(module.artifact(), module.directory()));
+    List<String> dependencies = new ArrayList<>();
+    List<String> forbidden = new ArrayList<>();
+
+    for (Module module : modules) {
+      for (String artifact : module.dependencies()) {
+        String target = directories.getOrDefault(artifact, artifact);
+        String dependency = module.directory() + " -> " + target;
+        dependencies.add(dependency);
+        if (!isAllowed(module.directory(), target)) {
+          forbidden.add(dependency);
+        }
+      }
+    }
+
+    assertThat(dependencies).contains("coordinator -> proto", "deploy -> client/cli");
+    assertThat(forbidden).isEmpty();
+  }
+
+  @Test
+  void noPackageOfMainCodeIsTooLargeToBrowse() throws IOException {
+    Map<Path, Integer> sizes = new TreeMap<>();
+    for (Module module : modulesBelow(ROOT).toList()) {
+      Path sources = ROOT.resolve(module.directory()).resolve("src/main/java");
+      if (Files.exists(sources)) {
+        try (Stream<Path> files = Files.walk(sources)) {
+          files
+              .filter(Files::isRegularFile)
+              .forEach(f -> sizes.merge(f.getParent(), 1, Integer::sum));
+        }
+      }
+    }
+
+    assertThat(sizes)
+        .isNotEmpty()
+        .allSatisfy(
+            (directory, size) ->
+                assertThat(size)
+                    .as("files in %s", directory)
+                    .isLessThanOrEqualTo(MAX_FILES_PER_PACKAGE));
+  }
+
+  private static boolean isAllowed(String from, String to) {
+    if (from.startsWith("tests-jepsen-style")) {
+      // The suites may use any product module, but share only the harness with each other.
+      return !to.startsWith("tests-jepsen-style") || to.equals("tests-jepsen-style/harness");
+    }
+    String layer =
+        new TreeMap<>(ALLOWED)
+            .descendingKeySet().stream().filter(from::startsWith).findFirst().orElseThrow();
+    return ALLOWED.getOrDefault(layer, List.of()).stream().anyMatch(to::startsWith);
+  }
+
+  /** Returns the modules that the POM in a directory aggregates, recursively. */
+  private static Stream<Module> modulesBelow(Path directory) {
+    return matches(MODULE, readPom(directory))
+        .map(directory::resolve)
+        .flatMap(child -> Stream.concat(Stream.of(parse(child)), modulesBelow(child)));
+  }
+
+  private static Module parse(Path directory) {
+    String pom = IGNORED.matcher(readPom(directory)).replaceAll("");
+    return new Module(
+        ROOT.relativize(directory).toString(),
+        matches(ARTIFACT, pom).findFirst().orElseThrow(),
+        matches(DEPENDENCY, pom)
+            .filter(dependency -> !dependency.contains("<scope>test</scope>"))
+            .flatMap(dependency -> matches(ARTIFACT, dependency))
+            .toList());
+  }
+
+  private static Stream<String> matches(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
+  }
+
+  private static String readPom(Path directory) {
+    try {
+      return Files.readString(directory.resolve("pom.xml"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
