@@ -2,10 +2,10 @@ package io.baton.coordinator;
 
 import io.baton.coordinator.config.AdvancedConfig;
 import io.baton.coordinator.config.CoordinatorEntry;
-import io.baton.coordinator.config.HostPort;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.tls.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package io.baton.agent;
 
 import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.internal.protocol.CoreConfig;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
 import io.baton.tls.CoordinatorAddresses;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +133,7 @@ final class SettingRules {
   /** Validates an address to listen on. */
   static void bind(String setting, String address) {
     try {
-      CoordinatorEndpoint.parse(address);
+      HostPort.parse(address);
     } catch (IllegalArgumentException e) {
       throw notHostAndPort(setting, address);
     }

@@ -4,6 +4,7 @@ import io.baton.operator.internal.ClusterOperator;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class OperatorBuilder {
    * @throws IllegalArgumentException if an endpoint or the credentials are invalid
    */
   public Operator connect() {
-    List<Endpoint> parsed;
+    List<HostPort> parsed;
     try {
       parsed = Endpoint.parseList(endpoints);
     } catch (CommandFailure invalid) {

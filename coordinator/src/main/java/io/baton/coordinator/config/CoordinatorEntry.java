@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.tls.HostPort;
 import java.util.Map;
 
 /**

@@ -4,17 +4,21 @@ import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.files.Mistakes;
 import io.baton.files.Spelling;
 import io.baton.files.YamlFile;
+import io.baton.tls.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads the list of coordinators from the configuration file. */
 final class CoordinatorListReader {
+  private static final Pattern ADDRESS =
+      Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]+):[0-9]{1,5}");
   private static final List<String> KEYS = List.of("id", "api", "http", "raft", "peers");
   private static final List<String> ENDPOINT_KEYS = List.of("bind", "advertise");
   private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
@@ -143,12 +147,14 @@ final class CoordinatorListReader {
   }
 
   private static HostPort fixedPort(String text) {
-    HostPort address = HostPort.parse(text);
-    if (address.port() == 0) {
+    if (!ADDRESS.matcher(text).matches()) {
+      throw new IllegalArgumentException("'" + text + "' is not host:port");
+    }
+    if (text.matches(".*:0+")) {
       throw new IllegalArgumentException(
           "'" + text + "' needs a fixed port, so that other nodes can connect to it");
     }
-    return address;
+    return HostPort.parse(text);
   }
 
   private Map<String, HostPort> peers(String id, YamlFile.@Nullable Entry value) {

@@ -4,6 +4,7 @@ import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.TrustSettings;
+import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.files.InvalidSettingsException;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -257,26 +258,5 @@ class ConfigLoaderTest {
     assertThat(ConfigKey.NODE_DATA_DIR.environmentVariable()).isEqualTo("BATON_NODE_DATA_DIR");
     assertThat(Arrays.stream(ConfigKey.values()).map(ConfigKey::environmentVariable).distinct())
         .hasSize(ConfigKey.values().length);
-  }
-
-  @Test
-  void onlyLiteralLoopbackAddressesAreSafe() {
-    assertThat(HostPort.parse("127.0.0.1:1").isLoopback()).isTrue();
-    assertThat(HostPort.parse("127.1.2.3:1").isLoopback()).isTrue();
-    assertThat(HostPort.parse("[::1]:1").isLoopback()).isTrue();
-    assertThat(HostPort.parse("localhost:1").isLoopback()).isTrue();
-    assertThat(HostPort.parse("127.0.0.1.example:1").isLoopback()).isFalse();
-    assertThat(HostPort.parse("0.0.0.0:1").isLoopback()).isFalse();
-    assertThatThrownBy(() -> HostPort.parse("h:70000"))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("'h:70000' is not host:port");
-    assertThat(HostPort.parse("[::1]:7000")).hasToString("[::1]:7000");
-  }
-
-  @Test
-  void theErrorForAnUnresolvableHostNamesTheHost() {
-    String tooLongForDns = "x".repeat(64);
-    assertThatThrownBy(HostPort.parse(tooLongForDns + ":1")::resolve)
-        .hasMessageContaining(tooLongForDns);
   }
 }

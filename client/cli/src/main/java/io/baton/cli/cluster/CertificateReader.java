@@ -3,9 +3,9 @@ package io.baton.cli.cluster;
 import com.google.protobuf.ByteString;
 import io.baton.cli.doctor.CertificateFacts;
 import io.baton.cli.doctor.ContactResult;
-import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.baton.tls.Keys;
 import java.io.IOException;
 import java.net.Socket;
@@ -113,7 +113,7 @@ public final class CertificateReader {
    * so nothing is sent to an untrusted server. Blocks for at most twice the timeout.
    */
   static Optional<ContactResult.PresentedCertificate> presentedAt(
-      Endpoint endpoint, Keys keys, Duration timeout) {
+      HostPort endpoint, Keys keys, Duration timeout) {
     RecordingTrustManager recorder = new RecordingTrustManager(keys.trust());
     try (Socket plain = PortProbe.connect(endpoint, timeout)) {
       SSLContext context = SSLContext.getInstance("TLS");

@@ -14,6 +14,7 @@ import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class FactCollector implements AutoCloseable {
             return thread;
           });
 
-  private record Leader(Endpoint endpoint, GetStatusResponse status) {}
+  private record Leader(HostPort endpoint, GetStatusResponse status) {}
 
   /** Creates a collector without opening a connection. The timeout applies to each call. */
   public FactCollector(Credentials credentials, Duration timeout) {
@@ -72,7 +73,7 @@ public final class FactCollector implements AutoCloseable {
    */
   public ClusterFacts facts(
       ClientFacts client,
-      BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> statusCompleter) {
+      BiFunction<HostPort, GetStatusResponse, GetStatusResponse> statusCompleter) {
     ClusterRoster first = ClusterRoster.of(contacts(List.of(), client.endpoints()));
     ClusterRoster asked = contactRemaining(first);
     Optional<Leader> leader = leader(asked);
@@ -109,7 +110,7 @@ public final class FactCollector implements AutoCloseable {
   }
 
   private Optional<Leader> leader(ClusterRoster roster) {
-    List<Endpoint> candidates =
+    List<HostPort> candidates =
         serving(roster).map(contact -> Endpoint.parse(contact.address())).toList();
     Deadline deadline = Deadline.in(timeout.compareTo(ELECTION_WAIT) < 0 ? timeout : ELECTION_WAIT);
     while (true) {

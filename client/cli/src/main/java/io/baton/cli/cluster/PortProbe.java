@@ -2,6 +2,7 @@ package io.baton.cli.cluster;
 
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
+import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -14,7 +15,7 @@ final class PortProbe {
   private PortProbe() {}
 
   /** Connects to the endpoint. The timeout applies to the connection attempt and to each read. */
-  static Socket connect(Endpoint endpoint, Duration timeout) throws IOException {
+  static Socket connect(HostPort endpoint, Duration timeout) throws IOException {
     int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis()));
     Socket socket = new Socket(Proxy.NO_PROXY);
     try {

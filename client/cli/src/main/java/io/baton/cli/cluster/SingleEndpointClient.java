@@ -20,6 +20,7 @@ import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ReadClocksRequest;
 import io.baton.proto.v1.ReadClocksResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
@@ -80,7 +81,7 @@ final class SingleEndpointClient {
    */
   ContactResult contact(String address) {
     Optional<HelloResponse> hello = Optional.empty();
-    Endpoint endpoint = Endpoint.parse(address);
+    HostPort endpoint = Endpoint.parse(address);
     try {
       hello = Optional.of(admin(endpoint).hello(HelloRequest.getDefaultInstance()));
       return new ContactResult(
@@ -102,7 +103,7 @@ final class SingleEndpointClient {
    * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a
    * follower.
    */
-  Optional<GetStatusResponse> leaderStatus(Endpoint endpoint) {
+  Optional<GetStatusResponse> leaderStatus(HostPort endpoint) {
     try {
       return Optional.of(status(endpoint, false));
     } catch (StatusRuntimeException notLeading) {
@@ -111,7 +112,7 @@ final class SingleEndpointClient {
   }
 
   /** Returns the latencies of a few linearizable reads. Stops at the first read that fails. */
-  List<Long> roundMicros(Endpoint leader) {
+  List<Long> roundMicros(HostPort leader) {
     List<Long> micros = new ArrayList<>();
     Deadline deadline = Deadline.in(SAMPLING_TIME_LIMIT);
     try {
@@ -133,7 +134,7 @@ final class SingleEndpointClient {
    *     unknown
    */
   CoordinatorFacts examine(ContactResult contact, String httpAddress) {
-    Endpoint endpoint = Endpoint.parse(contact.address());
+    HostPort endpoint = Endpoint.parse(contact.address());
     List<ClockReading> clocks = new ArrayList<>();
     Optional<ExamineResponse> response = Optional.empty();
     Optional<ContactFailure> contactFailure = Optional.empty();
@@ -173,7 +174,7 @@ final class SingleEndpointClient {
     return Duration.ofNanos(Math.min(nanos, LONGEST_CLOCK_WINDOW.toNanos()));
   }
 
-  private ClockReading bestReading(Endpoint endpoint) {
+  private ClockReading bestReading(HostPort endpoint) {
     Deadline deadline = Deadline.in(SAMPLING_TIME_LIMIT);
     ClockReading best = reading(endpoint);
     for (int i = 1; i < CLOCK_READINGS && !deadline.hasPassed(); i++) {
@@ -183,7 +184,7 @@ final class SingleEndpointClient {
     return best;
   }
 
-  private ClockReading reading(Endpoint endpoint) {
+  private ClockReading reading(HostPort endpoint) {
     DoctorServiceGrpc.DoctorServiceBlockingStub stub = doctor(endpoint);
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
@@ -197,7 +198,7 @@ final class SingleEndpointClient {
   }
 
   /** Reads the wall clock from the status response, which contains it in every version. */
-  private Optional<ClockReading> readingByStatus(Endpoint endpoint) {
+  private Optional<ClockReading> readingByStatus(HostPort endpoint) {
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
     try {
@@ -209,21 +210,21 @@ final class SingleEndpointClient {
     }
   }
 
-  private GetStatusResponse status(Endpoint endpoint, boolean local) {
+  private GetStatusResponse status(HostPort endpoint, boolean local) {
     return admin(endpoint).getStatus(GetStatusRequest.newBuilder().setLocal(local).build());
   }
 
-  private AdminServiceGrpc.AdminServiceBlockingStub admin(Endpoint endpoint) {
+  private AdminServiceGrpc.AdminServiceBlockingStub admin(HostPort endpoint) {
     return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(timeout);
   }
 
-  private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(Endpoint endpoint) {
+  private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(HostPort endpoint) {
     return DoctorServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(timeout);
   }
 
-  private static ContactFailure contactFailure(Endpoint endpoint, StatusRuntimeException failure) {
+  private static ContactFailure contactFailure(HostPort endpoint, StatusRuntimeException failure) {
     CallFailure call = CallFailure.of(endpoint, failure, true);
     ContactFailure.Kind kind =
         call.isFromCoordinator() ? kindOfRejection(call) : kindOfTransportError(failure);

@@ -21,6 +21,7 @@ import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -89,7 +90,7 @@ public final class CliContext {
     return options.endpoints.isEmpty() && streams.environment().containsKey(ENDPOINTS);
   }
 
-  public List<Endpoint> parsedEndpoints() {
+  public List<HostPort> parsedEndpoints() {
     if (options.endpoints.isEmpty() && !streams.environment().containsKey(ENDPOINTS)) {
       Spelling.nearest(ENDPOINTS, streams.environment().keySet())
           .ifPresent(

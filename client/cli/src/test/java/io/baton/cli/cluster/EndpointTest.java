@@ -7,6 +7,7 @@ import io.baton.operator.internal.ChannelPool;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +30,7 @@ class EndpointTest {
     "http://n1:7010/, n1:7010",
   })
   void anAddressOpensAChannel(String text, String expected) {
-    Endpoint endpoint = Endpoint.parse(text);
+    HostPort endpoint = Endpoint.parse(text);
 
     assertThat(endpoint).hasToString(expected);
     try (ChannelPool channels = new ChannelPool(Credentials.NONE)) {

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.tls.HostPort;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param sent whether the request was passed to a connection, so that a server may have received it
  */
 public record CallFailure(
-    Endpoint endpoint, Status.Code status, ErrorDetail detail, String text, boolean sent) {
+    HostPort endpoint, Status.Code status, ErrorDetail detail, String text, boolean sent) {
   private static final Metadata.Key<byte[]> TRAILER =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
@@ -50,12 +51,12 @@ public record CallFailure(
           "grant.name",
           "NAME");
 
-  public static CallFailure of(Endpoint endpoint, StatusRuntimeException failure, boolean sent) {
+  public static CallFailure of(HostPort endpoint, StatusRuntimeException failure, boolean sent) {
     return of(endpoint, failure.getStatus(), failure.getTrailers(), sent);
   }
 
   static CallFailure of(
-      Endpoint endpoint, Status status, @Nullable Metadata trailers, boolean sent) {
+      HostPort endpoint, Status status, @Nullable Metadata trailers, boolean sent) {
     byte[] bytes = trailers == null ? null : trailers.get(TRAILER);
     return new CallFailure(endpoint, status.getCode(), parse(bytes), text(status), sent);
   }

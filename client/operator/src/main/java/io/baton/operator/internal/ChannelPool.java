@@ -3,6 +3,7 @@ package io.baton.operator.internal;
 import io.baton.operator.ExitCode;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
+import io.baton.tls.HostPort;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ public final class ChannelPool implements AutoCloseable {
    */
   private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
-  private final Map<Endpoint, ManagedChannel> channels = new HashMap<>();
+  private final Map<HostPort, ManagedChannel> channels = new HashMap<>();
   private final Credentials credentials;
   private final Dialer dialer;
   private boolean closed;
@@ -33,7 +34,7 @@ public final class ChannelPool implements AutoCloseable {
    * Returns the channel to an endpoint without blocking. It resets the connect backoff, so that a
    * connection that just failed is retried immediately.
    */
-  public synchronized ManagedChannel channelTo(Endpoint endpoint) {
+  public synchronized ManagedChannel channelTo(HostPort endpoint) {
     if (closed) {
       throw new CommandFailure(ExitCode.INTERRUPTED, "the client is closed");
     }
@@ -42,7 +43,7 @@ public final class ChannelPool implements AutoCloseable {
     return channel;
   }
 
-  private ManagedChannel open(Endpoint endpoint) {
+  private ManagedChannel open(HostPort endpoint) {
     return dialer.open(
         NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
             .proxyDetector(target -> null)

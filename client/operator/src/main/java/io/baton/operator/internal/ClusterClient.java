@@ -10,6 +10,7 @@ import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.RequestId;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
@@ -81,13 +82,13 @@ public final class ClusterClient implements AutoCloseable {
    * @param timeout the time limit for each request, including retries
    * @param notices receives human-readable notices, for example that a watch has reconnected
    */
-  public ClusterClient(List<Endpoint> endpoints, Duration timeout, Consumer<String> notices) {
+  public ClusterClient(List<HostPort> endpoints, Duration timeout, Consumer<String> notices) {
     this(endpoints, Credentials.ofThisProcess(), timeout, notices);
   }
 
   /** Creates a client with the given credentials instead of this process's. */
   public ClusterClient(
-      List<Endpoint> endpoints,
+      List<HostPort> endpoints,
       Credentials credentials,
       Duration timeout,
       Consumer<String> notices) {
@@ -99,7 +100,7 @@ public final class ClusterClient implements AutoCloseable {
    * all of its users.
    */
   ClusterClient(
-      List<Endpoint> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
+      List<HostPort> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
     this.channels = channels;
     this.selector = new CoordinatorSelector(endpoints);
     this.timeout = timeout;
@@ -110,7 +111,7 @@ public final class ClusterClient implements AutoCloseable {
    * Returns a client whose only endpoint is the given one. It shares this client's connections, so
    * the caller must not close it.
    */
-  ClusterClient forEndpoint(Endpoint endpoint) {
+  ClusterClient forEndpoint(HostPort endpoint) {
     return new ClusterClient(List.of(endpoint), channels, timeout, notices);
   }
 
@@ -227,7 +228,7 @@ public final class ClusterClient implements AutoCloseable {
    */
   public boolean isGroupMissing(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
-    for (Endpoint endpoint : selector.known()) {
+    for (HostPort endpoint : selector.known()) {
       try {
         var unused =
             AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
@@ -265,7 +266,7 @@ public final class ClusterClient implements AutoCloseable {
     CallFailure lastRejection = null;
     inDoubt = null;
     do {
-      Endpoint endpoint = kind == Kind.LOCAL_READ ? selector.any() : selector.leaderOrAny();
+      HostPort endpoint = kind == Kind.LOCAL_READ ? selector.any() : selector.leaderOrAny();
       DeliveryTracker delivery = new DeliveryTracker();
       try {
         T response = request.apply(stub(endpoint, kind, deadline).withInterceptors(delivery));
@@ -287,7 +288,7 @@ public final class ClusterClient implements AutoCloseable {
     throw timeoutFailure(last, lastRejection);
   }
 
-  private AdminServiceBlockingStub stub(Endpoint endpoint, Kind kind, Deadline deadline) {
+  private AdminServiceBlockingStub stub(HostPort endpoint, Kind kind, Deadline deadline) {
     Duration limit = kind == Kind.ONCE ? deadline.left() : deadline.leftAtMost(ATTEMPT_TIMEOUT);
     return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
@@ -336,7 +337,7 @@ public final class ClusterClient implements AutoCloseable {
     List<String> reachable =
         lastRejection != null
             ? List.of()
-            : reachableAddresses(selector.known().stream().map(Endpoint::toString).toList());
+            : reachableAddresses(selector.known().stream().map(HostPort::toString).toList());
     if (lastRejection == null && reachable.isEmpty()) {
       return unreachable(last);
     }
@@ -355,7 +356,7 @@ public final class ClusterClient implements AutoCloseable {
 
   private CommandFailure unreachable(CallFailure last) {
     String all =
-        selector.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
+        selector.known().stream().map(HostPort::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
         "no coordinator is reachable at "

@@ -24,6 +24,7 @@ import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,7 +59,7 @@ public final class ClusterOperator implements Operator {
    * their connections.
    */
   public static Operator shared(
-      List<Endpoint> endpoints,
+      List<HostPort> endpoints,
       Credentials credentials,
       Duration timeout,
       Consumer<String> notices,

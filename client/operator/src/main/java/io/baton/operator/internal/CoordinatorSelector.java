@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.proto.v1.LeaderAddress;
+import io.baton.tls.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,28 +11,28 @@ import org.jspecify.annotations.Nullable;
  * each endpoint in turn. This class does no I/O and is not thread-safe.
  */
 final class CoordinatorSelector {
-  private final List<Endpoint> endpoints;
+  private final List<HostPort> endpoints;
   private int position;
-  private @Nullable Endpoint leader;
+  private @Nullable HostPort leader;
   private long leaderTerm;
   private int consecutiveFailures;
 
-  CoordinatorSelector(List<Endpoint> endpoints) {
+  CoordinatorSelector(List<HostPort> endpoints) {
     this.endpoints = new ArrayList<>(endpoints);
   }
 
   /** Returns all known endpoints: the configured ones, and the leaders that hints have named. */
-  List<Endpoint> known() {
+  List<HostPort> known() {
     return List.copyOf(endpoints);
   }
 
   /** Returns the endpoint for a request that only the leader serves. */
-  Endpoint leaderOrAny() {
+  HostPort leaderOrAny() {
     return leader != null ? leader : any();
   }
 
   /** Returns the endpoint for a request that any coordinator serves. */
-  Endpoint any() {
+  HostPort any() {
     return endpoints.get(position);
   }
 
@@ -39,9 +40,9 @@ final class CoordinatorSelector {
    * Records a not-leader response. The hint's address is empty if that coordinator has no known
    * leader.
    */
-  void onNotLeader(Endpoint source, LeaderAddress hint) {
+  void onNotLeader(HostPort source, LeaderAddress hint) {
     consecutiveFailures++;
-    Endpoint named = parse(hint);
+    HostPort named = parse(hint);
     boolean stale = hint.getTerm() < leaderTerm && !source.equals(leader);
     if (named == null || stale) {
       skip(source);
@@ -55,7 +56,7 @@ final class CoordinatorSelector {
   }
 
   /** Records that a coordinator did not respond. */
-  void onUnreachable(Endpoint endpoint) {
+  void onUnreachable(HostPort endpoint) {
     consecutiveFailures++;
     skip(endpoint);
   }
@@ -78,7 +79,7 @@ final class CoordinatorSelector {
     return consecutiveFailures > 0 && consecutiveFailures % (endpoints.size() + 1) == 0;
   }
 
-  private void skip(Endpoint endpoint) {
+  private void skip(HostPort endpoint) {
     boolean wasLeader = endpoint.equals(leader);
     if (wasLeader) {
       leader = null;
@@ -90,7 +91,7 @@ final class CoordinatorSelector {
     }
   }
 
-  private static @Nullable Endpoint parse(LeaderAddress hint) {
+  private static @Nullable HostPort parse(LeaderAddress hint) {
     if (hint.getAddress().isEmpty()) {
       return null;
     }

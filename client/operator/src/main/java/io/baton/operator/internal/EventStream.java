@@ -6,6 +6,7 @@ import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchResponse;
 import io.baton.proto.v1.WatchServiceGrpc.WatchServiceStub;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -62,7 +63,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   @Override
-  WatchCall<?, WatchResponse> open(Endpoint endpoint, ChannelPool pool) {
+  WatchCall<?, WatchResponse> open(HostPort endpoint, ChannelPool pool) {
     WatchRequest request =
         WatchRequest.newBuilder().setFromRevision(nextRevision).setGroup(group).build();
     return new WatchCall<>(endpoint, pool.channelTo(endpoint), WatchServiceStub::watch, request);

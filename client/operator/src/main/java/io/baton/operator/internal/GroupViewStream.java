@@ -3,6 +3,7 @@ package io.baton.operator.internal;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.baton.proto.v1.WatchServiceGrpc.WatchServiceStub;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -43,7 +44,7 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   }
 
   @Override
-  WatchCall<?, WatchGroupResponse> open(Endpoint endpoint, ChannelPool pool) {
+  WatchCall<?, WatchGroupResponse> open(HostPort endpoint, ChannelPool pool) {
     WatchGroupRequest request =
         WatchGroupRequest.newBuilder()
             .setGroup(group)

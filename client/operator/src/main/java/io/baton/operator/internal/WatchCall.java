@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.tls.HostPort;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -35,16 +36,16 @@ final class WatchCall<Q, R> implements AutoCloseable {
     void call(WatchServiceGrpc.WatchServiceStub stub, Q request, StreamObserver<R> receiver);
   }
 
-  private final Endpoint endpoint;
+  private final HostPort endpoint;
   private final BlockingQueue<Item<R>> items = new LinkedBlockingQueue<>(2);
   private final Receiver receiver = new Receiver();
 
-  WatchCall(Endpoint endpoint, ManagedChannel channel, Method<Q, R> method, Q request) {
+  WatchCall(HostPort endpoint, ManagedChannel channel, Method<Q, R> method, Q request) {
     this.endpoint = endpoint;
     method.call(WatchServiceGrpc.newStub(channel), request, receiver);
   }
 
-  Endpoint endpoint() {
+  HostPort endpoint() {
     return endpoint;
   }
 

@@ -2,6 +2,7 @@ package io.baton.operator.internal;
 
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.ErrorCode;
+import io.baton.tls.HostPort;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ abstract class WatchStream<R> {
   }
 
   /** Opens a stream that continues where the previous one stopped. */
-  abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool pool);
+  abstract WatchCall<?, R> open(HostPort endpoint, ChannelPool pool);
 
   /**
    * Returns whether the sending coordinator lags behind what was already delivered. If so, the
@@ -85,7 +86,7 @@ abstract class WatchStream<R> {
     deadline = end;
     reconnectDeadline = Deadline.in(timeout);
     while (deadline == null || !deadline.hasPassed()) {
-      Endpoint endpoint = selector.any();
+      HostPort endpoint = selector.any();
       try (WatchCall<?, R> call = open(endpoint, channels)) {
         if (deliver(call)) {
           return true;
@@ -129,7 +130,7 @@ abstract class WatchStream<R> {
     }
   }
 
-  private void onStreamEnded(Endpoint endpoint, @Nullable CallFailure failure) {
+  private void onStreamEnded(HostPort endpoint, @Nullable CallFailure failure) {
     if (failure != null && failure.detail().getCode() == ErrorCode.ERROR_CODE_COMPACTED) {
       onCompacted();
       return;
@@ -144,7 +145,7 @@ abstract class WatchStream<R> {
             : failure.message());
   }
 
-  private void onStreamLost(Endpoint endpoint, String cause) {
+  private void onStreamLost(HostPort endpoint, String cause) {
     if (reconnectDeadline.hasPassed()) {
       throw new CommandFailure(
           ExitCode.UNREACHABLE,

@@ -4,7 +4,7 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
 import io.baton.agent.internal.protocol.GroupCheck;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
+import io.baton.tls.HostPort;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class SpecChecks {
     return switch (check.kind()) {
       case HTTP -> Checks.http(URI.create(first));
       case TCP -> {
-        CoordinatorEndpoint address = CoordinatorEndpoint.parse(first);
+        HostPort address = HostPort.parse(first);
         yield Checks.tcp(address.host(), address.port());
       }
       case GRPC -> Checks.grpc(first, target.get(1));

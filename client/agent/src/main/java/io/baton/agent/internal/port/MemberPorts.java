@@ -5,12 +5,12 @@ import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
 import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.SharedRuntime;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
 import io.baton.http.HttpServerPort;
 import io.baton.http.PageAuthorizer;
 import io.baton.metrics.MetricsPage;
 import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -45,8 +45,8 @@ public final class MemberPorts implements AutoCloseable {
       Function<PromiseRequest, PromiseResponse> promiseHandler) {
     Credentials credentials = runtime.channels().credentials();
     Audit audit = new Audit(line -> runtime.log().info("audit: " + line));
-    CoordinatorEndpoint bind =
-        settings.http().isEmpty() ? null : CoordinatorEndpoint.parse(settings.http());
+    HostPort bind =
+        settings.http().isEmpty() ? null : HostPort.parse(settings.http());
     PageAuthorizer.Readers readers =
         (name, page) ->
             roleEndpoints.groupsOn(page).stream()
@@ -110,7 +110,7 @@ public final class MemberPorts implements AutoCloseable {
   }
 
   private HttpServerPort openHttp(
-      CoordinatorEndpoint bind, PageAuthorizer authorizer, RoleEndpoints roleEndpoints) {
+      HostPort bind, PageAuthorizer authorizer, RoleEndpoints roleEndpoints) {
     try {
       return new HttpServerPort(
           new InetSocketAddress(bind.host(), bind.port()),

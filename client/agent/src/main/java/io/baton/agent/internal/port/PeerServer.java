@@ -3,11 +3,11 @@ package io.baton.agent.internal.port;
 import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.AgreeResponse;
 import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import io.baton.tls.TlsOrPlain;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -54,7 +54,7 @@ final class PeerServer implements AutoCloseable {
     if (!credentials.isSecure()) {
       settings.requirePlaintextAllowed();
     }
-    CoordinatorEndpoint bind = CoordinatorEndpoint.parse(settings.bind());
+    HostPort bind = HostPort.parse(settings.bind());
     try {
       return new PeerServer(
           TlsOrPlain.at(

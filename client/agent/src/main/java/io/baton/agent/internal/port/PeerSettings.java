@@ -1,7 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.InvalidSettingException;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
+import io.baton.tls.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
@@ -14,13 +14,13 @@ import java.net.UnknownHostException;
  */
 public record PeerSettings(String bind, String address, boolean insecure) {
   public PeerSettings {
-    CoordinatorEndpoint.parse(bind);
-    CoordinatorEndpoint.parse(address);
+    HostPort.parse(bind);
+    HostPort.parse(address);
   }
 
   /** Throws {@link InvalidSettingException} unless the port may be opened without a certificate. */
   void requirePlaintextAllowed() {
-    if (!insecure && !isLoopback(CoordinatorEndpoint.parse(bind).host())) {
+    if (!insecure && !isLoopback(HostPort.parse(bind).host())) {
       throw new InvalidSettingException(
           "peers",
           bind

@@ -2,6 +2,7 @@ package io.baton.agent.internal.transport;
 
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
+import io.baton.tls.HostPort;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -159,7 +160,7 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   private ManagedChannel open(String address) {
-    CoordinatorEndpoint endpoint = CoordinatorEndpoint.parse(address);
+    HostPort endpoint = HostPort.parse(address);
     boolean secure = credentials.isSecure();
     NettyChannelBuilder builder =
         NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())

@@ -13,10 +13,10 @@ import io.baton.cli.doctor.ClientFacts;
 import io.baton.cli.doctor.Finding;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.Endpoint;
 import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.tls.Credentials;
+import io.baton.tls.HostPort;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<String> endpoints =
-        context.parsedEndpoints().stream().map(Endpoint::toString).distinct().toList();
+        context.parsedEndpoints().stream().map(HostPort::toString).distinct().toList();
     Credentials credentials = context.credentials();
     ClientFacts client =
         new ClientFacts(
@@ -61,7 +61,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private GetStatusResponse fetchRemainingPages(Endpoint leader, GetStatusResponse status) {
+  private GetStatusResponse fetchRemainingPages(HostPort leader, GetStatusResponse status) {
     try (ClusterClient cluster =
         new ClusterClient(
             List.of(leader), context.credentials(), context.timeout(), context::notice)) {

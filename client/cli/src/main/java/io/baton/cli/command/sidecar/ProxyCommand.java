@@ -6,6 +6,7 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
 import io.baton.proxy.TcpProxy;
+import io.baton.tls.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public final class ProxyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Endpoint bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
+    HostPort bind = Endpoint.parse(listen.startsWith(":") ? ALL_INTERFACES + listen : listen);
     try (TcpProxy proxy =
         TcpProxy.open(
             List.of(context.endpoints()),

@@ -1,28 +1,38 @@
-package io.baton.coordinator.config;
+package io.baton.tls;
 
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** A host name or IP address, and a port. Port 0 means any free port. */
+/**
+ * A host and a port.
+ *
+ * @param host a host name or an IP address; an IPv6 address has no brackets
+ * @param port the port, from 1 to 65535
+ */
 public record HostPort(String host, int port) {
-  private static final Pattern FORM =
-      Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
   private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "::1");
 
-  /** Parses {@code host:port} or {@code [v6]:port}. */
-  static HostPort parse(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_535) {
+  /**
+   * Splits {@code host:port} at the last colon, and removes the brackets around an IPv6 address.
+   * The host is neither validated nor resolved.
+   *
+   * @throws IllegalArgumentException if the host is missing, or the port is not from 1 to 65535
+   */
+  public static HostPort parse(String text) {
+    int colon = text.lastIndexOf(':');
+    int port;
+    try {
+      port = Integer.parseInt(text.substring(colon + 1));
+    } catch (NumberFormatException e) {
+      port = 0;
+    }
+    if (colon <= 0 || port < 1 || port > 65_535) {
       throw new IllegalArgumentException("'" + text + "' is not host:port");
     }
-    String host = matcher.group(1);
-    boolean bracketed = host.startsWith("[");
-    return new HostPort(
-        bracketed ? host.substring(1, host.length() - 1) : host,
-        Integer.parseInt(matcher.group(2)));
+    String host = text.substring(0, colon);
+    boolean bracketed = host.startsWith("[") && host.endsWith("]");
+    return new HostPort(bracketed ? host.substring(1, host.length() - 1) : host, port);
   }
 
   /**
