@@ -1,6 +1,7 @@
 package io.baton.spring.internal.guard;
 
 import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.LeaseGuard;
@@ -8,11 +9,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ClassFilter;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -20,10 +17,8 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
-import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ReflectionUtils;
@@ -35,7 +30,6 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
   private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
-  private static final String KOTLIN_CONTINUATION = "kotlin.coroutines.Continuation";
 
   private final List<Class<? extends Annotation>> annotations;
   private final Supplier<Groups> groups;
@@ -83,7 +77,7 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
           "is private, final or static, so a proxy cannot keep it from running on a standby",
           "Remove that modifier.");
     }
-    if (isAsynchronous(method)) {
+    if (AsyncMethods.canOutliveGuard(method)) {
       throw new ConfigurationException(
           method.toString(),
           "can return before its work is done, so a handover could not wait for that work",
@@ -94,19 +88,6 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
     if (annotation != null && !annotation.group().isEmpty()) {
       groups.get().named(annotation.group(), method);
     }
-  }
-
-  private static boolean isAsynchronous(Method method) {
-    Class<?> result = method.getReturnType();
-    if (Future.class.isAssignableFrom(result)) {
-      return !AnnotatedElementUtils.hasAnnotation(method, Async.class)
-          && !AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
-    }
-    return CompletionStage.class.isAssignableFrom(result)
-        || Flow.Publisher.class.isAssignableFrom(result)
-        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
-        || Stream.of(method.getParameterTypes())
-            .anyMatch(type -> type.getName().equals(KOTLIN_CONTINUATION));
   }
 
   private final class GuardedMethods extends StaticMethodMatcherPointcut {

@@ -1,5 +1,6 @@
 package io.baton.spring.internal.listeners;
 
+import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.Invocations;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -106,7 +107,7 @@ final class KafkaContainer implements ListenerContainer {
    */
   private boolean retriesAsynchronously(Object listener) {
     return listener instanceof KafkaBackoffAwareMessageListenerAdapter
-        && handlerMethods.stream().anyMatch(Listener::isAsynchronous);
+        && handlerMethods.stream().anyMatch(AsyncMethods::isAsynchronous);
   }
 
   private static Object guarded(Object listener, DeliveryGate gate) {

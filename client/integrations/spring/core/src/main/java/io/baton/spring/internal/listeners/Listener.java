@@ -1,17 +1,11 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
-import java.lang.reflect.Method;
+import io.baton.spring.internal.AsyncMethods;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.KotlinDetector;
-import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
 
 /**
  * Wraps a message listener container or a lifecycle bean that Baton can start and stop. It records
@@ -59,7 +53,7 @@ final class Listener {
   /** Returns the first reason why a message could be lost at a handover. */
   Optional<ListenerContainer.Hazard> hazard() {
     return container.handlerMethods().stream()
-        .filter(Listener::isAsynchronous)
+        .filter(AsyncMethods::isAsynchronous)
         .findFirst()
         .map(
             method ->
@@ -70,16 +64,6 @@ final class Listener {
                     "Finish the work before the method returns: remove @Async, suspend, or the"
                         + " Future or reactive return type."))
         .or(container::hazard);
-  }
-
-  static boolean isAsynchronous(Method method) {
-    Class<?> result = method.getReturnType();
-    return Future.class.isAssignableFrom(result)
-        || CompletionStage.class.isAssignableFrom(result)
-        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
-        || KotlinDetector.isSuspendingFunction(method)
-        || AnnotatedElementUtils.hasAnnotation(method, Async.class)
-        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
   }
 
   ContainerRun currentRun() {
