@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The rules by which the CLI, the status page and the metrics assess a group. Each caller chooses
- * its own wording and order for the problems that these rules detect.
+ * which of the detected problems to report, and in which order.
  *
  * <p>The rules read a group as the gRPC API reports it, so that the CLI can also apply them to the
  * response of an older coordinator.
@@ -21,6 +21,25 @@ public final class GroupHealth {
   /** Returns whether the group has no active member. A group that is being deleted is not down. */
   public static boolean isDown(Group group) {
     return !group.getDeleting() && activeLeases(group).isEmpty();
+  }
+
+  /** Explains why a group is down, for a group in which no holder is starting. */
+  public static String downReason(Group group) {
+    if (group.getMembersPresent() == 0) {
+      return "no member is present";
+    }
+    if (group.getLeasesCount() > 0) {
+      return "a handover is in progress";
+    }
+    if (group.getHeldBackCount() > 0) {
+      return "held back by " + group.getHeldBack(0).getRule();
+    }
+    if (group.getMembersReady() == 0) {
+      return "no member is ready";
+    }
+    return group.hasCandidates() && group.getCandidates() == 0
+        ? "no member is a candidate"
+        : "a handover is in progress";
   }
 
   /**

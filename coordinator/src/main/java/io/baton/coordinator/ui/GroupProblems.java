@@ -58,19 +58,10 @@ public final class GroupProblems {
   }
 
   private String noActiveReason() {
-    if (group.getMembersPresent() == 0) {
-      return "no member is present";
-    }
-    if (group.getLeasesCount() > 0) {
-      Lease lease = group.getLeases(0);
-      return lease.getRevokedAtRevision() == 0
-          ? lease.getMember() + " is still starting"
-          : "a handover is in progress";
-    }
-    if (group.getHeldBackCount() > 0) {
-      return "held back by " + group.getHeldBack(0).getRule();
-    }
-    return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is in progress";
+    List<Lease> starting = GroupHealth.startingLeases(group);
+    return starting.isEmpty() || group.getMembersPresent() == 0
+        ? GroupHealth.downReason(group)
+        : starting.get(0).getMember() + " is still starting";
   }
 
   private void checkOperatorActions() {

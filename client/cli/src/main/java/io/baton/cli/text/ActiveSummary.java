@@ -60,7 +60,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
     if (group.getDeleting() || group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE) {
       return free;
     }
-    for (int slot = 0; slot < Math.max(1, group.getSpec().getSlots()); slot++) {
+    for (int slot = 0; slot < GroupHealth.desiredSlots(group); slot++) {
       free.add(slot);
     }
     group.getLeasesList().forEach(lease -> free.remove(lease.getSlot()));

@@ -124,7 +124,12 @@ final class ProblemFinder {
     } else if (down) {
       String hint = group.getHeldBackCount() > 0 ? "explain " : "members ";
       problems.add(
-          name + " has no active member: " + noActiveReason(group) + ". Try: baton " + hint + name);
+          name
+              + " has no active member: "
+              + GroupHealth.downReason(group)
+              + ". Try: baton "
+              + hint
+              + name);
     } else if (lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
@@ -214,24 +219,6 @@ final class ProblemFinder {
       case MODE_SHARDED, MODE_ALL_ACTIVE -> group.getMembersReady() <= 1;
       default -> group.getMembersReady() <= readyActives(status, group);
     };
-  }
-
-  private static String noActiveReason(Group group) {
-    if (group.getMembersPresent() == 0) {
-      return "no member is present";
-    }
-    if (group.getLeasesCount() > 0) {
-      return "a handover is in progress";
-    }
-    if (group.getHeldBackCount() > 0) {
-      return "held back by " + group.getHeldBack(0).getRule();
-    }
-    if (group.getMembersReady() == 0) {
-      return "no member is ready";
-    }
-    return group.hasCandidates() && group.getCandidates() == 0
-        ? "no member is a candidate"
-        : "a handover is in progress";
   }
 
   private static long readyActives(GetStatusResponse status, Group group) {
