@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>io.baton</groupId>
+        <artifactId>baton-health</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
         <artifactId>baton-operator</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -25,6 +25,10 @@
       <groupId>io.baton</groupId>
       <artifactId>baton-tls</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-health</artifactId>
+    </dependency>
     <!-- For formatting durations. -->
     <dependency>
       <groupId>io.baton</groupId>

@@ -12,6 +12,11 @@
   <name>Baton: health</name>
   <description>The rules by which the CLI, the status page and the metrics assess a group.</description>
 
+  <!-- Published for baton-operator. -->
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>

@@ -71,9 +71,12 @@ public final class GroupHealth {
 
   /** Returns the unrevoked leases whose holder is finishing its work for a handover. */
   public static List<Lease> releasingLeases(Group group) {
-    return group.getLeasesList().stream()
-        .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
-        .toList();
+    return group.getLeasesList().stream().filter(GroupHealth::isReleasing).toList();
+  }
+
+  /** Returns whether a handover is still waiting for the holder, and has not been forced. */
+  public static boolean isReleasing(Lease lease) {
+    return lease.hasRelease() && lease.getRevokedAtRevision() == 0;
   }
 
   /** Returns the number of slots that should have an active member. */

@@ -30,7 +30,7 @@ final class LeaseText {
    * Returns the details of a pending or aborted handover, or an empty string if there is neither.
    */
   static String note(Lease lease) {
-    if (ReleaseDescriptions.isPending(lease)) {
+    if (GroupHealth.isReleasing(lease)) {
       PendingRelease release = lease.getRelease();
       return "since "
           + TimeFormats.second(release.getRequestedAtMillis())

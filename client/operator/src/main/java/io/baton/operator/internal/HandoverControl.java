@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
@@ -97,7 +98,7 @@ final class HandoverControl {
 
   private static boolean matches(SwitchoverRequest switchover, Lease lease) {
     return lease.getSlot() == switchover.getSlot()
-        && ReleaseDescriptions.isPending(lease)
+        && GroupHealth.isReleasing(lease)
         && lease.getRelease().getCause() != Cause.CAUSE_HANDOVER_ABORTED
         && (switchover.getFrom().isEmpty() || switchover.getFrom().equals(lease.getMember()))
         && (switchover.getTo().isEmpty()

@@ -1,7 +1,6 @@
 package io.baton.operator.internal;
 
 import io.baton.proto.v1.Cause;
-import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
@@ -11,11 +10,6 @@ import io.baton.proto.v1.PendingRelease;
  */
 public final class ReleaseDescriptions {
   private ReleaseDescriptions() {}
-
-  /** Returns whether the handover is still waiting for the holder, and has not been forced. */
-  public static boolean isPending(Lease lease) {
-    return lease.hasRelease() && lease.getRevokedAtRevision() == 0;
-  }
 
   /**
    * Returns whether an operator can abort the release. That is not possible if the holder started

@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.GroupHealth;
 import io.baton.operator.Switchover.Step;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
@@ -54,7 +55,7 @@ final class ReleaseMonitor {
         .filter(
             lease ->
                 lease.getSlot() == switchover.getSlot() && lease.getEpoch() == response.getEpoch())
-        .filter(ReleaseDescriptions::isPending)
+        .filter(GroupHealth::isReleasing)
         .findFirst()
         .flatMap(lease -> report(lease, group.getSpec()));
   }

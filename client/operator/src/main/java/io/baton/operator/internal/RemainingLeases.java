@@ -1,5 +1,6 @@
 package io.baton.operator.internal;
 
+import io.baton.health.GroupHealth;
 import io.baton.proto.v1.Lease;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class RemainingLeases {
   List<Lease> releasing() {
     return byHolder.values().stream()
         .flatMap(List::stream)
-        .filter(ReleaseDescriptions::isPending)
+        .filter(GroupHealth::isReleasing)
         .toList();
   }
 
@@ -70,7 +71,7 @@ public final class RemainingLeases {
    */
   List<String> releaseLines(long nowMillis) {
     return byHolder.entrySet().stream()
-        .filter(entry -> entry.getValue().stream().anyMatch(ReleaseDescriptions::isPending))
+        .filter(entry -> entry.getValue().stream().anyMatch(GroupHealth::isReleasing))
         .limit(MAX_LISTED)
         .map(
             entry ->
@@ -110,7 +111,7 @@ public final class RemainingLeases {
   }
 
   private static String describeWait(List<Lease> leases, long nowMillis) {
-    Optional<Lease> releasing = leases.stream().filter(ReleaseDescriptions::isPending).findFirst();
+    Optional<Lease> releasing = leases.stream().filter(GroupHealth::isReleasing).findFirst();
     if (releasing.isPresent()) {
       return ": still finishing its work, "
           + ReleaseDescriptions.progress(releasing.get().getRelease(), nowMillis);
