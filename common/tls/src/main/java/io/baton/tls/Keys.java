@@ -26,8 +26,10 @@ public final class Keys {
   /** The enabled TLS versions, in order of preference. */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
+  /** One attribute of an RFC 2253 name. A backslash can also escape a carriage return. */
   private static final Pattern ATTRIBUTE =
-      Pattern.compile("([^=,+]++)=((?:[^\\\\,+]|\\\\.)*+)[,+]?");
+      Pattern.compile("([^=,+]++)=((?:[^\\\\,+]|\\\\.)*+)[,+]?", Pattern.DOTALL);
+
   private static final int DNS_NAME = 2;
   private static final int URI_NAME = 6;
 

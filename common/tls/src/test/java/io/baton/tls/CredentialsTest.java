@@ -73,6 +73,12 @@ final class CredentialsTest {
   }
 
   @Test
+  void aCarriageReturnDoesNotTruncateAName() throws Exception {
+    issue("admin\r");
+    assertThat(Credentials.in(own).keys().ownName()).isEqualTo("admin\\\r");
+  }
+
+  @Test
   void readsASec1KeyWithAByteOrderMarkAndWindowsLineEndings() throws Exception {
     issue("web");
     byte[] pkcs8 = Credentials.in(own).keys().key().orElseThrow().getEncoded();
