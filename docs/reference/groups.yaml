@@ -70,7 +70,7 @@ mode: sharded               # The other modes with several slots are:
 slots: 64                   # The number of slots, at most 16384. Required for sharded and n-active groups.
 max-moves: 16               # Sharded only: the maximum number of slots that are rebalanced concurrently.
 return-grace: 10s           # Sharded only: how long slots are reserved for a member that has announced a restart
-                            # (AgentBuilder.comesBack), so that a rolling restart moves no slots.
+                            # (AgentBuilder.expectRestart), so that a rolling restart moves no slots.
 gather: 3s                  # How long a new group waits for more members if one member would get many slots, or is
                             # already active in another group. Not available for all-active groups.
 history: 720h               # How long the history retains lease changes, their causes and operator actions.

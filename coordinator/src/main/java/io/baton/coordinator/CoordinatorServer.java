@@ -98,7 +98,7 @@ final class CoordinatorServer {
    */
   void start() throws IOException, InterruptedException {
     TrustSettings trust = config.readTrust();
-    resources.add(trust.credentials().renewing(LOG::info, LOG::warn));
+    resources.add(trust.credentials().startReloading(LOG::info, LOG::warn));
     RaftConfig raft = RaftWiring.of(config);
     Path data = raft.directory();
     DataDirectory directory =

@@ -47,14 +47,14 @@ public final class AgentBuilder {
   private final List<GroupDefinition> groups = new ArrayList<>();
   private boolean local;
   private @Nullable Path stateDirectory;
-  private boolean proveDeath = true;
+  private boolean detectDeadPredecessors = true;
   private @Nullable String host;
   private String zone = "";
   private Duration margin = Duration.ZERO;
   private @Nullable Duration closeTimeout;
   private EmergencyHook emergencyHook = lease -> {};
   private boolean haltWhenStuck;
-  private boolean comesBack;
+  private boolean expectRestart;
   private boolean shutdownHook;
   private String peerBind = "";
   private String peerAddress = "";
@@ -381,8 +381,8 @@ public final class AgentBuilder {
    * have outlived it, such as a child process. The leases of earlier processes then last until
    * their TTL expires, and later starts do not prove those processes dead either.
    */
-  public AgentBuilder proveDeath(boolean prove) {
-    proveDeath = prove;
+  public AgentBuilder detectDeadPredecessors(boolean detect) {
+    detectDeadPredecessors = detect;
     return this;
   }
 
@@ -445,9 +445,20 @@ public final class AgentBuilder {
    * them until the group's {@code return-grace} has passed. Off by default. Requires feature level
    * 2.
    */
-  public AgentBuilder comesBack(boolean expectsRestart) {
-    comesBack = expectsRestart;
+  public AgentBuilder expectRestart(boolean expectsRestart) {
+    expectRestart = expectsRestart;
     return this;
+  }
+
+  /**
+   * Sets whether the process is expected to restart soon after the agent is closed.
+   *
+   * @deprecated use {@link #expectRestart}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public AgentBuilder comesBack(boolean expectsRestart) {
+    return expectRestart(expectsRestart);
   }
 
   /**
@@ -482,10 +493,10 @@ public final class AgentBuilder {
             local ? List.of() : SettingRules.endpoints(endpoints),
             settings,
             local ? null : stateDirectory,
-            proveDeath,
+            detectDeadPredecessors,
             local ? Duration.ZERO : margin,
             closeTimeout,
-            comesBack,
+            expectRestart,
             emergencyHook,
             haltWhenStuck,
             shutdownHook,

@@ -102,6 +102,6 @@ public final class OperatorBuilder {
       throw new IllegalArgumentException("endpoints: " + invalid.getMessage(), invalid);
     }
     return ClusterOperator.shared(
-        parsed, credentials.get().renewing(renewed -> {}, notices), timeout, notices, name);
+        parsed, credentials.get().startReloading(renewed -> {}, notices), timeout, notices, name);
   }
 }

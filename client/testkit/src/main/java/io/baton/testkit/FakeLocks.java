@@ -37,7 +37,7 @@ final class FakeLocks implements Locks {
     closed = true;
     return agent == null
         ? CompletableFuture.completedFuture(null)
-        : agent.closeAsync(LockRequest.FOR_EVER);
+        : agent.closeAsync(LockRequest.FOREVER);
   }
 
   @Override

@@ -98,7 +98,7 @@ public final class YamlFile {
         return List.of();
       }
       new Compose(settings).composeAllFromString(text).forEach(roots::add);
-      roots.removeIf(YamlFile::isNothing);
+      roots.removeIf(YamlFile::isEmptyOrNull);
       return roots;
     } catch (MarkedYamlEngineException e) {
       mistakes.add(errorPosition(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
@@ -177,10 +177,21 @@ public final class YamlFile {
    * Returns whether the node is empty or a YAML null. A quoted {@code "null"} is an ordinary
    * string.
    */
-  public static boolean isNothing(Node node) {
+  public static boolean isEmptyOrNull(Node node) {
     return node instanceof ScalarNode scalar
         && scalar.getScalarStyle() == ScalarStyle.PLAIN
         && scalar.getValue().matches("|~|null|Null|NULL");
+  }
+
+  /**
+   * Returns whether the node is empty or a YAML null.
+   *
+   * @deprecated use {@link #isEmptyOrNull}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean isNothing(Node node) {
+    return isEmptyOrNull(node);
   }
 
   /** A value in a mapping, together with the position of its key. */
@@ -220,7 +231,7 @@ public final class YamlFile {
                         () ->
                             mistakes.add(
                                 entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
-    values.values().removeIf(entry -> isNothing(entry.node()) || expandsToNothing(entry.node()));
+    values.values().removeIf(entry -> isEmptyOrNull(entry.node()) || expandsToNothing(entry.node()));
     return values;
   }
 
@@ -255,7 +266,7 @@ public final class YamlFile {
     if (node instanceof MappingNode mapping) {
       return mapping.getValue();
     }
-    if (!isNothing(node)) {
+    if (!isEmptyOrNull(node)) {
       mistakes.add(at(node), path + ": expected keys and values");
     }
     return List.of();
@@ -266,7 +277,7 @@ public final class YamlFile {
    * items are skipped, like empty documents. Read a list of single values with {@link #values}.
    */
   public List<Node> list(String path, Node node) {
-    return sequence(path, node).stream().filter(item -> !isNothing(item)).toList();
+    return sequence(path, node).stream().filter(item -> !isEmptyOrNull(item)).toList();
   }
 
   /**
@@ -282,7 +293,7 @@ public final class YamlFile {
     if (node instanceof SequenceNode list) {
       return list.getValue();
     }
-    if (!isNothing(node)) {
+    if (!isEmptyOrNull(node)) {
       mistakes.add(at(node), path + ": expected a list, such as [one, two]");
     }
     return List.of();
@@ -293,7 +304,7 @@ public final class YamlFile {
    * a blank string.
    */
   public Optional<Located> scalar(String path, Node node) {
-    return isNothing(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
+    return isEmptyOrNull(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
   }
 
   /** Returns the expanded text of a scalar. The result is empty only if an error was recorded. */
@@ -324,7 +335,7 @@ public final class YamlFile {
   /** Returns the non-empty items of a list. Any other node is returned as a list of one item. */
   public static List<Node> items(Node node) {
     return node instanceof SequenceNode list
-        ? list.getValue().stream().filter(item -> !isNothing(item)).toList()
+        ? list.getValue().stream().filter(item -> !isEmptyOrNull(item)).toList()
         : List.of(node);
   }
 

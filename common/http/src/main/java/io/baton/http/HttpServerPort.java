@@ -80,7 +80,7 @@ public final class HttpServerPort implements AutoCloseable {
       InetSocketAddress bind, Duration timeout, PageAuthorizer authorizer, Pages pages)
       throws IOException {
     this.authorizer = authorizer;
-    this.tls = authorizer.credentials().following(keys -> TlsOrPlain.server(keys).build());
+    this.tls = authorizer.credentials().cachePerKeys(keys -> TlsOrPlain.server(keys).build());
     this.openConnections = new HttpConnections(timeout);
     this.pages = pages;
     ChannelFuture bound =

@@ -40,8 +40,19 @@ public final class Audit {
   }
 
   /** Logs an unauthenticated request that was served, but will be rejected once TLS is required. */
-  public void unproven(String from, String what) {
+  public void unauthenticated(String from, String what) {
     logRateLimited(line("unproven", "", from, what));
+  }
+
+  /**
+   * Logs an unauthenticated request that was served.
+   *
+   * @deprecated use {@link #unauthenticated}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public void unproven(String from, String what) {
+    unauthenticated(from, what);
   }
 
   private void logRateLimited(String line) {

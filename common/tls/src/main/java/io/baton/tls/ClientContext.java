@@ -19,7 +19,7 @@ final class ClientContext extends SslContext {
 
   ClientContext(Credentials credentials) {
     current =
-        credentials.following(
+        credentials.cachePerKeys(
             keys -> {
               SslContextBuilder builder =
                   GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());

@@ -209,13 +209,24 @@ public final class Credentials implements AutoCloseable {
    * @param warning receives a message when a reload fails, once per distinct error
    * @return this object
    */
-  public Credentials renewing(Consumer<String> info, Consumer<String> warning) {
+  public Credentials startReloading(Consumer<String> info, Consumer<String> warning) {
     if (!equals(NONE)) {
       Thread thread = new Thread(() -> reloadLoop(info, warning), "baton-credentials");
       thread.setDaemon(true);
       thread.start();
     }
     return this;
+  }
+
+  /**
+   * Starts a background thread that reloads the files.
+   *
+   * @deprecated use {@link #startReloading}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public Credentials renewing(Consumer<String> info, Consumer<String> warning) {
+    return startReloading(info, warning);
   }
 
   private void reloadLoop(Consumer<String> info, Consumer<String> warning) {
@@ -271,6 +282,17 @@ public final class Credentials implements AutoCloseable {
   }
 
   /** Builds an object that is expensive to create from keys, such as an SSL context. */
+  public interface Factory<T> {
+    /** Builds the object for the given keys. */
+    T create(Keys keys) throws SSLException;
+  }
+
+  /**
+   * Builds an object from keys.
+   *
+   * @deprecated use {@link Factory}
+   */
+  @Deprecated(since = "0.3.0")
   public interface Making<T> {
     /** Builds the object for the given keys. */
     T of(Keys keys) throws SSLException;
@@ -280,7 +302,7 @@ public final class Credentials implements AutoCloseable {
    * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the
    * keys change.
    */
-  public <T> Supplier<T> following(Making<T> factory) {
+  public <T> Supplier<T> cachePerKeys(Factory<T> factory) {
     Map<Keys, T> cache = new HashMap<>();
     return () -> {
       synchronized (cache) {
@@ -291,9 +313,20 @@ public final class Credentials implements AutoCloseable {
     };
   }
 
-  private static <T> T build(Making<T> factory, Keys keys) {
+  /**
+   * Returns a supplier that caches the object until the keys change.
+   *
+   * @deprecated use {@link #cachePerKeys}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public <T> Supplier<T> following(Making<T> factory) {
+    return cachePerKeys(factory::of);
+  }
+
+  private static <T> T build(Factory<T> factory, Keys keys) {
     try {
-      return factory.of(keys);
+      return factory.create(keys);
     } catch (SSLException e) {
       throw new UncheckedIOException(e);
     }

@@ -76,13 +76,24 @@ public final class Keys {
    * @throws CertificateException if the certificate is invalid or not trusted; the message gives
    *     the reason
    */
-  public Optional<String> proven(@Nullable SSLSession session) throws CertificateException {
-    X509Certificate[] shown = shown(session);
-    if (shown.length == 0) {
+  public Optional<String> authenticate(@Nullable SSLSession session) throws CertificateException {
+    X509Certificate[] presented = peerCertificates(session);
+    if (presented.length == 0) {
       return Optional.empty();
     }
-    verify(shown);
-    return Optional.of(name(shown[0]));
+    verify(presented);
+    return Optional.of(name(presented[0]));
+  }
+
+  /**
+   * Authenticates a client and returns its name.
+   *
+   * @deprecated use {@link #authenticate}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public Optional<String> proven(@Nullable SSLSession session) throws CertificateException {
+    return authenticate(session);
   }
 
   /**
@@ -120,7 +131,7 @@ public final class Keys {
    * Returns the certificate chain that the peer presented. The handshake proves that the peer holds
    * the private key, but the certificates have not been verified.
    */
-  public static X509Certificate[] shown(@Nullable SSLSession session) {
+  public static X509Certificate[] peerCertificates(@Nullable SSLSession session) {
     try {
       return session == null
           ? new X509Certificate[0]
@@ -130,6 +141,17 @@ public final class Keys {
     } catch (SSLPeerUnverifiedException noCertificate) {
       return new X509Certificate[0];
     }
+  }
+
+  /**
+   * Returns the certificate chain that the peer presented.
+   *
+   * @deprecated use {@link #peerCertificates}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public static X509Certificate[] shown(@Nullable SSLSession session) {
+    return peerCertificates(session);
   }
 
   /**

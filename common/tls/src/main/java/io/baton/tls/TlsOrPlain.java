@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Lets a gRPC port accept both TLS and plaintext, chosen by the first byte of each connection. It
- * does not authenticate clients. The service must call {@link Keys#proven}, which lets it report to
+ * does not authenticate clients. The service must call {@link Keys#authenticate}, which lets it report to
  * a client why it was rejected.
  */
 public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator {
@@ -37,7 +37,7 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
   private TlsOrPlain(Credentials credentials, Consumer<Channel> accepted) {
     this.accepted = accepted;
     this.credentials = credentials;
-    this.tls = credentials.following(keys -> GrpcSslContexts.configure(server(keys)).build());
+    this.tls = credentials.cachePerKeys(keys -> GrpcSslContexts.configure(server(keys)).build());
   }
 
   /**

@@ -21,7 +21,7 @@ final class RaftClientContext extends SslContext {
 
   RaftClientContext(Credentials credentials) {
     current =
-        credentials.following(
+        credentials.cachePerKeys(
             keys -> {
               SslContextBuilder builder =
                   GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());

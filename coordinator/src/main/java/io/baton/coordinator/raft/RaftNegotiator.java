@@ -37,7 +37,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     this.connections = connections;
     secure = credentials.isSecure();
     tls =
-        credentials.following(
+        credentials.cachePerKeys(
             keys ->
                 GrpcSslContexts.configure(
                         SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain()))

@@ -115,7 +115,7 @@ final class RaftPortFilter implements ServerInterceptor {
    * none.
    */
   static String name(@Nullable SSLSession session) {
-    X509Certificate[] certificates = Keys.shown(session);
+    X509Certificate[] certificates = Keys.peerCertificates(session);
     try {
       return certificates.length == 0 ? "" : Keys.name(certificates[0]);
     } catch (CertificateException nameless) {

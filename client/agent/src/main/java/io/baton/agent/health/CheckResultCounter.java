@@ -28,7 +28,7 @@ public final class CheckResultCounter {
     failed = 0;
     succeeded = Math.min(succeeded + 1, settings.rise());
     if (succeeded == settings.rise()) {
-      verdict = Verdict.WELL;
+      verdict = Verdict.HEALTHY;
     }
   }
 
@@ -41,7 +41,7 @@ public final class CheckResultCounter {
   public void failed(String reason) {
     succeeded = 0;
     failed = Math.min(failed + 1, settings.fall());
-    if (failed == settings.fall() && verdict.state() != Verdict.State.ILL) {
+    if (failed == settings.fall() && !verdict.isUnhealthy()) {
       verdict = new Verdict(Verdict.State.ILL, "check " + name + ": " + reason);
     }
   }

@@ -4,36 +4,26 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A check that fails if a loop has stopped sending heartbeats. A loop that hangs in a responsive
- * process is as harmful as a crash. Thread-safe.
+ * A check that fails if a loop has stopped sending heartbeats. Thread-safe.
+ *
+ * @deprecated use {@link HeartbeatCheck}
  */
+@Deprecated(since = "0.3.0")
 public final class Movement implements Check {
-  private final Duration maxAge;
-  private final LongSupplier nanos;
-  private volatile long lastHeartbeatNanos;
+  private final HeartbeatCheck check;
 
-  /**
-   * Creates the check, and counts its creation as the first heartbeat.
-   *
-   * @param maxAge the longest allowed time between two heartbeats
-   * @param nanos a monotonic clock, in nanoseconds
-   */
+  /** See {@link HeartbeatCheck#HeartbeatCheck}. */
   public Movement(Duration maxAge, LongSupplier nanos) {
-    this.maxAge = maxAge;
-    this.nanos = nanos;
-    this.lastHeartbeatNanos = nanos.getAsLong();
+    check = new HeartbeatCheck(maxAge, nanos);
   }
 
-  /** Records a heartbeat of the loop. */
+  /** See {@link HeartbeatCheck#recordHeartbeat}. */
   public void moved() {
-    lastHeartbeatNanos = nanos.getAsLong();
+    check.recordHeartbeat();
   }
 
   @Override
   public void run() {
-    Duration age = Duration.ofNanos(nanos.getAsLong() - lastHeartbeatNanos);
-    if (age.compareTo(maxAge) > 0) {
-      throw new IllegalStateException("no progress for more than " + maxAge.toMillis() + " ms");
-    }
+    check.run();
   }
 }

@@ -24,7 +24,15 @@ import java.time.temporal.ChronoUnit;
 public record LockRequest(
     String name, int permits, Duration atMost, Duration atLeast, Duration patience) {
   /** An unlimited duration, for {@code atMost} and the wait timeout. */
-  public static final Duration FOR_EVER = ChronoUnit.FOREVER.getDuration();
+  public static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
+
+  /**
+   * An unlimited duration.
+   *
+   * @deprecated use {@link #FOREVER}
+   */
+  @Deprecated(since = "0.3.0")
+  public static final Duration FOR_EVER = FOREVER;
 
   /** The number of permits of a read lock, which any number of readers can share. */
   public static final int SHARED = Integer.MAX_VALUE;
@@ -56,7 +64,7 @@ public record LockRequest(
    * @throws IllegalArgumentException if the name is invalid
    */
   public static LockRequest of(String name) {
-    return new LockRequest(name, 1, FOR_EVER, Duration.ZERO, Duration.ZERO);
+    return new LockRequest(name, 1, FOREVER, Duration.ZERO, Duration.ZERO);
   }
 
   /**
@@ -74,14 +82,25 @@ public record LockRequest(
    * @param maxHoldTime the {@linkplain #atMost() maximum hold time}
    * @param minHoldTime the {@linkplain #atLeast() minimum hold time}
    */
-  public LockRequest held(Duration maxHoldTime, Duration minHoldTime) {
+  public LockRequest holdTimes(Duration maxHoldTime, Duration minHoldTime) {
     return new LockRequest(name, permits, maxHoldTime, minHoldTime, patience);
+  }
+
+  /**
+   * Returns a copy with the given hold times.
+   *
+   * @deprecated use {@link #holdTimes}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester")
+  public LockRequest held(Duration maxHoldTime, Duration minHoldTime) {
+    return holdTimes(maxHoldTime, minHoldTime);
   }
 
   /**
    * Returns a copy with the given wait timeout.
    *
-   * @param timeout how long to wait if the lock is taken, or {@link #FOR_EVER}
+   * @param timeout how long to wait if the lock is taken, or {@link #FOREVER}
    */
   public LockRequest waitTimeout(Duration timeout) {
     return new LockRequest(name, permits, atMost, atLeast, timeout);

@@ -54,7 +54,7 @@ public interface Locks {
    * that the lock is held until it is released.
    */
   default Optional<HeldLock> tryLock(String name) {
-    return tryLock(name, LockRequest.FOR_EVER, Duration.ZERO);
+    return tryLock(name, LockRequest.FOREVER, Duration.ZERO);
   }
 
   /**

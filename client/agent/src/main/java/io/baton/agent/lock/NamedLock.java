@@ -10,14 +10,14 @@ import java.util.concurrent.locks.Lock;
  * NamedLock lock = agent.locks().lock("exports");
  * lock.lock();
  * try {
- *   export(lock.held().epoch());
+ *   export(lock.heldLock().epoch());
  * } finally {
  *   lock.unlock();
  * }
  * }</pre>
  *
- * <p>Unlike an in-process lock, it can be lost while it is held. Use {@link #held} to check. The
- * final {@code unlock} of a lost lock throws {@link LockLostException}. If no coordinator is
+ * <p>Unlike an in-process lock, it can be lost while it is held. Use {@link #heldLock} to check.
+ * The final {@code unlock} of a lost lock throws {@link LockLostException}. If no coordinator is
  * reachable, {@code lock} keeps waiting, and {@code tryLock} throws {@link
  * LocksUnavailableException}.
  */
@@ -28,5 +28,15 @@ public interface NamedLock extends Lock {
    *
    * @throws IllegalMonitorStateException if the current thread has not acquired the lock
    */
+  default HeldLock heldLock() {
+    return held();
+  }
+
+  /**
+   * Returns the grant under which the current thread holds the lock.
+   *
+   * @deprecated use {@link #heldLock}
+   */
+  @Deprecated(since = "0.3.0")
   HeldLock held();
 }

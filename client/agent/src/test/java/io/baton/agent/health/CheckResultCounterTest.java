@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class CheckResultCounterTest {
   private final CheckResultCounter counter =
-      new CheckResultCounter("db", CheckSettings.DEFAULT.counts(2, 3));
+      new CheckResultCounter("db", CheckSettings.DEFAULT.thresholds(2, 3));
 
   @Test
   void healthIsUnknownUntilEnoughChecksHavePassed() {
@@ -17,7 +17,7 @@ final class CheckResultCounterTest {
     counter.succeeded();
     assertThat(counter.verdict().state()).isEqualTo(Verdict.State.UNKNOWN);
     counter.succeeded();
-    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
+    assertThat(counter.verdict()).isEqualTo(Verdict.HEALTHY);
   }
 
   @Test
@@ -25,11 +25,11 @@ final class CheckResultCounterTest {
     becomeHealthy();
     counter.failed("one");
     counter.failed("two");
-    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
+    assertThat(counter.verdict()).isEqualTo(Verdict.HEALTHY);
     counter.failed("three");
     assertThat(counter.verdict()).isEqualTo(new Verdict(Verdict.State.ILL, "check db: three"));
     counter.failed("four");
-    assertThat(counter.verdict().why()).isEqualTo("check db: three");
+    assertThat(counter.verdict().reason()).isEqualTo("check db: three");
   }
 
   @Test
@@ -40,7 +40,7 @@ final class CheckResultCounterTest {
       counter.failed("two");
       counter.succeeded();
     }
-    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
+    assertThat(counter.verdict()).isEqualTo(Verdict.HEALTHY);
   }
 
   @Test
@@ -53,14 +53,14 @@ final class CheckResultCounterTest {
     counter.succeeded();
     assertThat(counter.verdict().state()).isEqualTo(Verdict.State.ILL);
     counter.succeeded();
-    assertThat(counter.verdict()).isEqualTo(Verdict.WELL);
+    assertThat(counter.verdict()).isEqualTo(Verdict.HEALTHY);
   }
 
   @Test
   void combiningTwoResultsYieldsTheWorseOne() {
     Verdict unknown = new Verdict(Verdict.State.UNKNOWN, "new");
     Verdict unhealthy = new Verdict(Verdict.State.ILL, "ill");
-    assertThat(Verdict.WELL.and(unknown)).isEqualTo(unknown);
+    assertThat(Verdict.HEALTHY.and(unknown)).isEqualTo(unknown);
     assertThat(unknown.and(unhealthy)).isEqualTo(unhealthy);
     assertThat(unhealthy.and(unknown)).isEqualTo(unhealthy);
     assertThat(unhealthy.and(new Verdict(Verdict.State.ILL, "later"))).isEqualTo(unhealthy);
@@ -68,7 +68,7 @@ final class CheckResultCounterTest {
 
   @Test
   void rejectsInvalidSettings() {
-    assertThatThrownBy(() -> CheckSettings.DEFAULT.counts(0, 1)).hasMessageContaining("rise");
+    assertThatThrownBy(() -> CheckSettings.DEFAULT.thresholds(0, 1)).hasMessageContaining("rise");
     assertThatThrownBy(() -> CheckSettings.DEFAULT.every(Duration.ZERO))
         .hasMessageContaining("interval");
   }

@@ -274,12 +274,12 @@ final class ChecksTest {
   @Test
   void progressCheckFailsWhenTheLoopStalls() {
     AtomicLong nanos = new AtomicLong(-5);
-    Movement loop = new Movement(Duration.ofMillis(100), nanos::get);
+    HeartbeatCheck loop = new HeartbeatCheck(Duration.ofMillis(100), nanos::get);
     nanos.addAndGet(100_000_000);
     assertThatCode(loop::run).doesNotThrowAnyException();
     nanos.addAndGet(1_000_000);
     assertThatThrownBy(loop::run).hasMessage("no progress for more than 100 ms");
-    loop.moved();
+    loop.recordHeartbeat();
     assertThatCode(loop::run).doesNotThrowAnyException();
   }
 }

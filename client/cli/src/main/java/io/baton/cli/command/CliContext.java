@@ -102,7 +102,7 @@ public final class CliContext {
   public Credentials credentials() {
     try {
       return Credentials.named(streams.environment().get(Credentials.VARIABLE))
-          .renewing(renewed -> {}, this::notice);
+          .startReloading(renewed -> {}, this::notice);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
     }

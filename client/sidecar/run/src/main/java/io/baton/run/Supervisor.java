@@ -69,7 +69,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       listener = new CommandRoleListener(settings, guard, status, metrics);
       if (marker != null) {
-        member.stateDirectory(marker.directory()).proveDeath(marker.earlierCommandsAreGone());
+        member.stateDirectory(marker.directory()).detectDeadPredecessors(marker.earlierCommandsAreGone());
       }
       agent = configure(member, settings).start();
       started = true;

@@ -192,7 +192,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     }
     if (!caller.isAuthenticated() && trust.mode() == TlsMode.PREFER && !state.anonymousAudited) {
       state.anonymousAudited = true;
-      audit.unproven(caller.address(), method);
+      audit.unauthenticated(caller.address(), method);
     }
     return caller;
   }
@@ -209,7 +209,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
             trust
                 .credentials()
                 .keys()
-                .proven(tls)
+                .authenticate(tls)
                 .map(
                     name ->
                         new Caller(name, "", trust.isCoordinator(name), state.anonymous.address()))

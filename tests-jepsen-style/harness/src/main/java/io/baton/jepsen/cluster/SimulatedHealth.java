@@ -16,10 +16,7 @@ final class SimulatedHealth {
   private static final String LOOP = "loop";
   private static final int FAILURE_THRESHOLD = 2;
   private static final CheckSettings CHECK_SETTINGS =
-      CheckSettings.DEFAULT
-          .every(Duration.ofMillis(500))
-          .within(Duration.ofMillis(500))
-          .counts(1, FAILURE_THRESHOLD);
+      new CheckSettings(Duration.ofMillis(500), Duration.ofMillis(500), 1, FAILURE_THRESHOLD);
   private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(3);
   private static final long LOOP_INTERVAL_MILLIS = 200;
 

@@ -43,7 +43,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     /** Handles a check result. Results are reported only once all checks have passed. */
     private void handleResult() {
       boolean first =
-          health.verdict().state() == Verdict.State.WELL
+          health.verdict().isHealthy()
               && !passed.isDone()
               && passed.complete(null);
       if (first || passed.isDone()) {
@@ -127,7 +127,7 @@ final class ActiveOnlyChecks implements HealthChecks {
   @Override
   public Verdict verdict() {
     Activation current = activation;
-    return current == null || !current.passed.isDone() ? Verdict.WELL : current.health.verdict();
+    return current == null || !current.passed.isDone() ? Verdict.HEALTHY : current.health.verdict();
   }
 
   @Override

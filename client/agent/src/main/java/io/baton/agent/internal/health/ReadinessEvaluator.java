@@ -36,8 +36,8 @@ public record ReadinessEvaluator(
           serviceReadiness,
           serviceReason.isEmpty() ? "the service reported itself unhealthy" : serviceReason);
     }
-    if (checks.state() == Verdict.State.ILL) {
-      return new Result(Readiness.UNHEALTHY, checks.why());
+    if (checks.isUnhealthy()) {
+      return new Result(Readiness.UNHEALTHY, checks.reason());
     }
     if (serviceReadiness == Readiness.SYNCING && !(resyncing && serviceReason.isEmpty())) {
       return new Result(
@@ -48,7 +48,7 @@ public record ReadinessEvaluator(
       return new Result(Readiness.SYNCING, "resync in progress");
     }
     return checks.state() == Verdict.State.UNKNOWN
-        ? new Result(Readiness.SYNCING, checks.why())
-        : new Result(Readiness.READY, serviceReason.isEmpty() ? checks.why() : serviceReason);
+        ? new Result(Readiness.SYNCING, checks.reason())
+        : new Result(Readiness.READY, serviceReason.isEmpty() ? checks.reason() : serviceReason);
   }
 }

@@ -2,7 +2,7 @@ package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
-import io.baton.agent.health.Movement;
+import io.baton.agent.health.HeartbeatCheck;
 import io.baton.agent.health.Verdict;
 import io.baton.agent.internal.protocol.GroupCheck;
 import io.baton.agent.internal.runtime.SharedRuntime;
@@ -27,7 +27,7 @@ final class RunningChecks implements HealthChecks {
 
   private static final Duration MIN_INTERVAL = Duration.ofMillis(20);
 
-  private final Map<String, Movement> stallChecks = new LinkedHashMap<>();
+  private final Map<String, HeartbeatCheck> stallChecks = new LinkedHashMap<>();
   private final List<CheckLoop> ownLoops = new ArrayList<>();
   private final SharedRuntime runtime;
   private final boolean commandsAllowed;
@@ -55,7 +55,7 @@ final class RunningChecks implements HealthChecks {
         .loopMaxAges()
         .forEach(
             (loop, maxAge) -> {
-              Movement stallCheck = new Movement(maxAge, System::nanoTime);
+              HeartbeatCheck stallCheck = new HeartbeatCheck(maxAge, System::nanoTime);
               stallChecks.put(loop, stallCheck);
               ownLoops.add(
                   loop(
@@ -73,7 +73,7 @@ final class RunningChecks implements HealthChecks {
     Duration interval = maxAge.dividedBy(CHECKS_PER_MAX_AGE);
     return CheckSettings.DEFAULT
         .every(interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval)
-        .counts(1, 1);
+        .thresholds(1, 1);
   }
 
   @Override
@@ -136,17 +136,17 @@ final class RunningChecks implements HealthChecks {
 
   @Override
   public Verdict verdict() {
-    Verdict all = Verdict.WELL;
+    Verdict all = Verdict.HEALTHY;
     for (CheckLoop loop : loops) {
       all = all.and(loop.verdict());
     }
-    return all.state() == Verdict.State.WELL ? new Verdict(Verdict.State.WELL, skippedChecks) : all;
+    return all.isHealthy() ? new Verdict(Verdict.State.WELL, skippedChecks) : all;
   }
 
   @Override
   public @Nullable Throwable causeOf(String reason) {
     for (CheckLoop loop : loops) {
-      if (loop.verdict().why().equals(reason)) {
+      if (loop.verdict().reason().equals(reason)) {
         return loop.cause();
       }
     }
@@ -155,11 +155,11 @@ final class RunningChecks implements HealthChecks {
 
   @Override
   public void recordHeartbeat(String loop) {
-    Movement stallCheck = stallChecks.get(loop);
+    HeartbeatCheck stallCheck = stallChecks.get(loop);
     if (stallCheck == null) {
       throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
     }
-    stallCheck.moved();
+    stallCheck.recordHeartbeat();
   }
 
   @Override

@@ -58,13 +58,13 @@ public final class StateDirectory implements AutoCloseable {
   private final List<String> predecessors;
 
   private StateDirectory(
-      Path directory, RandomAccessFile file, FileLock lock, String identity, boolean proveDeath)
+      Path directory, RandomAccessFile file, FileLock lock, String identity, boolean detectDeadPredecessors)
       throws IOException {
     this.directory = directory;
     this.file = file;
     this.lock = lock;
     this.identity = identity;
-    if (!proveDeath) {
+    if (!detectDeadPredecessors) {
       erase();
     }
     this.predecessors = identity.isEmpty() ? List.of() : parseIncarnations(content(), identity);
@@ -74,11 +74,11 @@ public final class StateDirectory implements AutoCloseable {
   /**
    * Creates the directory if necessary, locks it, and records a new incarnation in it.
    *
-   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them
+   * @param detectDeadPredecessors if false, the earlier incarnations are erased, so that no start proves them
    *     dead
    * @throws IllegalStateException if another process or agent holds the lock
    */
-  public static StateDirectory open(Path path, boolean proveDeath) {
+  public static StateDirectory open(Path path, boolean detectDeadPredecessors) {
     try {
       Path directory = Files.createDirectories(path).toRealPath();
       synchronized (OPEN) {
@@ -86,7 +86,7 @@ public final class StateDirectory implements AutoCloseable {
           throw inUse(directory, "another agent in this process");
         }
         try {
-          return openFile(directory, proveDeath);
+          return openFile(directory, detectDeadPredecessors);
         } catch (IOException | RuntimeException e) {
           OPEN.remove(directory);
           throw e;
@@ -110,7 +110,7 @@ public final class StateDirectory implements AutoCloseable {
         : String.valueOf(e.getMessage());
   }
 
-  private static StateDirectory openFile(Path directory, boolean proveDeath) throws IOException {
+  private static StateDirectory openFile(Path directory, boolean detectDeadPredecessors) throws IOException {
     Path path = directory.resolve(FILE);
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     try {
@@ -118,7 +118,7 @@ public final class StateDirectory implements AutoCloseable {
       if (lock == null) {
         throw inUse(directory, "another process");
       }
-      return new StateDirectory(directory, file, lock, FileIdentity.of(path), proveDeath);
+      return new StateDirectory(directory, file, lock, FileIdentity.of(path), detectDeadPredecessors);
     } catch (OverlappingFileLockException e) {
       NEVER_CLOSED.add(file);
       throw inUse(directory, "another agent in this process");

@@ -90,7 +90,7 @@ public final class GroupLocks implements Locks {
 
   @Override
   public Optional<HeldLock> tryLock(String name, Duration atMost, Duration atLeast) {
-    return acquireUninterruptibly(LockRequest.of(name).held(atMost, atLeast));
+    return acquireUninterruptibly(LockRequest.of(name).holdTimes(atMost, atLeast));
   }
 
   /**

@@ -103,7 +103,7 @@ final class LockGrant implements HeldLock {
 
   @Override
   public boolean extend(Duration atMost, Duration atLeast) {
-    LockRequest checked = LockRequest.of(name()).held(atMost, atLeast);
+    LockRequest checked = LockRequest.of(name()).holdTimes(atMost, atLeast);
     return engine.driveAndGet(
         (core, now) ->
             core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())));

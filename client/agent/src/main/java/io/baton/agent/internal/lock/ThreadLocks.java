@@ -60,13 +60,13 @@ final class ThreadLocks {
     @Override
     public void lock() {
       if (!reenter()) {
-        var unused = enter(locks.acquireUninterruptibly(request.waitTimeout(LockRequest.FOR_EVER)));
+        var unused = enter(locks.acquireUninterruptibly(request.waitTimeout(LockRequest.FOREVER)));
       }
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-      var unused = tryLock(LockRequest.FOR_EVER);
+      var unused = tryLock(LockRequest.FOREVER);
     }
 
     @Override
@@ -124,6 +124,7 @@ final class ThreadLocks {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // heldLock() delegates to this released method
     public HeldLock held() {
       return requireHold().grant;
     }

@@ -35,7 +35,7 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> policy
       String name =
           credentials
               .keys()
-              .proven(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
+              .authenticate(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
               .orElseThrow(() -> new CertificateException("a client certificate is required"));
       return Contexts.interceptCall(
           Context.current().withValue(CALLER, new Caller(name, remoteHost)), call, headers, next);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoints the coordinators' addresses as host:port; empty in local mode
  * @param stateDirectory the state directory, or null if there is none
- * @param proveDeath whether the state directory may prove that earlier processes are dead
+ * @param detectDeadPredecessors whether the state directory may prove that earlier processes are dead
  * @param margin the safety margin, or zero for the default
  * @param closeTimeout the close timeout, or null for the default
  * @param expectsRestart whether the process is expected to restart after the agent is closed
@@ -31,7 +31,7 @@ public record AgentSettings(
     List<String> endpoints,
     List<GroupSettings> groups,
     @Nullable Path stateDirectory,
-    boolean proveDeath,
+    boolean detectDeadPredecessors,
     Duration margin,
     @Nullable Duration closeTimeout,
     boolean expectsRestart,

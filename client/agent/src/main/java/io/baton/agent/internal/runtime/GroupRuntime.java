@@ -79,7 +79,7 @@ final class GroupRuntime {
             settings.reasonFor(settings.readiness(), ""),
             healthSettings.whileActive()
                     || (healthSettings.checks().isEmpty() && healthSettings.loopMaxAges().isEmpty())
-                ? Verdict.WELL
+                ? Verdict.HEALTHY
                 : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
             healthSettings.resync() != null);
   }

@@ -37,7 +37,7 @@ public final class RunningAgent implements Agent {
     StateDirectory directory =
         settings.stateDirectory() == null
             ? null
-            : StateDirectory.open(settings.stateDirectory(), settings.proveDeath());
+            : StateDirectory.open(settings.stateDirectory(), settings.detectDeadPredecessors());
     SharedRuntime shared = settings.runtime();
     SharedRuntime own = null;
     try {

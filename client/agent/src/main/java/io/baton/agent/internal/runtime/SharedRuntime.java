@@ -78,7 +78,7 @@ public class SharedRuntime implements AutoCloseable {
         new DeadlineWatchdog(clock, log).start(),
         threads,
         new CoordinatorChannels(
-            threads.io(), threads.blocking(), credentials.renewing(log::info, log::warn)),
+            threads.io(), threads.blocking(), credentials.startReloading(log::info, log::warn)),
         (closed, millis) -> {
           boolean unused = closed.await(millis, TimeUnit.MILLISECONDS);
         });

@@ -151,7 +151,7 @@ final class ReleaseRuntimeTest extends AgentWithCoordinator {
                     throw new IOException("connection refused");
                   }
                 },
-                CheckSettings.DEFAULT.every(Duration.ofMillis(10)).counts(1, 1));
+                CheckSettings.DEFAULT.every(Duration.ofMillis(10)).thresholds(1, 1));
     try (Agent agent = active(checked)) {
       agent.runIfActive(
           lease -> {

@@ -17,9 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param weight This member's share of a sharded group, from 1 to 1000.
  * @param margin How much earlier than the coordinators the agent considers a lease expired. If not
  *     set, a tenth of the group's TTL, and at least 250 ms.
- * @param comesBack Whether the process is restarted soon after it stops. A sharded group then keeps
+ * @param expectRestart Whether the process is restarted soon after it stops. A sharded group then keeps
  *     its slots for it.
- * @param proveDeath Whether the state directory may prove that the previous process is dead. Turn
+ * @param detectDeadPredecessors Whether the state directory may prove that the previous process is dead. Turn
  *     it off if child processes can outlive the application.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
@@ -35,8 +35,8 @@ public record ExtendedProperties(
     boolean local,
     @DefaultValue("1") int weight,
     @Nullable Duration margin,
-    boolean comesBack,
-    @DefaultValue("true") boolean proveDeath,
+    boolean expectRestart,
+    @DefaultValue("true") boolean detectDeadPredecessors,
     boolean checksWhileActive,
     boolean allowSpecCommands,
     @DefaultValue Map<String, Duration> progress,

@@ -66,7 +66,7 @@ public final class ClusterCoordination implements Coordination {
         .endpoints(properties.endpoints().toArray(String[]::new))
         .runtime(runtime.getObject())
         .http(properties.http())
-        .proveDeath(extended.proveDeath());
+        .detectDeadPredecessors(extended.detectDeadPredecessors());
     Optional.ofNullable(properties.stateDirectory()).ifPresent(builder::stateDirectory);
     ExtendedProperties.Peers peers = extended.peers();
     if (peers.bind().isEmpty() && !peers.address().isEmpty()) {
