@@ -64,7 +64,7 @@ public class PlacementBenchmark {
     fixture.accept(new OperatorCommand.Pause(GROUP, 0));
     join(fixture, MEMBERS);
     oneCame = resumed(fixture);
-    mostAreIll = resumed(ill(fixture));
+    mostAreIll = resumed(unhealthy(fixture));
     long dead = fixture.member(GROUP, "m7").session();
     fixture.accept(fixture.expiry(dead, GROUP));
     oneDied = resumed(fixture);
@@ -77,12 +77,12 @@ public class PlacementBenchmark {
   }
 
   /** Returns a copy in which all members except the last two are unhealthy. */
-  private static StateFixture ill(StateFixture well) {
-    StateFixture ill = new StateFixture(ClusterState.restore(well.entities()));
+  private static StateFixture unhealthy(StateFixture healthy) {
+    StateFixture unhealthy = new StateFixture(ClusterState.restore(healthy.entities()));
     for (int i = 0; i < MEMBERS - 1; i++) {
-      ill.ready(ill.member(GROUP, "m" + i).session(), GROUP, Readiness.UNHEALTHY);
+      unhealthy.ready(unhealthy.member(GROUP, "m" + i).session(), GROUP, Readiness.UNHEALTHY);
     }
-    return ill;
+    return unhealthy;
   }
 
   /** Returns a copy in which the group is no longer paused, but no slot has been reassigned yet. */

@@ -11,20 +11,23 @@ import io.baton.disk.v1.RetireCoordinatorCommand;
 import io.baton.disk.v1.WitnessCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes cluster commands in log requests. */
+/**
+ * Encodes and decodes cluster commands in log requests. In the log format, {@code Found} is the
+ * command that bootstraps the cluster, and {@code Witness} reports a rolled-back data directory.
+ */
 record ClusterCommandCodec(LogRequest.Builder request)
     implements ClusterCommand.Handler<LogRequest.Builder> {
 
   @Override
   public LogRequest.Builder found(ClusterCommand.Found command) {
-    FoundCommand.Builder found =
+    FoundCommand.Builder bootstrap =
         FoundCommand.newBuilder()
             .setClusterId(command.clusterId())
             .setMaxTtlMillis(command.maxTtlMillis())
             .setDefaultTtlMillis(command.defaultTtlMillis())
             .setFirstRevision(command.firstRevision());
-    command.coordinators().forEach(c -> found.addCoordinators(SharedTypeCodec.encode(c)));
-    return request.setFound(found);
+    command.coordinators().forEach(c -> bootstrap.addCoordinators(SharedTypeCodec.encode(c)));
+    return request.setFound(bootstrap);
   }
 
   @Override

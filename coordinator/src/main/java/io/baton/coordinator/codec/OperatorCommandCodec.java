@@ -108,7 +108,8 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case SLOT -> new HandoverSelector.OfSlot(selection.getGroup(), selection.getSlot());
       case MEMBER -> new HandoverSelector.OfMember(selection.getGroup(), selection.getMember());
       case HOST -> new HandoverSelector.OfHost(selection.getHost());
-      case LEASES_NOT_SET -> throw new CorruptDataException("a handover command selects no leases");
+      case LEASES_NOT_SET ->
+          throw new CorruptDataException("invalid handover command: no slot, member or host is set");
     };
   }
 

@@ -81,7 +81,7 @@ final class GroupStatsCollector {
     HANDOVER_WAITING,
     WITHOUT_STANDBY,
     PAUSED,
-    WELL
+    HEALTHY
   }
 
   private static Urgency urgency(GroupStats group, long nowMillis) {
@@ -104,6 +104,6 @@ final class GroupStatsCollector {
     if (group.standbys() == 0 && group.active() > 0) {
       return Urgency.WITHOUT_STANDBY;
     }
-    return group.paused() ? Urgency.PAUSED : Urgency.WELL;
+    return group.paused() ? Urgency.PAUSED : Urgency.HEALTHY;
   }
 }

@@ -3,19 +3,23 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.model.HandoverRecord;
 
 /**
- * The phases of a handover, as {@code baton history --handovers} shows them: how long the holder
- * had been silent, and four milestones measured from the time at which the cluster detected the
- * need for the handover.
+ * The durations that {@code baton history --handovers} shows for a handover. Detection is the time
+ * at which the cluster detected the need for the handover.
  */
 enum HandoverPhase {
+  /** From the last contact with the old holder until its lease ended. */
   SILENT,
+  /** From detection until the handover was decided. */
   DECIDED,
+  /** From detection until the old lease ended. */
   FREED,
+  /** From detection until the new lease was granted. */
   GRANTED,
+  /** From detection until the new holder was active. */
   ACTIVE,
   /**
-   * The time from the last contact with the holder, or otherwise from detection, until the new
-   * holder is active.
+   * From the start of the handover until the new holder was active. The start is the earlier of
+   * detection and the beginning of {@link #SILENT}.
    */
   TOTAL;
 
@@ -37,7 +41,7 @@ enum HandoverPhase {
       case FREED -> record.freedMillis() - record.detectedMillis();
       case GRANTED -> record.grantedMillis() - record.detectedMillis();
       case ACTIVE -> record.activeMillis() - record.detectedMillis();
-      // The silent period is measured up to the end of the lease, and may start after detection.
+      // SILENT and FREED both end with the old lease, so the longer one has the earlier start.
       case TOTAL ->
           Math.max(record.silentMillis(), FREED.millisOf(record))
               + record.activeMillis()

@@ -79,7 +79,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.snapshots = snapshots;
   }
 
-  /** Sets the registry from which responses report the applied state. */
+  /** Sets the registry that {@link #describe} reads from the replicated state. */
   public void setRegistry(CoordinatorRegistry source) {
     registry = source;
   }
@@ -91,9 +91,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     peerDownCheck = check;
   }
 
+  /**
+   * Handles a liveness probe on behalf of a peer. The response reports whether the process of the
+   * coordinator that the request names appears to have exited.
+   */
   @Override
   public void testify(TestifyRequest request, StreamObserver<Testimony> observer) {
-    observer.onNext(peerDownCheck.apply(request.getAbout()));
+    String suspectId = request.getAbout();
+    observer.onNext(peerDownCheck.apply(suspectId));
     observer.onCompleted();
   }
 

@@ -143,7 +143,7 @@ public enum CoverageCase {
   WATCH_SLOW(RevisionHasNoGaps.class, "slow watch resumed after backpressure"),
 
   WATCH_COMPACTED(WatchesMatchHistory.class, "watch received COMPACTED"),
-  WATCH_PASSED_OVER(WatchesMatchHistory.class, "group watch skipped another group's event"),
+  WATCH_SKIPPED_OTHER_GROUP(WatchesMatchHistory.class, "group watch skipped another group's event"),
   WATCH_OVER_SNAPSHOT(
       WatchesMatchHistory.class, "installed snapshot contained new events for watches"),
 

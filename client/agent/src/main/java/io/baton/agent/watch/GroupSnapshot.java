@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param revision the revision of this state, or 0 if no update has been received yet
  * @param exists whether the group existed at that revision
  * @param slots the group's number of slots, or 0 if it has one per member or the number is unknown
- * @param actives the active members by slot, without those that have been told to stop. A member
+ * @param actives the active members by slot, without those that were requested to stop. A member
  *     may be passive by the time that a request reaches it, so the receiver must verify that it
  *     owns the slot
  * @param members all members that are present, by id

@@ -43,6 +43,6 @@ public final class ChangeTable {
   }
 
   private static String memberOrPlaceholder(String member) {
-    return member.isEmpty() ? "(nobody)" : member;
+    return member.isEmpty() ? "(vacant)" : member;
   }
 }

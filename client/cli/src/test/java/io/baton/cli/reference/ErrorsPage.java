@@ -49,7 +49,7 @@ final class ErrorsPage {
         Markdown.page(
             "Errors and exit codes",
             INTRODUCTION,
-            "`ExitCode`, `types.proto`, the coordinator's `Main` and the doctor's checks");
+            "`ExitCode`, `types.proto`, the coordinator's main class and the doctor's checks");
     cliExitCodes(page);
     serverExitCodes(page);
     grpcErrorCodes(page);
@@ -74,7 +74,9 @@ final class ErrorsPage {
   }
 
   private static void serverExitCodes(Markdown page) {
-    String main = JavaSource.parse(Repository.source("coordinator", Main.class)).summary("Main");
+    String main =
+        JavaSource.parse(Repository.source("coordinator", Main.class))
+            .summary(Main.class.getSimpleName());
     page.heading(2, "Server exit codes")
         .paragraph(main.replaceFirst("^The entry point [^.]*\\.", ""))
         .paragraph("After a graceful shutdown on SIGTERM or SIGINT, `baton server` exits with 0.");

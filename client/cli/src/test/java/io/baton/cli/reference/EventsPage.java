@@ -31,7 +31,7 @@ final class EventsPage {
     return Markdown.page(
             "Events and causes",
             INTRODUCTION,
-            "the Javadoc of the coordinator's `HistoryEvent.Type` and `Cause`")
+            "the Javadoc of the coordinator's event types and causes")
         .heading(2, "Event types")
         .table(
             List.of("Type", "Meaning"),

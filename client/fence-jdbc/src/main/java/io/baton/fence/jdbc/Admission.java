@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Runs the retry loop of one call to the fence. It claims the epoch if the fence's row is behind,
- * which means that the row has an earlier epoch, and it locks the fence for a transaction.
- * Everything happens on the connection of the given {@link Steps}.
+ * Claims an epoch and locks the fence on behalf of one call, retrying until the call times out. A
+ * claim is needed only if the fence's row has an earlier epoch than the caller's token. All
+ * statements run on the connection of the given {@link Steps}.
  */
 final class Admission {
   private final Token token;
@@ -37,16 +37,16 @@ final class Admission {
     }
   }
 
-  /** Returns when the connection's transaction is fenced. */
+  /** Blocks until the connection's transaction is fenced. */
   void enter(Steps steps) throws SQLException {
     Dialect dialect = steps.dialect();
     // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the
     // epoch is known to be claimed.
-    boolean lockFirst = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
-    if (!lockFirst) {
+    boolean skipInitialRead = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
+    if (!skipInitialRead) {
       restart(steps);
     }
-    FenceRow row = lockFirst ? token.row() : read(steps).orElse(token.row());
+    FenceRow row = skipInitialRead ? token.row() : read(steps).orElse(token.row());
     while (true) {
       if (isClaimed(row)) {
         Optional<Dialect.Observation> found = tryLock(steps);

@@ -75,7 +75,7 @@ public final class DrainProgress {
                 + StopEvents.abortedBy(abort)
                 + "; "
                 + abort.getMember()
-                + " keeps the role, under a new epoch if it had begun to stop",
+                + " keeps the role. If it had already begun to stop, it gets a new epoch",
             "to try again: " + command(request)));
   }
 

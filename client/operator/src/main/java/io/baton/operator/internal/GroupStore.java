@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
  * {@link ClusterClient}.
  */
 public final class GroupStore {
-  private static final String WHOLE_SPECS = "whole-specs";
+  private static final String REPLACE_SPEC_FEATURE = "whole-specs";
   private static final String APPLY_GROUPS = "apply-groups";
 
   /**
@@ -157,7 +157,7 @@ public final class GroupStore {
    * validate-only or as a full replacement.
    */
   private static void requireWholeSpecSupport(HelloResponse hello) {
-    if (!hello.getFeaturesList().contains(WHOLE_SPECS)) {
+    if (!hello.getFeaturesList().contains(REPLACE_SPEC_FEATURE)) {
       throw new CommandFailure(
           ExitCode.FAILED,
           "coordinator "

@@ -114,7 +114,7 @@ record RunningSwitchover(
               + handover.reason()
               + "; "
               + begun.getFrom()
-              + " keeps the role, under a new epoch if it had begun to stop");
+              + " keeps the role. If it had already begun to stop, it gets a new epoch");
     }
     if (handover.state() == HandoverTracker.State.NOT_BEGUN) {
       throw new CommandFailure(

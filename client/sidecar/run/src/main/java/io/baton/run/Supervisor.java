@@ -52,7 +52,7 @@ public final class Supervisor implements AutoCloseable {
 
   private Supervisor(
       RunSettings settings,
-      AgentBuilder member,
+      AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
       Consumer<String> log)
       throws IOException, InterruptedException {
@@ -69,9 +69,9 @@ public final class Supervisor implements AutoCloseable {
     try {
       listener = new CommandRoleListener(settings, guard, status, metrics);
       if (marker != null) {
-        member.stateDirectory(marker.directory()).detectDeadPredecessors(marker.earlierCommandsAreGone());
+        agentBuilder.stateDirectory(marker.directory()).detectDeadPredecessors(marker.earlierCommandsAreGone());
       }
-      agent = configure(member, settings).start();
+      agent = configure(agentBuilder, settings).start();
       started = true;
     } finally {
       if (!started) {
@@ -97,7 +97,7 @@ public final class Supervisor implements AutoCloseable {
   /**
    * Starts the guard and the agent, and returns without waiting for the coordinators.
    *
-   * @param member the agent's connection and identity, with the group already named
+   * @param agentBuilder the agent's connection and identity, with the group already named
    * @param stateDirectory null for none
    * @param log receives one line for each event
    * @throws IOException if the guard cannot be started
@@ -105,7 +105,7 @@ public final class Supervisor implements AutoCloseable {
    */
   public static Supervisor start(
       RunSettings settings,
-      AgentBuilder member,
+      AgentBuilder agentBuilder,
       @Nullable Path stateDirectory,
       Consumer<String> log)
       throws IOException, InterruptedException {
@@ -115,7 +115,7 @@ public final class Supervisor implements AutoCloseable {
     if (settings.epochFile() != null) {
       new EpochFile(settings.epochFile()).requireWritable();
     }
-    Supervisor supervisor = new Supervisor(settings, member, stateDirectory, log);
+    Supervisor supervisor = new Supervisor(settings, agentBuilder, stateDirectory, log);
     supervisor.begin(settings.containment());
     return supervisor;
   }
@@ -141,16 +141,16 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private AgentBuilder configure(AgentBuilder member, RunSettings settings) {
+  private AgentBuilder configure(AgentBuilder agentBuilder, RunSettings settings) {
     Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
-    member
+    agentBuilder
         .listener(listener)
         .emergencyHook(lease -> listener.emergencyStop())
         // A cold command can be checked only while it runs.
         .checksWhileActive(settings.warm() == null)
         .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
     Duration grace = settings.stop().grace();
-    return grace == null ? member : member.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
+    return grace == null ? agentBuilder : agentBuilder.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
   }
 
   private Check checkInGuard(Program program) {

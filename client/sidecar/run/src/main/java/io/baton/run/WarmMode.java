@@ -251,7 +251,7 @@ final class WarmMode implements CommandMode {
         status.log("warning: still waiting for the command to accept " + roleSwitch);
       }
       if (deadline.hasPassed()) {
-        throw new IOException(roleSwitch + ": the command was not ready for it in time");
+        throw new IOException("timed out waiting for the command to accept " + roleSwitch);
       }
       var unused = command.awaitExit(Deadline.after(pause));
     }

@@ -31,10 +31,10 @@ public final class ClusterQueries {
    * Advertises that this coordinator can replace a whole group spec, and validate one without
    * storing it.
    */
-  private static final String WHOLE_SPECS_FEATURE = "whole-specs";
+  private static final String REPLACE_SPEC_FEATURE = "whole-specs";
 
   /** Advertises that this coordinator accepts many groups in one request. */
-  private static final String APPLY_GROUPS = "apply-groups";
+  private static final String APPLY_GROUPS_FEATURE = "apply-groups";
 
   /** A peer that has not responded to the leader for this long is reported as unreachable. */
   static final long UNREACHABLE_MILLIS = 2_000;
@@ -64,8 +64,8 @@ public final class ClusterQueries {
         .setVersion(identity.version())
         .setProtocolMin(AgentMessageCodec.PROTOCOL)
         .setProtocolMax(AgentMessageCodec.PROTOCOL)
-        .addFeatures(WHOLE_SPECS_FEATURE)
-        .addFeatures(APPLY_GROUPS)
+        .addFeatures(REPLACE_SPEC_FEATURE)
+        .addFeatures(APPLY_GROUPS_FEATURE)
         .setRevision(view.state().revision())
         .setLeader(GrpcErrors.leader(view.leader()))
         .build();
@@ -96,14 +96,7 @@ public final class ClusterQueries {
             .setReadOnly(view.readOnly())
             .addAllDrainedHosts(state.hostDrains().keySet())
             .setFeatureLevel(state.cluster().featureLevel())
-            .setGroupsOfOldCopy(
-                (int)
-                    state.pendingDelays().stream()
-                        .filter(
-                            wait ->
-                                wait.kind() == PendingDelay.Kind.OLD_COPY
-                                    && !wait.group().isEmpty())
-                        .count())
+            .setGroupsOfOldCopy(countRolledBackGroups(state))
             .setLatestLevel(FeatureLevel.LATEST);
     if (request.getLocal() && log.leaderId().isEmpty()) {
       status.setKnownAtMillis(view.knownAtMillis());
@@ -119,6 +112,14 @@ public final class ClusterQueries {
       addGroups(view, status);
     }
     return status.build();
+  }
+
+  /** Returns the number of groups that grant no leases because their data was rolled back. */
+  private static int countRolledBackGroups(ClusterState state) {
+    return (int)
+        state.pendingDelays().stream()
+            .filter(delay -> delay.kind() == PendingDelay.Kind.OLD_COPY && !delay.group().isEmpty())
+            .count();
   }
 
   private void addGroups(StateView view, GetStatusResponse.Builder status) {

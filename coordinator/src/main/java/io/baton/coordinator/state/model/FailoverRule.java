@@ -10,8 +10,8 @@ public enum FailoverRule {
   SYNCING(Kind.EXCLUDES, "it is still syncing its data, or it resigned recently"),
   NOT_ITS_TURN(
       Kind.EXCLUDES,
-      "it keeps its lease for now: its host is drained one group at a time, and another group is"
-          + " moving"),
+      "its host is drained, so it gets no new lease; it keeps its current lease while another"
+          + " group is moving"),
   DRAINED(Kind.EXCLUDES, "an operator drained it or its host"),
   NEVER(Kind.EXCLUDES, "its priority is negative"),
   HOLDS_A_LEASE(Kind.EXCLUDES, "it already holds a lease in this group"),

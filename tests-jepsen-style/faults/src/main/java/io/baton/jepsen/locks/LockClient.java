@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One client of the locks trial. It holds its last 80 locks, so that four out of five locks are
- * held at any time. It also queues for a few locks that all clients contend for.
+ * One client of the locks trial. It keeps the 80 locks that it acquired last, so the trial's 100
+ * clients together hold about 8,000 of the 10,000 locks. It also queues for a few locks that all
+ * clients contend for.
  */
 final class LockClient {
   private static final int MAX_HELD = 80;
@@ -54,14 +55,14 @@ final class LockClient {
       TimeUnit.MILLISECONDS.sleep(random.nextLong(2 * PAUSE_MILLIS));
     }
     held.forEach(this::release);
-    board.add(process, Count.EMPTY);
-    while (!board.isIn(Stage.GATHER)) {
+    board.add(process, Count.RELEASED_ALL);
+    while (!board.isIn(Stage.ACQUIRE_ALL)) {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
     for (int number = client * LOCKS_PER_CLIENT;
         number < (client + 1) * LOCKS_PER_CLIENT;
         number++) {
-      acquire(number, Duration.ZERO).ifPresent(any -> board.add(process, Count.GATHERED));
+      acquire(number, Duration.ZERO).ifPresent(any -> board.add(process, Count.FINAL_ACQUISITIONS));
     }
   }
 

@@ -41,9 +41,9 @@ public final class SharedLockBoard {
     /** No coordinator responded in time. */
     UNANSWERED(3),
     /** A client has released all of its locks at the end of the trial. */
-    EMPTY(4),
+    RELEASED_ALL(4),
     /** A lock was acquired in the final stage. */
-    GATHERED(5);
+    FINAL_ACQUISITIONS(5);
 
     private final int offset;
 
@@ -59,7 +59,7 @@ public final class SharedLockBoard {
     /** Clients release all of their locks. */
     RELEASE,
     /** Each client acquires its share of all locks, and keeps them. */
-    GATHER;
+    ACQUIRE_ALL;
 
     long number() {
       return this == WORK ? 0 : this == RELEASE ? 1 : 2;

@@ -104,7 +104,7 @@ enum Broker {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the argument that tells the example where this broker is. */
+  /** Returns the argument that passes this broker's address to the example. */
   String argument() {
     return "--" + springProperty + "=" + address();
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface MemberPair extends AutoCloseable {
   List<String> MEMBERS = List.of("m1", "m2");
 
-  /** How often {@link #settle} asks the coordinators; each question costs them a Raft round. */
+  /** How often {@link #settle} polls the coordinators; each request costs them a Raft round. */
   Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Returns the partner of a member. */

@@ -108,7 +108,7 @@ public final class SupervisedCluster implements AutoCloseable {
     return network.partition(List.of(group + "-" + member), coordinators);
   }
 
-  /** Whether {@link #stall} can do what it says. */
+  /** Whether {@link #stall} is supported. */
   public boolean canStall() {
     return !disks.isEmpty();
   }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks mutual exclusion and fencing (guarantees 1 and 2) for locks. The number of valid claims on
- * a lock must not exceed the permits of any of those claims. A claim's permits are the maximum
- * number of concurrent holders that it allows. Each agent determines validity by its own clock,
+ * Checks mutual exclusion and fencing (guarantees 1 and 2) for locks. Each claim on a lock states
+ * its permits: the maximum number of concurrent holders that it allows. A lock must never have more
+ * valid claims than the smallest of these numbers. Each agent determines validity by its own clock,
  * even while it is paused. An exclusive holder must have the highest epoch so far.
  */
 public final class LocksAreHeldOnce extends Invariant {

@@ -34,8 +34,8 @@ import java.util.Set;
  *       measured from when the leader applied the last renewal (protocol rule 7). A new leader may
  *       wait until its grace period ends, but not for a second TTL (protocol rule 9).
  *   <li>The holder is connected but not active: the limit is the promotion timeout. By then the
- *       holder must have reported a lapse, which means that it failed to start or stopped on its
- *       own (protocol rules 14 and 17).
+ *       holder must have reported that it failed to start, or that it stopped on its own (protocol
+ *       rules 14 and 17).
  *   <li>The lease is being released: the limit is the same as for a holder that has stopped
  *       renewing, so a crash during a release does not cost a second TTL. {@link ReleasesEndInTime}
  *       checks the limit for a holder that is still connected.
@@ -44,7 +44,10 @@ import java.util.Set;
  * </ul>
  */
 public final class SlotIsFilledInTime extends Invariant {
-  /** The factor for the coordinator's drift bound and for a clock that runs 0.5% slow. */
+  /**
+   * The factor by which an expiry can exceed the TTL in real time. The coordinator adds 1% to allow
+   * for clock drift, and its own clock may run 0.5% slow.
+   */
   private static final double DRIFT_FACTOR = 1.010 / 0.995;
 
   /**
@@ -58,8 +61,11 @@ public final class SlotIsFilledInTime extends Invariant {
   private final Map<Long, Long> grantedAt = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
   private final Map<Long, Long> abortedAt = new HashMap<>();
-  private final Map<SimSlot, Long> filledAt = new HashMap<>();
-  private final Map<String, Long> servedAt = new HashMap<>();
+
+  // The last time at which each slot, or each member, was not waiting for a grant or an activation.
+  private final Map<SimSlot, Long> slotLastSatisfiedAt = new HashMap<>();
+  private final Map<String, Long> memberLastSatisfiedAt = new HashMap<>();
+
   private final Map<String, Long> heldBackAt = new HashMap<>();
 
   public SlotIsFilledInTime(TrueRenewalTimes renewalTimes) {
@@ -87,8 +93,8 @@ public final class SlotIsFilledInTime extends Invariant {
     SimCoordinator leader = health.leader();
     Group group = leader == null ? null : leader.state().group(name);
     if (leader == null || group == null || !cluster.isWithinDriftBound()) {
-      filledAt.replaceAll((slot, at) -> slot.group().equals(name) ? Long.valueOf(now) : at);
-      servedAt.clear();
+      slotLastSatisfiedAt.replaceAll((slot, at) -> slot.group().equals(name) ? Long.valueOf(now) : at);
+      memberLastSatisfiedAt.clear();
       return;
     }
     if (!group.info().holds().isEmpty()) {
@@ -113,10 +119,10 @@ public final class SlotIsFilledInTime extends Invariant {
     long now = cluster.scheduler().now();
     SimSlot name = new SimSlot(slot.group(), slot.index());
     if (active || (slot.lease() == null && !ExpectedGrants.slot(leader.state(), group, slot))) {
-      filledAt.put(name, now);
+      slotLastSatisfiedAt.put(name, now);
       return;
     }
-    long waitingSince = Math.max(filledAt.computeIfAbsent(name, n -> now), health.healthySince());
+    long waitingSince = Math.max(slotLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
     Lease lease = slot.lease();
     long deadline =
         lease == null
@@ -144,10 +150,10 @@ public final class SlotIsFilledInTime extends Invariant {
       Member member, Group group, SimCoordinator leader, HealthTracker health, long now) {
     String name = member.group() + "/" + member.id();
     if (!ExpectedGrants.member(leader.state(), group, member)) {
-      servedAt.put(name, now);
+      memberLastSatisfiedAt.put(name, now);
       return;
     }
-    long waitingSince = Math.max(servedAt.computeIfAbsent(name, n -> now), health.healthySince());
+    long waitingSince = Math.max(memberLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
     if (now > waitingSince + SLACK_NANOS) {
       recordViolation(
           name

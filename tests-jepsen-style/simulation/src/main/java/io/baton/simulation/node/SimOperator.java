@@ -112,7 +112,7 @@ public final class SimOperator {
           long floor = chosen.state().cluster().compactedRevision();
           long newest = chosen.state().revision();
           long from = random.nextInt(3) == 0 ? floor - 2 : newest - random.nextInt(900);
-          new SimWatcher(cluster, chosen, "", Math.max(1, from), SimWatcher.Behavior.PASSING)
+          new SimWatcher(cluster, chosen, "", Math.max(1, from), SimWatcher.Behavior.SHORT_LIVED)
               .subscribe();
           scheduleOldWatch();
         });

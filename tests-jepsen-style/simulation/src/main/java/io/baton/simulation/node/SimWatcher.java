@@ -32,7 +32,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
     /** Pauses occasionally, and watches until the end of the run. */
     SLOW,
     /** Stops once it has caught up or has received COMPACTED. */
-    PASSING
+    SHORT_LIVED
   }
 
   /**
@@ -82,7 +82,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
   public void deliver(List<HistoryEvent> events, long revision) {
     cluster.history().appendNewEvents(coordinator);
     long skipped = cluster.watches().onDelivered(group, next, events, revision);
-    cluster.recordCase(CoverageCase.WATCH_PASSED_OVER, skipped > 0);
+    cluster.recordCase(CoverageCase.WATCH_SKIPPED_OTHER_GROUP, skipped > 0);
     if (group.isEmpty()) {
       revisions.onDelivered(next, events);
     }
@@ -93,7 +93,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
       maybePause();
     }
     CoordinatorApi.Subscription current = subscription;
-    if (behavior == Behavior.PASSING
+    if (behavior == Behavior.SHORT_LIVED
         && current != null
         && revision == coordinator.state().revision()) {
       coordinator.runStep(current::cancel);
@@ -124,7 +124,7 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
     cluster.recordCase(CoverageCase.WATCH_COMPACTED);
     cluster.watches().onCompacted(next, compactedRevision, coordinator.state().revision());
     next = compactedRevision + 1;
-    if (behavior != Behavior.PASSING) {
+    if (behavior != Behavior.SHORT_LIVED) {
       subscribe();
     }
   }

@@ -184,7 +184,8 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
       case CLOSING -> LapseCause.LAPSE_CAUSE_CLOSING;
       case LOST, FAILED -> LapseCause.LAPSE_CAUSE_LOST;
       case SWITCHOVER, GROUP_DELETED, SUPERSEDED, REVOKED ->
-          throw new IllegalArgumentException(cause + " is not a valid cause for a lapse");
+          throw new IllegalArgumentException(
+              "an agent cannot give up a lease with the cause " + cause);
     };
   }
 

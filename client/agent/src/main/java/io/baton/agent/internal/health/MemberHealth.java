@@ -29,8 +29,9 @@ public final class MemberHealth implements AutoCloseable {
   /** Creates an instance, which runs nothing until {@link #start}. */
   public MemberHealth(GroupSettings group, SharedRuntime runtime, Listener listener) {
     HealthSettings settings = group.health();
-    // The verdict is read when the listener applies the change, so that an older verdict cannot
-    // overwrite a newer one.
+    // The listener gets a function that reads the current verdict, instead of the verdict itself.
+    // Checks finish on different threads, so a verdict that was read earlier could overwrite a
+    // newer one.
     Runnable onResult = () -> listener.changed(this::applyChecks);
     health =
         settings.whileActive()
@@ -64,8 +65,9 @@ public final class MemberHealth implements AutoCloseable {
   }
 
   /**
-   * Returns the exception of the check that is unhealthy for the given reason, or null if there is
-   * none.
+   * Returns the exception that made a check fail, or null if there is none.
+   *
+   * @param reason the reason in the failed check's verdict, which identifies the check
    */
   public @Nullable Throwable causeOf(String reason) {
     return health.causeOf(reason);

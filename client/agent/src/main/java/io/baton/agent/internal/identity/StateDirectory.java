@@ -20,11 +20,12 @@ import java.util.UUID;
  * A directory that lets a restarted process prove that its predecessors are dead, so that it does
  * not have to wait for their leases to expire (protocol rule 18).
  *
- * <p>The directory holds a file that stays locked for the life of the process. The file lists
- * incarnations, each with the identity that the file had when the entry was added. If a process
- * acquires the lock, all incarnations listed under the file's current identity are dead. A copy of
- * the file, another boot or another machine has a different identity and proves nothing. Neither
- * does a network file system.
+ * <p>The directory holds a file that stays locked for the life of the process. The file's
+ * {@linkplain FileIdentity identity} consists of the machine, the boot, the device and the inode.
+ * Each process appends its incarnation to the file, together with the file's current identity. If a
+ * process acquires the lock, all incarnations listed under the current identity are dead. The
+ * identity changes if the file is copied, or after a reboot, so older entries then prove nothing. A
+ * file on a network file system never proves anything, because its lock is not reliable.
  *
  * <p>Each line has the form {@code identity incarnation}, and anything else is ignored. A line is
  * appended and synced before its incarnation is used, so a torn write can lose a proof but never
@@ -74,8 +75,8 @@ public final class StateDirectory implements AutoCloseable {
   /**
    * Creates the directory if necessary, locks it, and records a new incarnation in it.
    *
-   * @param detectDeadPredecessors if false, the earlier incarnations are erased, so that no start proves them
-   *     dead
+   * @param detectDeadPredecessors if false, the earlier incarnations are erased from the file, so
+   *     that neither this process nor a later one reports them as dead
    * @throws IllegalStateException if another process or agent holds the lock
    */
   public static StateDirectory open(Path path, boolean detectDeadPredecessors) {

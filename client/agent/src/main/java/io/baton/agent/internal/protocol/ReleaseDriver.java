@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in
  * flight have returned, and interrupts work that has run out of time. The coordinator enforces the
- * timeout of a release that it requested. The agent enforces the timeout of its own releases, which
- * is the demote deadline or the close timeout.
+ * timeout of a release that it requested. The agent enforces the timeout of a release that it
+ * started itself: the demote deadline after a resignation, or the close timeout during shutdown.
  */
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
   private static final String CLOSE_TIMED_OUT = "the work did not stop within the close timeout";
-  private static final String BLOCKED_ANOTHER =
-      "onPassive was interrupted because another lease of the member had to stop";
+  private static final String BLOCKED_OTHER_CALLBACK =
+      "onPassive was interrupted because it delayed the callback of a lease that was about to end";
 
   private final CoreEffects effects;
   private final CallbackQueue callbacks;
@@ -47,7 +47,7 @@ final class ReleaseDriver {
         advance(membership, lease, now);
         deliverInterrupt(lease);
         if (now >= unblockAt(lease)) {
-          callbacks.interrupted(BLOCKED_ANOTHER);
+          callbacks.interrupted(BLOCKED_OTHER_CALLBACK);
           effects.interrupt(lease);
         }
       }
@@ -91,7 +91,7 @@ final class ReleaseDriver {
   }
 
   /**
-   * Returns when to interrupt the running call for this lease's sake. Callbacks run one at a time,
+   * Returns when to interrupt a callback that blocks this lease. Callbacks run one at a time,
    * so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that
    * is. That call is interrupted while half of the waiting lease's time is still left.
    */

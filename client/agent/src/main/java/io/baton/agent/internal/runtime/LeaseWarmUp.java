@@ -131,7 +131,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
   @Override
   public void onPassive(Cause cause) {
     ended = true;
-    throw new ForcedStopException("rehearsal");
+    throw new ForcedStopException("warm-up");
   }
 
   // ------------------------------------------------------------------ clock

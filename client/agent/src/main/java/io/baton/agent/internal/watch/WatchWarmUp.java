@@ -38,7 +38,7 @@ final class WatchWarmUp {
   }
 
   private static void run() {
-    GroupViewAssembler assembler = new GroupViewAssembler("rehearsal");
+    GroupViewAssembler assembler = new GroupViewAssembler("warm-up");
     try {
       for (int i = 1; i <= ITERATIONS; i++) {
         boolean complete = assembler.accept(WatchGroupResponse.parseFrom(message(i).toByteArray()));

@@ -24,9 +24,13 @@ final class SwitchoverAbort {
         context.operator(cluster).groups().leases(switchover.getGroup()).stream()
             .filter(l -> l.getSlot() == switchover.getSlot())
             .findFirst();
-    String holder = lease.map(Lease::getMember).orElse("nobody");
+    String holder = lease.map(Lease::getMember).orElse("");
     if (!switchover.getFrom().isEmpty() && !switchover.getFrom().equals(holder)) {
-      throw nothingAborted(switchover, "the holder is " + holder + ", not " + switchover.getFrom());
+      throw nothingAborted(
+          switchover,
+          lease.isEmpty()
+              ? "the slot is free"
+              : "the holder is " + holder + ", not " + switchover.getFrom());
     }
     SlotName.Builder slot =
         SlotName.newBuilder().setGroup(switchover.getGroup()).setSlot(switchover.getSlot());
@@ -47,7 +51,7 @@ final class SwitchoverAbort {
                 + HandoverTracker.slotLabel(switchover)
                 + ". "
                 + holder
-                + " keeps the role, under a new epoch if it had begun to stop.");
+                + " keeps the role. If it had already begun to stop, it gets a new epoch.");
   }
 
   private static String reasonNotAborted(Lease lease) {

@@ -44,7 +44,7 @@ sealed interface Request {
   record KillHookJobs(boolean spareLatest) implements Request {}
 
   /**
-   * Signals the command's main process. The response says whether the signal was sent.
+   * Signals the command's main process. The response reports whether the signal was sent.
    *
    * @param onlyIfHandled whether to send the signal only if the process is ready to handle it
    */

@@ -192,16 +192,16 @@ public final class ManyLocksTrial {
   private void checkAllLocksAvailable() throws InterruptedException {
     board.enter(SharedLockBoard.Stage.RELEASE);
     Await.until(
-        "all clients to release their locks", TIMEOUT, () -> board.count(Count.EMPTY) == CLIENTS);
+        "all clients to release their locks", TIMEOUT, () -> board.count(Count.RELEASED_ALL) == CLIENTS);
     Await.until(
         "all claims to be removed",
         TIMEOUT,
         () -> lockCluster.countClaims().equals(Optional.of(0)));
-    board.enter(SharedLockBoard.Stage.GATHER);
+    board.enter(SharedLockBoard.Stage.ACQUIRE_ALL);
     Await.until(
         "every lock to be acquired",
         TIMEOUT,
-        () -> board.count(Count.GATHERED) == SharedLockBoard.LOCKS);
+        () -> board.count(Count.FINAL_ACQUISITIONS) == SharedLockBoard.LOCKS);
     checkLosses(-1);
     int claims = lockCluster.awaitClaimCount();
     log.print(

@@ -85,7 +85,7 @@ final class ContainerRun {
     return hasStopped != null && container.lifecycle().isRunning();
   }
 
-  /** Returns when the container has been told to stop, by this thread or another. */
+  /** Returns once this thread or another has requested the container to stop. */
   void stop() {
     stopRequested.countDown();
     if (container.interruptsOnStop()) {

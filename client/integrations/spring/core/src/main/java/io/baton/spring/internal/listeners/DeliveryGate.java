@@ -139,7 +139,7 @@ final class DeliveryGate {
     return obstacle.isEmpty();
   }
 
-  /** Returns whether the container has been told to stop. */
+  /** Returns whether the container was requested to stop. */
   boolean isStopping() {
     return listener.group() != null && listener.currentRun().isStopRequested();
   }

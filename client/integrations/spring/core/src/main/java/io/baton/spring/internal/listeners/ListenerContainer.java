@@ -92,7 +92,7 @@ interface ListenerContainer {
   }
 
   /**
-   * Asks the container to stop. Adapters must support a call from a listener's own thread.
+   * Requests the container to stop. Adapters must support a call from a listener's own thread.
    *
    * @return whether the container has finished stopping
    */
