@@ -7,7 +7,10 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.GroupCheck;
 import io.baton.coordinator.state.spec.GroupSpec;
 
 /**
@@ -73,6 +76,34 @@ final class RequestSize {
     if (command instanceof AgentCommand.SetReadiness readiness) {
       return readiness.detail().length();
     }
+    if (command instanceof AgentCommand.Releasing releasing) {
+      return releasing.detail().length();
+    }
+    if (command instanceof AgentCommand.Stopped stopped) {
+      StopRecord stop = stopped.stop();
+      return stop == null ? 0 : stop.detail().length();
+    }
+    if (command instanceof OperatorCommand.Switchover switchover) {
+      return switchover.from().length() + switchover.to().length();
+    }
+    if (command instanceof OperatorCommand.DrainHost drain) {
+      return drain.host().length();
+    }
+    if (command instanceof OperatorCommand.ForceHandover force) {
+      return force.selector().toString().length();
+    }
+    if (command instanceof OperatorCommand.AbortHandover abort) {
+      return abort.selector().toString().length();
+    }
+    if (command instanceof ClusterCommand.Found found) {
+      return found.coordinators().toString().length();
+    }
+    if (command instanceof ClusterCommand.Restore restore) {
+      return restore.coordinators().toString().length();
+    }
+    if (command instanceof ClusterCommand.RegisterCoordinator register) {
+      return register.coordinator().toString().length();
+    }
     return 0;
   }
 
@@ -80,6 +111,12 @@ final class RequestSize {
     int zones = spec.preference().zones().stream().mapToInt(z -> z.length() + 4).sum();
     int members =
         spec.preference().members().keySet().stream().mapToInt(m -> m.length() + 16).sum();
-    return spec.unknownFields().length() + zones + members;
+    int checks = spec.checks().stream().mapToInt(RequestSize::textLength).sum();
+    return spec.unknownFields().length() + zones + members + checks + 4 * spec.settings().size();
+  }
+
+  private static int textLength(GroupCheck check) {
+    int target = check.target().stream().mapToInt(part -> part.length() + 4).sum();
+    return check.name().length() + target + 16;
   }
 }
