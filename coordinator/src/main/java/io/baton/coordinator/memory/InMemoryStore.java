@@ -100,14 +100,14 @@ public final class InMemoryStore implements EventStore {
 
   @Override
   public List<HistoryEvent> eventsFrom(long from, int limit) {
-    int start = Math.max(compacted, indexOf(from));
+    int start = Math.max(compacted, countUpTo(Math.max(0, from) - 1));
     int end = (int) Math.min(events.size(), (long) start + limit);
     return start >= end ? List.of() : List.copyOf(events.subList(start, end));
   }
 
   @Override
   public List<HistoryEvent> eventsBackFrom(long from, int limit) {
-    int end = Math.min(events.size(), indexOf(from) + 1);
+    int end = countUpTo(from);
     int start = (int) Math.max(compacted, (long) end - limit);
     List<HistoryEvent> page =
         new ArrayList<>(start >= end ? List.of() : events.subList(start, end));
@@ -115,8 +115,11 @@ public final class InMemoryStore implements EventStore {
     return page;
   }
 
-  private int indexOf(long revision) {
-    return events.isEmpty() ? 0 : (int) Math.max(0, revision - events.get(0).revision());
+  /** Returns the number of events in the list whose revision is at most the given one. */
+  private int countUpTo(long revision) {
+    return events.isEmpty() || revision < events.get(0).revision()
+        ? 0
+        : (int) Math.min(events.size() - 1L, revision - events.get(0).revision()) + 1;
   }
 
   @Override
