@@ -265,8 +265,15 @@ public final class ConfigLoader {
   }
 
   private Optional<Path> path(ConfigKey key) {
-    return parseIfSet(
-        key, text -> DataPath.of(text, values.isFromFile(key), sources.baseDirectories()).path());
+    return parseIfSet(key, text -> resolve(key, text));
+  }
+
+  private Path resolve(ConfigKey key, String text) {
+    DataPath resolved = DataPath.of(text, values.isFromFile(key), sources.baseDirectories());
+    if (!resolved.warning().isEmpty()) {
+      values.warnings().add(key.path() + ": " + resolved.warning());
+    }
+    return resolved.path();
   }
 
   /**
@@ -289,12 +296,7 @@ public final class ConfigLoader {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty");
     }
-    DataPath directory =
-        DataPath.of(text, values.isFromFile(ConfigKey.NODE_DATA_DIR), sources.baseDirectories());
-    if (!directory.warning().isEmpty()) {
-      values.warnings().add(directory.warning());
-    }
-    return directory.path();
+    return resolve(ConfigKey.NODE_DATA_DIR, text);
   }
 
   private static int positive(String text) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  * used if only it contains data.
  *
  * @param path the absolute path
- * @param warning a warning for the operator, or an empty string
+ * @param warning a warning for the operator, without the name of the key, or an empty string
  */
 public record DataPath(Path path, String warning) {
   /** The file that marks a coordinator's data directory. */
@@ -50,7 +50,7 @@ public record DataPath(Path path, String warning) {
     }
     return new DataPath(
         legacyPath,
-        "node.data-dir: '"
+        "'"
             + text
             + "' resolves to "
             + resolved

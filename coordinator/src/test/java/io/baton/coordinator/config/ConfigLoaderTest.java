@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.HostPort;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -258,5 +259,27 @@ class ConfigLoaderTest {
     assertThat(ConfigKey.NODE_DATA_DIR.environmentVariable()).isEqualTo("BATON_NODE_DATA_DIR");
     assertThat(Arrays.stream(ConfigKey.values()).map(ConfigKey::environmentVariable).distinct())
         .hasSize(ConfigKey.values().length);
+  }
+
+  @Test
+  void warnsIfARelativePathFallsBackToTheWorkingDirectory() throws InvalidSettingsException {
+    DataPath.BaseDirectories dataInWorkingDirectory =
+        new DataPath.BaseDirectories(
+            Path.of("/home/baton"),
+            Path.of("/etc/baton"),
+            Path.of("/run"),
+            Path.of("/run/data")::equals);
+    String text = VALID + "backup: {dir: data}\ntls: {ca: ca.crt, cert: tls.crt, key: tls.key}";
+
+    ConfigLoader.LoadedConfig loaded =
+        ConfigLoader.load(
+            new ConfigSources("baton.yaml", text, Map.of(), Map.of(), "n1", dataInWorkingDirectory));
+
+    assertThat(loaded.config().tls().orElseThrow().toString()).contains("/etc/baton/ca.crt");
+    assertThat(loaded.config().backup().orElseThrow().directory()).hasToString("/run/data");
+    assertThat(loaded.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("backup.dir: 'data' resolves to /etc/baton/data, but");
   }
 }

@@ -45,7 +45,7 @@ class DataPathTest {
     assertThat(home.path()).hasToString("/run/~/data");
     assertThat(home.warning())
         .isEqualTo(
-            "node.data-dir: '~/data' resolves to /home/baton/data, but the existing data is in"
+            "'~/data' resolves to /home/baton/data, but the existing data is in"
                 + " /run/~/data, which is used instead: configure that absolute path");
     assertThat(DataPath.of("data", true, withDataIn("/run/data", "/etc/baton/data")).path())
         .hasToString("/etc/baton/data");
