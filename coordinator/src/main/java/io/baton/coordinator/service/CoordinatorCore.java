@@ -220,7 +220,6 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         .ifPresent(
             why -> {
               steppedDownNanos = now;
-              ports.journal().logMessage("Stepping down as leader: " + why);
               ports.log().stepDown(why);
             });
   }

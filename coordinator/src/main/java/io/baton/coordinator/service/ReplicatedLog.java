@@ -29,7 +29,7 @@ public interface ReplicatedLog {
         : OptionalLong.of(status.committedIndex());
   }
 
-  /** Gives up leadership without choosing a successor. */
+  /** Gives up leadership without choosing a successor, and logs the reason. */
   void stepDown(String reason);
 
   /**

@@ -51,6 +51,9 @@ final class LeaderFaultTest {
     cluster.quorum = false;
     cluster.run(720);
     assertThat(first.log.stepDowns).hasSize(1);
+    assertThat(first.lines)
+        .as("the Raft log reports the reason, so the core does not repeat it")
+        .noneMatch(line -> line.contains(first.log.stepDowns.get(0)));
   }
 
   @Test
