@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +39,17 @@ final class ProcUptime implements BootTime {
   }
 
   /** Returns this machine's uptime clock, or null if it has none. */
-  static @Nullable BootTime ofThisMachine() {
+  static @Nullable BootTime ofThisMachine(Consumer<String> warnings) {
+    return openIfPresent(FILE, warnings);
+  }
+
+  /** Returns null if the file is missing, or with a warning if it exists but cannot be used. */
+  static @Nullable BootTime openIfPresent(Path path, Consumer<String> warnings) {
     try {
-      return Files.isReadable(FILE) ? open(FILE) : null;
+      return Files.exists(path) ? open(path) : null;
     } catch (IOException | RuntimeException e) {
+      warnings.accept(
+          "cannot read " + path + " to detect suspensions, falling back to the wall clock: " + e);
       return null;
     }
   }

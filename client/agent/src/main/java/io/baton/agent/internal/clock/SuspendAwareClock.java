@@ -64,7 +64,7 @@ public final class SuspendAwareClock implements AgentClock {
    *
    * @param reference the reference clock
    * @param wallClock the wall clock as a cross-check, or null if the reference is the wall clock
-   * @param warnings receives a warning if the reference clock fails; must neither block nor throw
+   * @param warnings receives one warning for each clock that fails; must neither block nor throw
    */
   public SuspendAwareClock(
       LongSupplier monotonic,
@@ -74,19 +74,23 @@ public final class SuspendAwareClock implements AgentClock {
     this.monotonic = monotonic;
     this.warnings = warnings;
     this.origin = monotonic.getAsLong();
-    OffsetClock second = wallClock == null ? null : calibrate(wallClock);
-    OffsetClock first = calibrate(reference);
+    OffsetClock second = wallClock == null ? null : calibrate(wallClock, this::warnAboutWallClock);
+    OffsetClock first =
+        calibrate(
+            reference,
+            failure ->
+                warnings.accept(
+                    "cannot read the clock that detects suspensions, "
+                        + describeFallback(second)
+                        + ": "
+                        + CallbackRun.describe(failure)));
     this.reference = first == null ? second : first;
     this.wallClock = first == null ? null : second;
-    if (first == null) {
-      warnings.accept(
-          "cannot read the clock that detects suspensions, " + describeFallback(second));
-    }
   }
 
   public static SuspendAwareClock ofThisMachine(Consumer<String> warnings) {
     BootTime wall = new BootTime.WallTime(System::currentTimeMillis);
-    BootTime uptime = ProcUptime.ofThisMachine();
+    BootTime uptime = ProcUptime.ofThisMachine(warnings);
     return uptime == null
         ? new SuspendAwareClock(System::nanoTime, wall, null, warnings)
         : new SuspendAwareClock(System::nanoTime, uptime, wall, warnings);
@@ -96,7 +100,7 @@ public final class SuspendAwareClock implements AgentClock {
    * Measures a source's offset, or returns null if the source cannot be read. A pause between the
    * two readings makes the offset too small, so the largest of several attempts is used.
    */
-  private @Nullable OffsetClock calibrate(BootTime time) {
+  private @Nullable OffsetClock calibrate(BootTime time, Consumer<Exception> onFailure) {
     try {
       long offset = Long.MIN_VALUE;
       for (int i = 0; i < 3; i++) {
@@ -105,6 +109,8 @@ public final class SuspendAwareClock implements AgentClock {
       }
       return new OffsetClock(time, offset);
     } catch (Exception e) {
+      time.close();
+      onFailure.accept(e);
       return null;
     }
   }
@@ -180,7 +186,15 @@ public final class SuspendAwareClock implements AgentClock {
       }
     } catch (Exception e) {
       wallClock = null;
+      source.time.close();
+      warnAboutWallClock(e);
     }
+  }
+
+  private void warnAboutWallClock(Exception failure) {
+    warnings.accept(
+        "cannot read the wall clock, so a pause of the virtual machine may go undetected: "
+            + CallbackRun.describe(failure));
   }
 
   private void recordUnmeasuredSuspension() {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,18 @@ class ProcUptimeTest {
     assertThat(open("350735 234388\n").nanos()).isEqualTo(350_735_000 * MILLI);
     assertThat(open("350735.123456789").nanos()).isEqualTo(350_735_123_456_789L);
     assertThat(open("0.05 0.00").nanos()).isEqualTo(50 * MILLI);
+  }
+
+  @Test
+  void warnsAboutAnUnusableFileButNotAboutAMissingOne() throws IOException {
+    List<String> warnings = new ArrayList<>();
+    assertThat(ProcUptime.openIfPresent(file, warnings::add)).isNull();
+    assertThat(warnings).isEmpty();
+
+    Files.writeString(file, "up 3 days");
+
+    assertThat(ProcUptime.openIfPresent(file, warnings::add)).isNull();
+    assertThat(warnings).singleElement().asString().contains("does not start with a number");
   }
 
   @Test

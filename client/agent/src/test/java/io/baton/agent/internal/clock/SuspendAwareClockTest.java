@@ -114,7 +114,9 @@ class SuspendAwareClockTest {
 
     assertThat(warnings)
         .containsExactly(
-            "cannot read the clock that detects suspensions, falling back to the wall clock");
+            "cannot read the clock that detects suspensions, falling back to the wall clock:"
+                + " java.io.IOException: Transport endpoint is not connected");
+    assertThat(closed).as("the failed clock source is closed").isTrue();
     slept.addAndGet(60_000 * MILLI);
     assertThat(withWallClock.reading().suspensions()).isEqualTo(1);
   }
@@ -132,6 +134,27 @@ class SuspendAwareClockTest {
     slept.addAndGet(5_000 * MILLI);
 
     assertThat(withWallClock.reading()).isEqualTo(new AgentInstant(before + 5_000 * MILLI, 2, 1));
+  }
+
+  @Test
+  void warnsOnceIfTheWallClockIsUnreadableAtStartup() {
+    broken = true;
+    SuspendAwareClock checked =
+        new SuspendAwareClock(monotonic::get, bootTime, breakable(), warnings::add);
+
+    assertThat(checked.reading()).isEqualTo(new AgentInstant(0, 0, 0));
+    assertThat(warnings).singleElement().asString().contains("wall clock", "not connected");
+  }
+
+  @Test
+  void warnsOnceIfTheWallClockFails() {
+    SuspendAwareClock checked =
+        new SuspendAwareClock(monotonic::get, bootTime, breakable(), warnings::add);
+    broken = true;
+
+    assertThat(checked.reading()).isEqualTo(new AgentInstant(0, 0, 0));
+    assertThat(checked.reading()).isEqualTo(new AgentInstant(0, 0, 0));
+    assertThat(warnings).singleElement().asString().contains("wall clock", "not connected");
   }
 
   @Test
