@@ -60,11 +60,11 @@ public final class CommandFailure extends OperatorException {
     this(code, errors, null, false);
   }
 
-  /** Returns a failure with the same exit code, and with the text appended to the last line. */
+  /** Returns a copy of this failure with the text appended to the last line. */
   public CommandFailure withSuffix(String suffix) {
     List<String> extended = new ArrayList<>(lines);
     extended.set(extended.size() - 1, extended.get(extended.size() - 1) + "; " + suffix);
-    return new CommandFailure(code(), extended);
+    return new CommandFailure(code(), extended, refusal, unknownRequest);
   }
 
   private static String oneLine(String text) {
