@@ -3,12 +3,14 @@ package io.baton.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.agent.health.CheckSettings;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.runtime.AgentRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(30)
 final class LocalModeTest {
   private static final Duration WAIT = Duration.ofSeconds(10);
+  private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   private final AtomicLong skippedNanos = new AtomicLong();
   private final long startNanos = System.nanoTime();
@@ -62,6 +65,25 @@ final class LocalModeTest {
 
   private void skip(Duration time) {
     skippedNanos.addAndGet(time.toNanos());
+  }
+
+  @Test
+  void awaitActiveAcceptsAnyTimeout() throws Exception {
+    try (Agent agent = builder().start()) {
+      assertThat(agent.awaitActive(FOREVER.negated())).isEmpty();
+
+      agent.setReadiness("jobs", Readiness.READY);
+
+      assertThat(agent.awaitActive(FOREVER)).isPresent();
+    }
+  }
+
+  @Test
+  void aHealthCheckAcceptsAnUnlimitedIntervalAndTimeout() throws Exception {
+    CheckSettings once = CheckSettings.DEFAULT.every(FOREVER).within(FOREVER);
+    try (Agent agent = builder().readiness(Readiness.READY).check("db", () -> {}, once).start()) {
+      assertThat(agent.awaitActive(WAIT)).isPresent();
+    }
   }
 
   @Test

@@ -13,6 +13,8 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.RevokeRequest;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class FailoverAdminTest {
   private static final GroupSpec DEFAULTS = GroupSpec.getDefaultInstance();
+  private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   @AutoClose private final InProcessCluster cluster = new InProcessCluster();
   private final Operator operator = cluster.connect();
@@ -131,6 +134,66 @@ final class FailoverAdminTest {
     Drain drain = operator.drain("pay", "pay-2");
     assertThat(drain.response().getRevision()).isGreaterThan(switchover.response().getRevision());
     awaitHolder("pay-1");
+  }
+
+  @Test
+  void aSwitchoverCanBeAwaitedWithoutATimeLimit() {
+    CompletableFuture<Void> finished = startTask(startTwoMembers(DEFAULTS));
+
+    Switchover.Result result =
+        operator
+            .switchover("pay", "pay-2")
+            .awaitWhileHolderFinishes(
+                FOREVER,
+                step -> {
+                  if (step.toString().contains("still finishing")) {
+                    finished.complete(null);
+                  }
+                });
+
+    assertThat(result.active()).isEqualTo("pay-2");
+  }
+
+  @Test
+  void aDrainCanBeAwaitedWithAnyTimeout() {
+    CompletableFuture<Void> finished = startTask(startTwoMembers(DEFAULTS));
+    Drain drain = operator.drain("pay", "pay-1");
+
+    drain.awaitWhileLeasesLeave(FOREVER, line -> finished.complete(null));
+    drain.await(FOREVER.negated());
+
+    awaitHolder("pay-2");
+  }
+
+  @Test
+  void theStatusHasAllGroupsEvenIfOneResponseDoesNot() {
+    for (int i = 0; i < 1_001; i++) {
+      operator.groups().create("group-" + i, DEFAULTS);
+    }
+
+    assertThat(operator.status().getGroupsCount()).isEqualTo(1_001);
+    assertThat(operator.localStatus().getGroupsCount()).isEqualTo(1_001);
+  }
+
+  /** Starts a task that delays a planned handover until the returned future is completed. */
+  private static CompletableFuture<Void> startTask(Agent active) {
+    CompletableFuture<Void> started = new CompletableFuture<>();
+    CompletableFuture<Void> finished = new CompletableFuture<>();
+    Thread task =
+        new Thread(
+            () -> {
+              boolean unused =
+                  active.runIfActive(
+                      "pay",
+                      lease -> {
+                        started.complete(null);
+                        finished.join();
+                      });
+            });
+    task.setDaemon(true);
+    task.start();
+    eventually(started::isDone);
+    return finished;
   }
 
   /** Creates the group "pay" with two members, and returns the active one, "pay-1". */

@@ -18,7 +18,15 @@ public record Deadline(long nanos) {
 
   /** Returns a deadline that is later by the given time. */
   Deadline plus(Duration time) {
-    return new Deadline(nanos + (time.compareTo(MAX_DURATION) < 0 ? time : MAX_DURATION).toNanos());
+    return new Deadline(nanos + clamp(time).toNanos());
+  }
+
+  /** Limits a caller's timeout to a range in which calculations with it cannot overflow. */
+  static Duration clamp(Duration time) {
+    if (time.isNegative()) {
+      return Duration.ZERO;
+    }
+    return time.compareTo(MAX_DURATION) < 0 ? time : MAX_DURATION;
   }
 
   /** Returns the later of the two deadlines. */

@@ -57,12 +57,12 @@ final class RunningDrain implements Drain {
 
   @Override
   public void await(Duration timeout, Consumer<String> progress) {
-    follow(timeout, false, progress);
+    follow(Deadline.clamp(timeout), false, progress);
   }
 
   @Override
   public void awaitWhileLeasesLeave(Duration timeout, Consumer<String> progress) {
-    follow(timeout, true, progress);
+    follow(Deadline.clamp(timeout), true, progress);
   }
 
   private void follow(Duration timeout, boolean extend, Consumer<String> progress) {

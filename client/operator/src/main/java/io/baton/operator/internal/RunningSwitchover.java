@@ -26,12 +26,12 @@ record RunningSwitchover(
 
   @Override
   public Result await(Duration timeout, Consumer<Step> steps) {
-    return follow(timeout, false, steps);
+    return follow(Deadline.clamp(timeout), false, steps);
   }
 
   @Override
   public Result awaitWhileHolderFinishes(Duration timeout, Consumer<Step> steps) {
-    return follow(timeout, true, steps);
+    return follow(Deadline.clamp(timeout), true, steps);
   }
 
   private Result follow(Duration timeout, boolean extend, Consumer<Step> steps) {

@@ -81,7 +81,7 @@ final class MultiCoordinatorWatch implements GroupWatch {
 
   @Override
   public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
-    boolean unused = firstView.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    boolean unused = firstView.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     return Optional.of(latest).filter(view -> view.revision() > 0);
   }
 

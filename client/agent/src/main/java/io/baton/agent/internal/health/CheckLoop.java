@@ -94,8 +94,9 @@ final class CheckLoop {
     currentRun = checkRun;
     try {
       threads.execute(checkRun);
+      long timeoutNanos = TimeUnit.NANOSECONDS.convert(settings.timeout());
       checkRun.timeoutTask =
-          timer.schedule(checkRun::onTimeout, settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+          timer.schedule(checkRun::onTimeout, timeoutNanos, TimeUnit.NANOSECONDS);
       return null;
     } catch (RuntimeException | Error e) {
       currentRun = null;
@@ -122,14 +123,14 @@ final class CheckLoop {
         cause = thrown;
         verdict = next;
       }
-      var unused =
-          timer.schedule(this::runOnce, settings.interval().toNanos(), TimeUnit.NANOSECONDS);
+      long intervalNanos = TimeUnit.NANOSECONDS.convert(settings.interval());
+      var unused = timer.schedule(this::runOnce, intervalNanos, TimeUnit.NANOSECONDS);
     }
     onResult.run();
   }
 
   private String timeoutMessage() {
-    return "timed out after " + settings.timeout().toMillis() + " ms";
+    return "timed out after " + TimeUnit.MILLISECONDS.convert(settings.timeout()) + " ms";
   }
 
   private synchronized void onRunFinished(CheckRun checkRun) {

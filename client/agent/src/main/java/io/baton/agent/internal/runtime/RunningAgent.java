@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Agent} by delegating to an {@link AgentEngine}. */
@@ -134,7 +135,8 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException {
-    return engine.groupRuntimes().get(group).active().await(timeout.toNanos()).map(lease -> lease);
+    long timeoutNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
+    return engine.groupRuntimes().get(group).active().await(timeoutNanos).map(lease -> lease);
   }
 
   @Override

@@ -26,6 +26,7 @@ import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.grpc.Status;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -87,6 +88,17 @@ class GroupWatchTest {
 
   private void awaitRevision(GroupWatch watch, long revision) {
     await().atMost(TIMEOUT).until(() -> watch.latest().revision() == revision);
+  }
+
+  @Test
+  void awaitAcceptsAnUnlimitedTimeout() throws Exception {
+    one.onWatch((request, stream) -> {});
+    try (GroupWatch watch = watch(one.address())) {
+      awaitFirstRequest();
+      one.send(snapshot(10, 4, held(0, "a", 5)).build());
+
+      assertThat(watch.await(ChronoUnit.FOREVER.getDuration())).isPresent();
+    }
   }
 
   @Test
