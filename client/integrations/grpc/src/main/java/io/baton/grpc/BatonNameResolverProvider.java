@@ -64,15 +64,28 @@ public final class BatonNameResolverProvider extends NameResolverProvider {
             : System.getenv().getOrDefault("BATON_ENDPOINTS", "127.0.0.1:7000");
     String[] path = String.valueOf(target.getPath()).split("/", -1);
     if (path.length < 2 || path.length > 3 || path[1].isEmpty()) {
-      throw new IllegalArgumentException(
-          "invalid target " + target + ": expected baton:///GROUP or baton:///GROUP/SLOT");
+      throw invalidTarget(target);
     }
-    int slot = path.length == 3 ? Integer.parseInt(path[2]) : 0;
+    int slot = path.length == 3 ? parseSlot(target, path[2]) : 0;
     return new ActiveResolver(
         path[1],
         slot,
         listener ->
             GroupWatch.builder().endpoints(endpoints).group(path[1]).listener(listener).open(),
         args.getSynchronizationContext());
+  }
+
+  private static int parseSlot(URI target, String text) {
+    if (!text.matches("\\+?[0-9]{1,9}")) {
+      throw invalidTarget(target);
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static IllegalArgumentException invalidTarget(URI target) {
+    return new IllegalArgumentException(
+        "invalid target "
+            + target
+            + ": expected baton:///GROUP or baton:///GROUP/SLOT, where SLOT is a number from 0");
   }
 }

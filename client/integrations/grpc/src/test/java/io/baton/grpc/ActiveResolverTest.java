@@ -42,6 +42,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ActiveResolverTest {
   private final List<StatusOr<List<EquivalentAddressGroup>>> results = new ArrayList<>();
@@ -155,15 +157,23 @@ class ActiveResolverTest {
         .contains("does not advertise an address");
   }
 
-  @Test
-  void registersTheProviderAndRejectsATargetWithoutAGroup() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "baton:///",
+        "baton:///orders/",
+        "baton:///orders/x",
+        "baton:///orders/-1",
+        "baton:///orders/99999999999"
+      })
+  void registersTheProviderAndRejectsAnInvalidTarget(String target) {
     assertThat(NameResolverRegistry.getDefaultRegistry().getProviderForScheme("baton"))
         .isInstanceOf(BatonNameResolverProvider.class);
     assertThatThrownBy(
             () ->
                 new BatonNameResolverProvider()
                     .newNameResolver(
-                        URI.create("baton:///"),
+                        URI.create(target),
                         NameResolver.Args.newBuilder()
                             .setDefaultPort(80)
                             .setProxyDetector(address -> null)
@@ -178,7 +188,7 @@ class ActiveResolverTest {
                                   }
                                 })
                             .build()))
-        .hasMessageContaining("baton:///GROUP");
+        .hasMessageContainingAll(target, "baton:///GROUP");
   }
 
   /** Provides a real channel with a resolver whose group updates come from this test. */
