@@ -1,7 +1,9 @@
 package io.baton.cli.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +18,10 @@ public final class WrappedText {
 
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]+m");
   private static final Pattern BREAK = Pattern.compile(" +");
+
+  /** Matches one character as displayed, including its combining marks. */
+  private static final Pattern CHARACTER = Pattern.compile("\\X");
+
   private static final int HANGING_INDENT = 2;
 
   private WrappedText() {}
@@ -55,7 +61,7 @@ public final class WrappedText {
    * @param columns the maximum line length, or 0 to leave the text unchanged
    */
   public static String fit(String text, int columns) {
-    return columns <= 0 || (text.length() <= columns && text.indexOf('\n') < 0)
+    return columns <= 0 || (width(text) <= columns && text.indexOf('\n') < 0)
         ? text
         : text.lines()
                 .map(line -> String.join("\n", wrapLine(line, columns)))
@@ -112,7 +118,29 @@ public final class WrappedText {
       return text;
     }
     int kept = Math.max(2, columns - 2);
-    int end = kept / 2;
-    return text.substring(0, kept - end) + ".." + text.substring(text.length() - end);
+    List<String> characters = CHARACTER.matcher(text).results().map(MatchResult::group).toList();
+    String head = String.join("", takeFitting(characters, kept - kept / 2));
+    List<String> tail = takeFitting(reversed(characters), kept - width(head));
+    return head + ".." + String.join("", reversed(tail));
+  }
+
+  /** Returns the leading characters that fit into the given number of columns. */
+  private static List<String> takeFitting(List<String> characters, int columns) {
+    int count = 0;
+    int used = 0;
+    for (String character : characters) {
+      used += width(character);
+      if (used > columns) {
+        break;
+      }
+      count++;
+    }
+    return characters.subList(0, count);
+  }
+
+  private static List<String> reversed(List<String> characters) {
+    List<String> copy = new ArrayList<>(characters);
+    Collections.reverse(copy);
+    return copy;
   }
 }

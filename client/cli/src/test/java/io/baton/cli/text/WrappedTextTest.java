@@ -40,6 +40,21 @@ class WrappedTextTest {
     assertThat(WrappedText.width("\u6771\u4eac e\u0301")).isEqualTo(6);
   }
 
+  @Test
+  void shortensByColumnsAndKeepsCharactersWhole() {
+    assertThat(WrappedText.shorten("abcdefghij", 7)).isEqualTo("abc..ij");
+    assertThat(WrappedText.shorten("\u6771".repeat(6), 10)).isEqualTo("\u6771\u6771..\u6771\u6771");
+    assertThat(WrappedText.shorten("\ud83d\ude00".repeat(6), 8))
+        .isEqualTo("\ud83d\ude00..\ud83d\ude00\ud83d\ude00");
+    assertThat(WrappedText.shorten("e\u0301".repeat(6), 4)).isEqualTo("e\u0301..e\u0301");
+  }
+
+  @Test
+  void wrapsWideCharactersByColumns() {
+    assertThat(WrappedText.fit("\u6771\u4eac \u6771\u4eac", 6))
+        .isEqualTo("\u6771\u4eac\n  \u6771\u4eac");
+  }
+
   @Property(tries = 500)
   void noLineIsTooLongAndNoWordIsLost(
       @ForAll @Size(max = 40)
