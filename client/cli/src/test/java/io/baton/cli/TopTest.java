@@ -7,11 +7,14 @@ import static org.awaitility.Awaitility.await;
 import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.ListGroupsResponse;
 import io.grpc.Status;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +50,19 @@ class TopTest {
         .contains("revision 41")
         .doesNotContain("\u001b");
     assertThat(sentRequests()).hasSize(1);
+  }
+
+  @Test
+  void showsTheGroupsThatDoNotFitIntoTheStatusResponse() {
+    List<Group> groups =
+        IntStream.rangeClosed(1, 1_001)
+            .mapToObj(i -> Group.newBuilder().setName("group-" + i).build())
+            .toList();
+    coordinator
+        .replies(GetStatusResponse.newBuilder().addAllGroups(groups.subList(0, 1_000)).build())
+        .replies(ListGroupsResponse.newBuilder().addAllGroups(groups).build());
+
+    assertThat(run(Terminal.NONE, "top").out()).contains("group-1001");
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.proto.v1.Coordinator;
-import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Member;
@@ -53,7 +52,7 @@ public final class StatusCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     Operator operator = context.operator(cluster);
-    GetStatusResponse fullStatus = read.local ? operator.localStatus() : operator.status();
+    GetStatusResponse fullStatus = fetchStatus(operator, read.local);
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
     Set<String> answering = answering(cluster, fullStatus);
     StatusDiagnosis diagnosis =
@@ -119,8 +118,7 @@ public final class StatusCommand extends ClusterSubcommand {
   }
 
   static GetStatusResponse fetchStatus(Operator operator, boolean local) {
-    GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
-    return operator.cluster().overview(request);
+    return local ? operator.localStatus() : operator.status();
   }
 
   static Set<String> answering(ClusterClient cluster, GetStatusResponse status) {
