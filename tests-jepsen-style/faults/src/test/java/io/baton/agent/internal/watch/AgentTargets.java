@@ -3,7 +3,7 @@ package io.baton.agent.internal.watch;
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.PortAccessPolicy;
-import io.baton.agent.internal.transport.CoordinatorEndpoint;
+import io.baton.tls.HostPort;
 import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
@@ -41,7 +41,7 @@ public final class AgentTargets {
         FuzzTarget.ofText(
                 "CoordinatorAddresses",
                 text ->
-                    CoordinatorAddresses.parse(List.of(text)).forEach(CoordinatorEndpoint::parse),
+                    CoordinatorAddresses.parse(List.of(text)).forEach(HostPort::parse),
                 "n1:7000, http://n2.test/",
                 "[::1%lo]:7000 ::1:7000")
             .rejectingWith(IllegalArgumentException.class));
