@@ -5,6 +5,7 @@ import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
@@ -17,6 +18,7 @@ import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.UpdateGroupRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -90,6 +92,22 @@ public final class GroupAdmin {
         .filter(lease -> !lease.hasRelease())
         .map(Lease::getMember)
         .toList();
+  }
+
+  /** Reads the leader's revision, on which the ids of later requests are based. */
+  public void refreshRevision() {
+    revision = call(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())).getRevision();
+  }
+
+  /** Sets the group's promote deadline, which moves no lease. */
+  public void updatePromoteDeadline(long millis) {
+    UpdateGroupRequest request =
+        UpdateGroupRequest.newBuilder()
+            .setId(newId())
+            .setName(name)
+            .setSpec(GroupSpec.newBuilder().setPromoteMillis(millis))
+            .build();
+    revision = call(stub -> stub.updateGroup(request)).getRevision();
   }
 
   /** Requests a switchover to the member, and returns without waiting for the handover. */

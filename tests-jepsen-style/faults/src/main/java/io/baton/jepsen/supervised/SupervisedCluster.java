@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 
 /**
  * Three coordinators, and a network in which each member can be cut off from them. Several groups
- * can use one stage concurrently.
+ * can use one cluster concurrently.
  */
 public final class SupervisedCluster implements AutoCloseable {
-  /** For whatever has to come. */
+  /** The timeout of every wait for a condition. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path directory = TemporaryDirectories.create("baton-supervised.");
@@ -53,7 +53,7 @@ public final class SupervisedCluster implements AutoCloseable {
     return new SupervisedCluster(ClusterPlan.of(3).withHome(home));
   }
 
-  /** Its disk can stall, where there is a compiler for that. */
+  /** Places a coordinator in the network. Its disk can stall if a C compiler is available. */
   private ProcessLocation coordinator(String id) {
     ProcessLocation site = network.coordinator(id);
     return shim.map(
@@ -83,11 +83,15 @@ public final class SupervisedCluster implements AutoCloseable {
     return GroupAdmin.create(cluster, name, spec);
   }
 
+  public LocalCluster coordinators() {
+    return cluster;
+  }
+
   public Distribution distribution() {
     return distribution;
   }
 
-  /** Where logs are. */
+  /** Returns the directory that contains the logs. */
   public Path directory() {
     return directory;
   }
@@ -108,7 +112,7 @@ public final class SupervisedCluster implements AutoCloseable {
     return network.partition(List.of(group + "-" + member), coordinators);
   }
 
-  /** Whether {@link #stall} is supported. */
+  /** Returns whether {@link #stall} has an effect, which requires a C compiler. */
   public boolean canStall() {
     return !disks.isEmpty();
   }
@@ -120,7 +124,7 @@ public final class SupervisedCluster implements AutoCloseable {
     disks.forEach(disk -> disk.fsyncDelay(Duration.ZERO));
   }
 
-  /** Leaves logs behind. */
+  /** Keeps the log files after {@link #close}. */
   public void keepFiles() {
     cluster.keepFiles();
   }

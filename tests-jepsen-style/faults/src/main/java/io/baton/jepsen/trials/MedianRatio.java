@@ -33,7 +33,8 @@ public record MedianRatio(double median, double baselineMedian, double low, doub
     return random.ints(values.size(), 0, values.size()).mapToObj(values::get).toList();
   }
 
-  private static double median(List<Double> values) {
+  /** Returns the median of a sample that is not empty. */
+  static double median(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }

@@ -40,10 +40,11 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
     try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
         TrialCluster trialCluster = TrialCluster.open(setup.withTtl(options.ttl()))) {
+      CommandBaseline baseline = new CommandBaseline(trialCluster.cluster());
       int worst = PASSED;
       for (Variant variant : variants) {
-        worst =
-            Experiment.worse(worst, run(variant, options.trials(), trialCluster, delayProbe, out));
+        int status = run(variant, options.trials(), trialCluster, baseline, delayProbe, out);
+        worst = Experiment.worse(worst, status);
       }
       if (worst == FAILED) {
         trialCluster.keepFiles();
@@ -57,19 +58,22 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
       Variant variant,
       int trials,
       TrialCluster trialCluster,
+      CommandBaseline baseline,
       SchedulingDelayProbe delayProbe,
       PrintStream out)
       throws InterruptedException {
     out.println(variant.title() + " (TTL " + trialCluster.ttlMillis() + " ms)");
     TrialEvaluation evaluation = new TrialEvaluation(variant.bounds().of(trialCluster.ttlMillis()));
     for (int i = 0; i < variant.warmUps() && !evaluation.hasViolations(); i++) {
-      out.println(
-          evaluation.addWarmUp(
-              runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
+      // The baseline's code is warmed up too, but the samples are discarded.
+      TrialResult result = runTrial(variant, trialCluster, baseline::sample, delayProbe);
+      out.println(evaluation.addWarmUp(result, delayProbe.maxDelayMillis()));
     }
     for (int i = 0; i < trials && !evaluation.hasViolations(); i++) {
-      out.println(
-          evaluation.add(runTrial(variant, trialCluster, delayProbe), delayProbe.maxDelayMillis()));
+      TrialResult result =
+          runTrial(
+              variant, trialCluster, () -> evaluation.addBaseline(baseline.sample()), delayProbe);
+      out.println(evaluation.add(result, delayProbe.maxDelayMillis()));
     }
     evaluation.summary().forEach(out::println);
     out.println();
@@ -77,10 +81,14 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
   }
 
   private static TrialResult runTrial(
-      Variant variant, TrialCluster trialCluster, SchedulingDelayProbe delayProbe)
+      Variant variant,
+      TrialCluster trialCluster,
+      Runnable sampleBaseline,
+      SchedulingDelayProbe delayProbe)
       throws InterruptedException {
     try {
       trialCluster.settle();
+      sampleBaseline.run();
       delayProbe.reset();
       return variant.trial().on(trialCluster);
     } catch (IllegalStateException failure) {

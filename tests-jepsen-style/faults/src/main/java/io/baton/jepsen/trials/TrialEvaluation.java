@@ -14,6 +14,7 @@ public final class TrialEvaluation {
 
   private final TimeBounds bounds;
   private final List<Double> counted = new ArrayList<>();
+  private final List<Double> baseline = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private int warmUps;
   private int trials;
@@ -28,6 +29,11 @@ public final class TrialEvaluation {
   String addWarmUp(TrialResult result, double schedulingDelayMillis) {
     warmUps++;
     return line("warm-up " + warmUps, result, schedulingDelayMillis, "not counted");
+  }
+
+  /** Adds samples of the baseline, in milliseconds. The bounds are relative to their median. */
+  public void addBaseline(List<Double> millis) {
+    baseline.addAll(millis);
   }
 
   /** Adds the result of a trial, and returns the line to print. */
@@ -71,7 +77,8 @@ public final class TrialEvaluation {
       return Experiment.TOO_BUSY;
     }
     boolean within =
-        median() <= (double) bounds.medianMillis() && maximum() <= (double) bounds.maximumMillis();
+        median(counted) <= bounds.medianMillis(median(baseline))
+            && maximum() <= bounds.maximumMillis(median(baseline));
     return within ? Experiment.PASSED : Experiment.FAILED;
   }
 
@@ -91,30 +98,25 @@ public final class TrialEvaluation {
   }
 
   private String times() {
+    double baselineMillis = median(baseline);
     return String.format(
         Locale.ROOT,
-        "median %.1f ms%s, maximum %.1f ms%s, %d of %d trials counted",
-        median(),
-        bound(bounds.medianMillis()),
+        "median %.1f ms%s, maximum %.1f ms%s, %d of %d trials counted%s",
+        median(counted),
+        bound(bounds.medianMillis(baselineMillis)),
         maximum(),
-        bound(bounds.maximumMillis()),
+        bound(bounds.maximumMillis(baselineMillis)),
         counted.size(),
-        trials);
+        trials,
+        baseline.isEmpty() ? "" : String.format(Locale.ROOT, "; baseline %.1f ms", baselineMillis));
   }
 
-  private static String bound(long millis) {
-    return millis == TimeBounds.UNBOUNDED ? "" : " (at most " + millis + ")";
+  private static String bound(double millis) {
+    return Double.isInfinite(millis) ? "" : String.format(Locale.ROOT, " (at most %.0f)", millis);
   }
 
-  private double median() {
-    List<Double> sorted = counted.stream().sorted().toList();
-    int middle = sorted.size() / 2;
-    if (sorted.isEmpty()) {
-      return 0;
-    }
-    return sorted.size() % 2 == 1
-        ? sorted.get(middle)
-        : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+  private static double median(List<Double> millis) {
+    return millis.isEmpty() ? 0 : MedianRatio.median(millis);
   }
 
   private double maximum() {

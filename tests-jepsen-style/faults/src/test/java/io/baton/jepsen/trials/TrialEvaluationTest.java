@@ -11,7 +11,7 @@ final class TrialEvaluationTest {
 
   @Test
   void timesWithinTheBoundsPass() {
-    TrialEvaluation evaluation = evaluate(new TimeBounds(100, 200), 90, 100, 180);
+    TrialEvaluation evaluation = evaluate(new TimeBounds(100, 200, 1), 90, 100, 180);
 
     assertThat(evaluation.exitStatus()).isEqualTo(Experiment.PASSED);
   }
@@ -32,6 +32,26 @@ final class TrialEvaluationTest {
   void oneTimeAboveTheMaximumIsAFailure() {
     assertThat(evaluate(TimeBounds.maximum(200), 1, 2, 201).exitStatus())
         .isEqualTo(Experiment.FAILED);
+  }
+
+  @Test
+  void theSameHandoverTimePassesWithASlowBaselineAndFailsWithAFastOne() {
+    double handover = 10.0 * TimeBounds.BASELINES_PER_HANDOVER;
+    TrialEvaluation slow = evaluate(TimeBounds.median(0), handover);
+    slow.addBaseline(List.of(1.0, 10.0, 11.0));
+    TrialEvaluation fast = evaluate(TimeBounds.median(0), handover);
+    fast.addBaseline(List.of(1.0, 9.0, 500.0));
+
+    assertThat(slow.exitStatus()).isEqualTo(Experiment.PASSED);
+    assertThat(fast.exitStatus()).isEqualTo(Experiment.FAILED);
+  }
+
+  @Test
+  void theAllowanceForEachHandoverIsAddedToTheWait() {
+    TimeBounds bounds = TimeBounds.maximum(1_000).withHandovers(3);
+
+    assertThat(bounds.maximumMillis(2)).isEqualTo(1_000 + 6.0 * TimeBounds.BASELINES_PER_HANDOVER);
+    assertThat(bounds.medianMillis(2)).isInfinite();
   }
 
   @Test

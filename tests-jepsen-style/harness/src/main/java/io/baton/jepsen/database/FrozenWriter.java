@@ -23,6 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * the writer. Nothing that the writer writes afterwards may be committed.
  */
 public final class FrozenWriter implements AutoCloseable {
+  /** The time for which the successor waits before it terminates the writer's session. */
+  public static final Duration GRACE_PERIOD = Fence.GRACE_PERIOD;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_RUN_MILLIS = 50;
 

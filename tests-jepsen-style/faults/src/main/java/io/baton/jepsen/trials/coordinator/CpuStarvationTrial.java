@@ -24,13 +24,17 @@ import java.util.regex.Pattern;
  * coordinators, waits for a leader, and kills it. The other coordinators are killed before the next
  * trial.
  *
- * <p>A stable leader must be elected within ten seconds after two coordinators are reachable, since
- * no election is possible before that, and again within ten seconds after the leader is killed.
+ * <p>A stable leader must be elected after two coordinators are reachable, since no election is
+ * possible before that, and again after the leader is killed. The baseline for both times is the
+ * startup time of the coordinators under the same limit.
  */
 public final class CpuStarvationTrial {
   private static final int PERCENT = 20;
   private static final int COORDINATORS = 3;
-  private static final double MAX_SECONDS = 10;
+
+  /** The bound for an election, as a multiple of the time until two coordinators are reachable. */
+  private static final int MAX_STARTUPS = 3;
+
   private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int EXIT_SKIPPED = 77;
@@ -115,8 +119,11 @@ public final class CpuStarvationTrial {
         first.term() - before,
         replaced,
         second.term() - first.term());
-    if (Math.max(elected, replaced) > MAX_SECONDS) {
-      log.recordViolation("trial %d: no leader for more than %.0f s", trial, MAX_SECONDS);
+    double maxSeconds = MAX_STARTUPS * seconds(started, reached);
+    if (Math.max(elected, replaced) > maxSeconds) {
+      log.recordViolation(
+          "trial %d: no leader for more than %.1f s, which is %d times the startup time",
+          trial, maxSeconds, MAX_STARTUPS);
     }
   }
 

@@ -36,7 +36,7 @@ public final class LeaderLossTrial {
         List.of(
             new TimedExperiment.Variant(
                 "leader, kill -9: longest gap in acknowledged writes",
-                ttl -> TimeBounds.median(1_200),
+                ttl -> TimeBounds.median(2 * TimeBounds.MAX_ELECTION_MILLIS),
                 trialCluster -> trial(trialCluster, trialCluster.cluster()::kill9, leader -> {})),
             new TimedExperiment.Variant(
                 "leader, SIGSTOP: longest gap in acknowledged writes",

@@ -8,6 +8,7 @@ import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialCluster;
 import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.TrialMember;
@@ -24,7 +25,6 @@ import java.util.stream.IntStream;
 public final class RestoreTrial {
   private static final String PAGE = "operations/disaster-recovery.md";
   private static final long MAX_TTL_MILLIS = 8_000;
-  private static final long ALLOWED_MILLIS = MAX_TTL_MILLIS + 5_000;
 
   private final TrialCluster trialCluster;
   private final LocalCluster cluster;
@@ -201,6 +201,8 @@ public final class RestoreTrial {
   private void startAndCheck(String scenario, long highest) throws InterruptedException {
     long started = System.nanoTime();
     cluster.startAll();
+    cluster.awaitServing();
+    long startupMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
     long millis =
         TimeUnit.NANOSECONDS.toMillis(
             trialCluster.awaitActivation(trialCluster.members(), started) - started);
@@ -210,7 +212,9 @@ public final class RestoreTrial {
         "%s: a member was active %d ms after the coordinators were started (maximum TTL %d ms),"
             + " with epoch %d after revision %d",
         scenario, millis, MAX_TTL_MILLIS, epoch, highest);
-    if (epoch <= highest || millis < MAX_TTL_MILLIS || millis > ALLOWED_MILLIS) {
+    // The upper bound excludes the startup, whose duration depends on the machine.
+    boolean late = millis - startupMillis > TimeBounds.MAX_FAILOVER_TTLS * MAX_TTL_MILLIS;
+    if (epoch <= highest || millis < MAX_TTL_MILLIS || late) {
       log.recordViolation(
           "%s: the epoch is too low, or the lease was granted too early or too late", scenario);
     }

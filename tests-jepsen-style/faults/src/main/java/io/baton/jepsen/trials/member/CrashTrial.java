@@ -29,7 +29,8 @@ public final class CrashTrial {
 
   /** Returns the bounds for the time from a holder's death until its slot has a new holder. */
   static TimeBounds bounds(long ttlMillis) {
-    return new TimeBounds(ttlMillis + 100, ttlMillis + 500);
+    return new TimeBounds(
+        TimeBounds.MEDIAN_FAILOVER_TTLS * ttlMillis, TimeBounds.MAX_FAILOVER_TTLS * ttlMillis, 1);
   }
 
   static TrialResult trial(TrialCluster trialCluster) throws InterruptedException {

@@ -30,12 +30,12 @@ public final class DoubleFailureTrial {
             new TimedExperiment.Variant(
                 "both at once: from kill -9 of the active member and the coordinator leader to"
                     + " onActive",
-                ttl -> TimeBounds.median(ttl + 500),
+                ttl -> TimeBounds.median(ttl + TimeBounds.MAX_ELECTION_MILLIS),
                 DoubleFailureTrial::together),
             new TimedExperiment.Variant(
                 "both, the active member 2 s earlier: from kill -9 of the coordinator leader to"
                     + " onActive",
-                ttl -> TimeBounds.maximum(ttl + 300),
+                ttl -> TimeBounds.maximum(ttl + TimeBounds.MIN_ELECTION_MILLIS),
                 DoubleFailureTrial::oneAfterTheOther)));
   }
 

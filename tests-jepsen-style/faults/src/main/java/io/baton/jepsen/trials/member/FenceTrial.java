@@ -10,6 +10,7 @@ import io.baton.jepsen.trials.TrialOptions;
 import io.baton.jepsen.trials.TrialResult;
 import java.io.PrintStream;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -18,7 +19,10 @@ import java.util.List;
  * control run without the fence shows what the fence prevents.
  */
 public final class FenceTrial implements Experiment {
-  private static final long CLAIM_MILLIS = 1_000;
+  /** A claim waits for one grace period, and then for the database to end the writer's session. */
+  private static final TimeBounds BOUNDS =
+      TimeBounds.maximum(4.0 * FrozenWriter.GRACE_PERIOD.toMillis());
+
   private static final int UNFENCED_TRIALS = 5;
 
   @Override
@@ -41,7 +45,10 @@ public final class FenceTrial implements Experiment {
       throws InterruptedException {
     try (DatabaseServer database = DatabaseServer.start(kind)) {
       out.println(kind + ": a writer is frozen until its successor has claimed the fence");
-      TrialEvaluation evaluation = new TrialEvaluation(TimeBounds.maximum(CLAIM_MILLIS));
+      TrialEvaluation evaluation = new TrialEvaluation(BOUNDS);
+      List<FrozenWriter.Result> unfenced = runUnfenced(database);
+      // Nothing blocks the claims of the control run, so they are the baseline.
+      evaluation.addBaseline(unfenced.stream().map(FrozenWriter.Result::claimMillis).toList());
       try (FrozenWriter writer = FrozenWriter.open(database, true)) {
         for (int i = 0; i < trials; i++) {
           delayProbe.reset();
@@ -62,7 +69,7 @@ public final class FenceTrial implements Experiment {
       evaluation.summary().forEach(out::println);
       out.println(
           "without the fence: "
-              + countUnfencedLateWrites(database)
+              + unfenced.stream().mapToInt(FrozenWriter.Result::lateWrites).sum()
               + " stale writes were committed");
       out.println();
       return evaluation.exitStatus();
@@ -71,14 +78,14 @@ public final class FenceTrial implements Experiment {
     }
   }
 
-  private static int countUnfencedLateWrites(DatabaseServer database)
+  private static List<FrozenWriter.Result> runUnfenced(DatabaseServer database)
       throws InterruptedException, SQLException {
-    int late = 0;
+    List<FrozenWriter.Result> results = new ArrayList<>();
     try (FrozenWriter writer = FrozenWriter.open(database, false)) {
       for (int i = 0; i < UNFENCED_TRIALS; i++) {
-        late += writer.freeze().lateWrites();
+        results.add(writer.freeze());
       }
     }
-    return late;
+    return results;
   }
 }

@@ -10,6 +10,7 @@ import io.baton.jepsen.supervised.SupervisedCluster;
 import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.trials.Concurrently;
 import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialOptions;
 import io.baton.jepsen.trials.TrialResult;
 import io.baton.proto.v1.GroupSpec;
@@ -31,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 public final class LongStopTrial implements Experiment {
   private static final Duration TTL = Duration.ofSeconds(5);
   private static final Duration DEMOTE_DEADLINE = Duration.ofMinutes(5);
-  private static final Duration MARGIN = Duration.ofSeconds(1);
 
   /** The fault that is injected into the holder in the middle of its stop. */
   private enum Fault {
@@ -129,8 +129,8 @@ public final class LongStopTrial implements Experiment {
     if (sinceFault.isNegative()) {
       violations.add("the successor did not wait for the holder");
     }
-    if (sinceFault.compareTo(ttl.plus(MARGIN)) > 0) {
-      violations.add("the successor started later than " + ttl.plus(MARGIN).toMillis() + " ms");
+    if (sinceFault.toMillis() > TimeBounds.MAX_FAILOVER_TTLS * ttl.toMillis()) {
+      violations.add("the successor started later than " + TimeBounds.MAX_FAILOVER_TTLS + " TTLs");
     }
     return TrialResult.of(sinceFault.toNanos(), "after the fault", violations);
   }

@@ -44,7 +44,8 @@ public final class PeerAgreementTrial {
 
   private static TimeBounds bounds(long ttlMillis) {
     return new TimeBounds(
-        CrashTrial.bounds(ttlMillis).medianMillis(),
-        CrashTrial.bounds(Math.max(ttlMillis, PROMISE_MILLIS)).maximumMillis());
+        CrashTrial.bounds(ttlMillis).medianWaitMillis(),
+        CrashTrial.bounds(Math.max(ttlMillis, PROMISE_MILLIS)).maximumWaitMillis(),
+        1);
   }
 }

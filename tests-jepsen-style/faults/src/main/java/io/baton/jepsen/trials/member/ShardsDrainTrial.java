@@ -42,8 +42,7 @@ public final class ShardsDrainTrial {
   private static final int WAVES = SHARE / MAX_MOVES;
 
   private static final TimeBounds BOUNDS =
-      TimeBounds.median(
-          WAVES * (SwitchoverTrial.BOUNDS.medianMillis() + TrialCluster.ON_PASSIVE_MILLIS));
+      TimeBounds.median(WAVES * TrialCluster.ON_PASSIVE_MILLIS).withHandovers(WAVES);
 
   private static final GroupSpec SPEC =
       GroupSpec.newBuilder()

@@ -8,6 +8,7 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.trials.CommandBaseline;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimeBounds;
@@ -40,7 +41,6 @@ public final class ShardsTrial {
   private static final int MEMBERS = 10;
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final long COOL_DOWN_MILLIS = 2_000;
-  private static final long AFTER_TTL_MILLIS = 1_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final LocalCluster cluster;
@@ -99,8 +99,10 @@ public final class ShardsTrial {
             + ttlMillis
             + " ms)");
     TrialEvaluation evaluation =
-        new TrialEvaluation(TimeBounds.maximum(ttlMillis + AFTER_TTL_MILLIS));
+        new TrialEvaluation(TimeBounds.maximum(TimeBounds.MAX_FAILOVER_TTLS * ttlMillis));
+    CommandBaseline baseline = new CommandBaseline(cluster);
     for (int i = 0; i < trials && !evaluation.hasViolations(); i++) {
+      evaluation.addBaseline(baseline.sample());
       delayProbe.reset();
       TrialResult result = trial("m" + i % MEMBERS);
       out.println(evaluation.add(result, delayProbe.maxDelayMillis()));

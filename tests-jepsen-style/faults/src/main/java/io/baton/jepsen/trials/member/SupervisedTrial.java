@@ -8,6 +8,7 @@ import io.baton.jepsen.supervised.SupervisedCluster;
 import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
 import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.jepsen.trials.CommandBaseline;
 import io.baton.jepsen.trials.Experiment;
 import io.baton.jepsen.trials.TimeBounds;
 import io.baton.jepsen.trials.TrialEvaluation;
@@ -30,12 +31,11 @@ public record SupervisedTrial(Containment level) implements Experiment {
   private static final Duration TTL = Duration.ofSeconds(4);
 
   /**
-   * The bound for the median takeover time after the command is killed. It does not depend on the
-   * TTL.
+   * The allowance for a takeover, in handovers. The supervisors also have to clean up the old
+   * instance, and to start the new one.
    */
-  private static final long CRASH_MILLIS = 150;
+  private static final int HANDOVERS = 3;
 
-  private static final long FROZEN_MILLIS = 300;
   private static final int FAULTS_PER_TRIAL = 10;
   private static final int MAX_STALL_MILLIS = 6_000;
 
@@ -74,12 +74,13 @@ public record SupervisedTrial(Containment level) implements Experiment {
         List.of(
             new Variant(
                 "kill -9 of the command: until its successor starts",
-                TimeBounds.median(CRASH_MILLIS),
+                TimeBounds.median(0).withHandovers(HANDOVERS),
                 trials,
                 SupervisedTrial::crash),
             new Variant(
                 "SIGSTOP of every process of the node: until its successor starts",
-                TimeBounds.median(ttlMillis + FROZEN_MILLIS),
+                TimeBounds.median(TimeBounds.MEDIAN_FAILOVER_TTLS * ttlMillis)
+                    .withHandovers(HANDOVERS),
                 Math.max(1, trials / 2),
                 SupervisedTrial::freeze),
             new Variant(
@@ -97,22 +98,28 @@ public record SupervisedTrial(Containment level) implements Experiment {
                 level.option(),
                 "--restarts=0",
                 "--restart-window=1s")) {
+      CommandBaseline baseline = new CommandBaseline(cluster.coordinators());
       int worst = PASSED;
       for (int i = 0; i < variants.size() && group.overlaps().isEmpty(); i++) {
-        worst = Experiment.worse(worst, run(variants.get(i), group, delayProbe, out));
+        worst = Experiment.worse(worst, run(variants.get(i), group, baseline, delayProbe, out));
       }
       return worst;
     }
   }
 
   private static int run(
-      Variant variant, SupervisedGroup group, SchedulingDelayProbe delayProbe, PrintStream out)
+      Variant variant,
+      SupervisedGroup group,
+      CommandBaseline baseline,
+      SchedulingDelayProbe delayProbe,
+      PrintStream out)
       throws InterruptedException {
     out.println(variant.title());
     TrialEvaluation evaluation = new TrialEvaluation(variant.bounds());
     for (int i = 0; i < variant.trials() && !evaluation.hasViolations(); i++) {
       try {
         Running running = group.awaitRunning();
+        evaluation.addBaseline(baseline.sample());
         delayProbe.reset();
         Duration time = variant.trial().on(group, running);
         double schedulingDelayMillis = delayProbe.maxDelayMillis();

@@ -16,9 +16,9 @@ import java.util.Optional;
 public final class SwitchoverTrial {
   /**
    * The bounds for a graceful handover, excluding the duration of the previous holder's {@code
-   * onPassive}.
+   * onPassive}. A handover waits for no timer.
    */
-  static final TimeBounds BOUNDS = TimeBounds.median(50);
+  private static final TimeBounds BOUNDS = TimeBounds.median(0);
 
   /** The number of warm-up trials. A freshly started JVM still interprets the handover code. */
   static final int WARM_UPS = 10;

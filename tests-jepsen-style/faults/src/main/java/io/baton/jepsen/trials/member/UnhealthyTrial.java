@@ -29,11 +29,14 @@ public final class UnhealthyTrial {
   private static final GroupSpec SPEC =
       GroupSpec.newBuilder().setFailover(FailoverPolicy.newBuilder().setCoolDownMillis(0)).build();
 
+  /** The time for which the service allows its loop to stall. */
+  private static final long MAX_STALL_MILLIS = 3_000;
+
   /**
-   * The longest time until a hang is detected: the service's loop may stall for 3 s, and is checked
-   * every 750 ms.
+   * The interval at which the agent checks the loop. The first check after the allowed stall must
+   * detect the hang, so the handover has to finish before the second.
    */
-  private static final long HUNG_MILLIS = 3_750;
+  private static final long CHECK_INTERVAL_MILLIS = MAX_STALL_MILLIS / 4;
 
   private UnhealthyTrial() {}
 
@@ -46,7 +49,7 @@ public final class UnhealthyTrial {
                 trialCluster -> trial(trialCluster, "ill")),
             new TimedExperiment.Variant(
                 "hung: from the stall of the loop to the successor's onActive",
-                ttl -> TimeBounds.maximum(HUNG_MILLIS + 500),
+                ttl -> TimeBounds.maximum(MAX_STALL_MILLIS + 2 * CHECK_INTERVAL_MILLIS),
                 trialCluster -> trial(trialCluster, "hang"))));
   }
 

@@ -4,13 +4,11 @@ import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ReplicaComparator;
-import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import io.baton.jepsen.trials.ClusterSetup;
 import io.baton.jepsen.trials.GuaranteeReport;
 import io.baton.jepsen.trials.RetryingAdminClient;
 import io.baton.jepsen.trials.TimedHandover;
 import io.baton.jepsen.trials.TrialCluster;
-import io.baton.jepsen.trials.TrialEvaluation;
 import io.baton.jepsen.trials.TrialMember;
 import io.baton.jepsen.trials.TrialResult;
 import io.baton.jepsen.trials.UnaffectedMembers;
@@ -42,12 +40,6 @@ final class RollingUpgrade {
       new ClusterSetup(Optional.of(Duration.ofSeconds(5)), GroupSpec.getDefaultInstance(), 3, true);
 
   /**
-   * A tenth of the TTL, while a switchover takes about a hundredth. The bound is only checked if
-   * the machine is quiet.
-   */
-  private static final double MAX_HANDOVER_MILLIS = 500;
-
-  /**
    * Forces frequent snapshots, so that each release has to read and install the other's snapshots.
    */
   private static final String[] FREQUENT_SNAPSHOTS = {
@@ -67,19 +59,16 @@ final class RollingUpgrade {
   private final InstalledRelease current;
   private final GuaranteeReport report;
   private final TrialCluster trialCluster;
-  private final SchedulingDelayProbe delayProbe;
 
   private RollingUpgrade(
       InstalledRelease old,
       InstalledRelease current,
       GuaranteeReport report,
-      TrialCluster trialCluster,
-      SchedulingDelayProbe delayProbe) {
+      TrialCluster trialCluster) {
     this.old = old;
     this.current = current;
     this.report = report;
     this.trialCluster = trialCluster;
-    this.delayProbe = delayProbe;
   }
 
   /** Runs the upgrade, which takes several minutes. */
@@ -87,10 +76,9 @@ final class RollingUpgrade {
       throws InterruptedException {
     int violations = report.failedCount();
     ClusterPlan plan = ClusterPlan.of(3).withHome(old.home()).withFlags(FREQUENT_SNAPSHOTS);
-    try (SchedulingDelayProbe delayProbe = SchedulingDelayProbe.start();
-        TrialCluster trialCluster = TrialCluster.open(SETUP, plan, old.memberClasses())) {
+    try (TrialCluster trialCluster = TrialCluster.open(SETUP, plan, old.memberClasses())) {
       try {
-        new RollingUpgrade(old, current, report, trialCluster, delayProbe).run();
+        new RollingUpgrade(old, current, report, trialCluster).run();
       } catch (RuntimeException failure) {
         report.check("the upgrade completes", List.of(String.valueOf(failure)));
       }
@@ -175,14 +163,10 @@ final class RollingUpgrade {
     String description = "a standby, was replaced, and no role changed";
     trialCluster.installMembers(release.memberClasses());
     if (active) {
-      delayProbe.reset();
       TrialResult handover =
           new TimedHandover(trialCluster, leaving, others).measure(() -> close(leaving));
       violations.addAll(handover.violations());
-      boolean quiet = delayProbe.maxDelayMillis() < TrialEvaluation.QUIET_MILLIS;
-      if (quiet && handover.millis() > MAX_HANDOVER_MILLIS) {
-        violations.add("the handover took longer than a switchover should");
-      }
+      // The time is only reported. checkAfterUpgrade detects a lease that ended by a timeout.
       description =
           String.format(
               Locale.ROOT,
