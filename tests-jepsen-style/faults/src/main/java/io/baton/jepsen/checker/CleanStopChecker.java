@@ -13,6 +13,9 @@ import java.util.TreeMap;
  * onPassive must have run to its end without an interrupt. Not thread-safe.
  */
 public final class CleanStopChecker {
+  /** A few handovers can end without a recorded stop, because their holders were killed. */
+  private static final int HANDOVERS_THAT_IMPLY_A_CLEAN_STOP = 20;
+
   private final Set<Long> clean = new HashSet<>();
   private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -46,6 +49,18 @@ public final class CleanStopChecker {
   /** Returns the number of stops that were recorded as clean. */
   public int clean() {
     return clean.size();
+  }
+
+  /**
+   * Returns whether the history has so many planned handovers that were neither aborted nor forced
+   * that one of them must have ended with a clean stop. A short run may have none at all.
+   */
+  public boolean expectsCleanStop() {
+    int undisturbed =
+        counts.getOrDefault("requested", 0)
+            - counts.getOrDefault("aborted", 0)
+            - counts.getOrDefault("forced stops", 0);
+    return undisturbed >= HANDOVERS_THAT_IMPLY_A_CLEAN_STOP;
   }
 
   /** Describes each stop of these processes that was interrupted, but recorded as clean. */

@@ -75,11 +75,11 @@ final class ResultSummary {
             result.policy().checkedCount(),
             1),
         check(
-            watch,
+            watch && (result.stops().clean() > 0 || result.stops().expectsCleanStop()),
             TortureRun.STOPS,
             "stops that the history records as clean",
             result.stops().clean(),
-            0),
+            1),
         check(
             watch && linear,
             TortureRun.LOST,
@@ -140,7 +140,7 @@ final class ResultSummary {
   /**
    * Returns the result of one checker.
    *
-   * @param enabled whether the workload that the checker needs was enabled
+   * @param enabled whether the run had the workload or the events that the checker needs
    */
   private CheckSummary check(
       boolean enabled, String name, String description, long count, long minCount) {

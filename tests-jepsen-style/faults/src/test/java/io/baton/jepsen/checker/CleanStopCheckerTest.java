@@ -28,19 +28,30 @@ final class CleanStopCheckerTest {
         .contains("m1", "epoch 3");
   }
 
+  @Test
+  void aCleanStopIsExpectedOnlyAfterManyHandoversThatWereNeitherAbortedNorForced() {
+    CleanStopChecker checker = new CleanStopChecker();
+    for (int epoch = 1; epoch <= 100; epoch++) {
+      checker.onEvent(event("LEASE_RELEASE_REQUESTED", epoch, Map.of()));
+      checker.onEvent(
+          epoch % 2 == 0
+              ? ended(epoch, "forced")
+              : event("LEASE_RELEASE_ABORTED", epoch, Map.of()));
+    }
+    assertThat(checker.expectsCleanStop()).isFalse();
+
+    for (int epoch = 101; epoch <= 120; epoch++) {
+      checker.onEvent(event("LEASE_RELEASE_REQUESTED", epoch, Map.of()));
+    }
+    assertThat(checker.expectsCleanStop()).isTrue();
+  }
+
   private static ObservedEvent ended(long epoch, String stop) {
-    return new ObservedEvent(
-        epoch,
-        "LEASE_ENDED",
-        "g",
-        "m1",
-        0,
-        epoch,
-        0,
-        "STOPPED",
-        Map.of("stop", stop),
-        List.of(),
-        0);
+    return event("LEASE_ENDED", epoch, Map.of("stop", stop));
+  }
+
+  private static ObservedEvent event(String type, long epoch, Map<String, String> details) {
+    return new ObservedEvent(epoch, type, "g", "m1", 0, epoch, 0, "STOPPED", details, List.of(), 0);
   }
 
   private static AgentEvent passive(Map<String, String> details) {
