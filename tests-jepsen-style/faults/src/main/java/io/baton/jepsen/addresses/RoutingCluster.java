@@ -7,17 +7,9 @@ import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessLocation;
 import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.supervised.GroupAdmin;
 import io.baton.jepsen.supervised.SupervisorProcess;
-import io.baton.proto.v1.CreateGroupRequest;
-import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.HelloRequest;
-import io.baton.proto.v1.Lease;
-import io.baton.proto.v1.Member;
-import io.baton.proto.v1.Presence;
-import io.baton.proto.v1.Readiness;
-import io.baton.proto.v1.RequestId;
-import io.baton.proto.v1.SwitchoverRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,10 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A test cluster of three coordinators, a service that runs on two nodes under {@code baton run},
@@ -54,6 +43,7 @@ public final class RoutingCluster implements AutoCloseable {
   private final Path directory = TemporaryDirectories.create("baton-addresses.");
   private final ClusterPlan plan = ClusterPlan.of(3);
   private final LocalCluster cluster;
+  private final GroupAdmin group;
   private final Map<String, SupervisorProcess> nodes = new LinkedHashMap<>();
   private final Map<String, Integer> servicePorts = new LinkedHashMap<>();
   private final Map<String, Integer> rolePorts = new LinkedHashMap<>();
@@ -61,7 +51,7 @@ public final class RoutingCluster implements AutoCloseable {
 
   private RoutingCluster(IntFunction<List<String>> service) throws InterruptedException {
     cluster = LocalCluster.started(plan, directory);
-    createGroup();
+    group = GroupAdmin.create(cluster, GROUP, GroupSpec.getDefaultInstance());
     List<Integer> ports = FreePorts.free(2 * MEMBERS.size());
     for (int i = 0; i < MEMBERS.size(); i++) {
       servicePorts.put(MEMBERS.get(i), ports.get(2 * i));
@@ -78,29 +68,6 @@ public final class RoutingCluster implements AutoCloseable {
    */
   public static RoutingCluster open(IntFunction<List<String>> service) throws InterruptedException {
     return new RoutingCluster(service);
-  }
-
-  private void createGroup() throws InterruptedException {
-    var admin = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT);
-    var unused =
-        admin.createGroup(
-            CreateGroupRequest.newBuilder()
-                .setId(request())
-                .setName(GROUP)
-                .setSpec(GroupSpec.getDefaultInstance())
-                .build());
-  }
-
-  private RequestId request() throws InterruptedException {
-    return RequestId.newBuilder()
-        .setClient(UUID.randomUUID().toString())
-        .setSequence(1)
-        .setBaseRevision(
-            cluster
-                .admin(cluster.awaitLeader(TIMEOUT), TIMEOUT)
-                .hello(HelloRequest.getDefaultInstance())
-                .getRevision())
-        .build();
   }
 
   private SupervisorProcess start(String member, IntFunction<List<String>> service) {
@@ -211,28 +178,14 @@ public final class RoutingCluster implements AutoCloseable {
    * member's id.
    */
   public String settle() throws InterruptedException {
-    Await.until(
-        "a standby",
-        TIMEOUT,
-        () ->
-            statuses()
-                .anyMatch(
-                    status ->
-                        status.getMembersList().stream().filter(RoutingCluster::isCandidate).count()
-                            == MEMBERS.size()));
+    Await.until("a standby", TIMEOUT, () -> MEMBERS.stream().allMatch(group::isReady));
     return Await.value("an active member", TIMEOUT, this::active);
-  }
-
-  private static boolean isCandidate(Member member) {
-    return member.getPresence() == Presence.PRESENCE_PRESENT
-        && member.getReadiness() == Readiness.READINESS_READY;
   }
 
   /** Requests a switchover to the other member. */
   public void switchover() throws InterruptedException {
-    SwitchoverRequest request =
-        SwitchoverRequest.newBuilder().setId(request()).setGroup(GROUP).build();
-    var unused = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT).switchover(request);
+    String active = settle();
+    group.switchoverTo(MEMBERS.get(1 - MEMBERS.indexOf(active)));
   }
 
   /** Kills the service's processes on the given node, but not its supervisor or guard. */
@@ -263,18 +216,7 @@ public final class RoutingCluster implements AutoCloseable {
   }
 
   private Optional<String> active() {
-    return statuses()
-        .flatMap(status -> status.getGroupsList().stream())
-        .flatMap(group -> group.getLeasesList().stream())
-        .filter(Lease::getStarted)
-        .map(Lease::getMember)
-        .findFirst();
-  }
-
-  private Stream<GetStatusResponse> statuses() {
-    return IntStream.range(0, cluster.size())
-        .mapToObj(cluster::localStatus)
-        .flatMap(Optional::stream);
+    return group.actives().stream().findFirst();
   }
 
   /** Keeps the log files after {@link #close}, and returns their directory. */

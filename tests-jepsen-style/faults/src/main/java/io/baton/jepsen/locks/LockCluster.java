@@ -8,14 +8,12 @@ import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.ProxyNetwork;
+import io.baton.jepsen.supervised.GroupAdmin;
 import io.baton.operator.internal.Pagination;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GroupSpec;
-import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.Mode;
-import io.baton.proto.v1.RequestId;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,23 +73,10 @@ public final class LockCluster implements AutoCloseable {
   }
 
   /** Creates the group that the locks belong to. */
-  public void createGroup(Duration ttl) throws InterruptedException {
-    AdminServiceBlockingStub leader = cluster.admin(cluster.awaitLeader(TIMEOUT), TIMEOUT);
-    long base = leader.hello(HelloRequest.getDefaultInstance()).getRevision();
-    var unused =
-        leader.createGroup(
-            CreateGroupRequest.newBuilder()
-                .setId(
-                    RequestId.newBuilder()
-                        .setClient(UUID.randomUUID().toString())
-                        .setSequence(1)
-                        .setBaseRevision(base))
-                .setName(GROUP)
-                .setSpec(
-                    GroupSpec.newBuilder()
-                        .setMode(Mode.MODE_ALL_ACTIVE)
-                        .setTtlMillis(ttl.toMillis()))
-                .build());
+  public void createGroup(Duration ttl) {
+    GroupSpec spec =
+        GroupSpec.newBuilder().setMode(Mode.MODE_ALL_ACTIVE).setTtlMillis(ttl.toMillis()).build();
+    var unused = GroupAdmin.create(cluster, GROUP, spec);
   }
 
   /** Returns the number of lock claims in the cluster. Blocks until a leader responds. */

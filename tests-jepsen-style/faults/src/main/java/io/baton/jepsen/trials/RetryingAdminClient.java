@@ -5,6 +5,8 @@ import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.ListEventsRequest;
@@ -70,6 +72,11 @@ public final class RetryingAdminClient implements AutoCloseable {
                         .setSpec(GroupSpec.newBuilder().setPromoteMillis(promoteMillis))
                         .build()))
         .getRevision();
+  }
+
+  /** Reads the cluster's status linearizably. */
+  public GetStatusResponse status() {
+    return client.read(false, stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
   }
 
   /** Returns all groups by name. Each page is read linearizably. */

@@ -10,10 +10,6 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.environment.GroupFilledCheck;
-import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.Endpoint;
-import io.baton.proto.v1.CreateGroupRequest;
-import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
@@ -45,7 +41,7 @@ public final class TrialCluster implements AutoCloseable {
 
   private final LocalCluster cluster;
   private final FencedRegister register = FencedRegister.open();
-  private final ClusterClient client;
+  private final RetryingAdminClient adminClient;
   private final TrialOperator operator;
   private final List<TrialMember> members = new ArrayList<>();
   private final List<ProcessLifetime> pastLifetimes = new ArrayList<>();
@@ -57,9 +53,7 @@ public final class TrialCluster implements AutoCloseable {
     this.cluster = cluster;
     this.setup = setup;
     this.memberClasses = memberClasses;
-    this.client =
-        new ClusterClient(
-            Endpoint.parseList(String.join(",", cluster.endpoints())), TIMEOUT, notice -> {});
+    this.adminClient = new RetryingAdminClient(cluster.endpoints());
     this.operator = new TrialOperator(cluster, () -> status().getRevision());
     this.ttlMillis =
         setup.ttl().map(Duration::toMillis).orElseGet(() -> status().getSafeTtlMillis());
@@ -106,14 +100,7 @@ public final class TrialCluster implements AutoCloseable {
   }
 
   private void createGroup(String name, GroupSpec spec) {
-    client.command(
-        (stub, id) ->
-            stub.createGroup(
-                CreateGroupRequest.newBuilder()
-                    .setId(id)
-                    .setName(name)
-                    .setSpec(spec.toBuilder().setTtlMillis(ttlMillis))
-                    .build()));
+    adminClient.create(name, spec.toBuilder().setTtlMillis(ttlMillis).build());
   }
 
   /** Sets the class path that members use from their next start. */
@@ -277,7 +264,7 @@ public final class TrialCluster implements AutoCloseable {
 
   /** Reads the cluster's status linearizably. */
   public GetStatusResponse status() {
-    return client.read(false, stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
+    return adminClient.status();
   }
 
   /** Reads the group's state linearizably. */
@@ -314,7 +301,7 @@ public final class TrialCluster implements AutoCloseable {
   @Override
   public void close() {
     members.forEach(member -> member.process().close());
-    client.close();
+    adminClient.close();
     register.close();
     cluster.close();
   }

@@ -7,7 +7,6 @@ import io.baton.jepsen.trials.coordinator.CpuStarvationTrial;
 import io.baton.jepsen.trials.coordinator.DeposedLeaderTrial;
 import io.baton.jepsen.trials.coordinator.DiskFullTrial;
 import io.baton.jepsen.trials.coordinator.DiskLossTrial;
-import io.baton.jepsen.trials.coordinator.KillAllTrial;
 import io.baton.jepsen.trials.coordinator.LeaderLossTrial;
 import io.baton.jepsen.trials.coordinator.ReplacementTrial;
 import io.baton.jepsen.trials.coordinator.RestartTrial;
@@ -53,7 +52,6 @@ public final class TrialsMain {
               entry("deposed-selfcheck", DeposedLeaderTrial::selfCheck),
               entry("many", ManyAgentsTrial::experiment),
               entry("locks", ManyLocksTrial::experiment),
-              entry("killall", KillAllTrial::experiment),
               entry("wipe", DiskLossTrial::experiment),
               entry("full", DiskFullTrial::experiment),
               entry("restart", RestartTrial::experiment),

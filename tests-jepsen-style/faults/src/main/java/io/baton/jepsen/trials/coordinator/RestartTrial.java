@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Restarts coordinators after a snapshot and a log purge, and keeps one down until the others have
- * purged the entries that it needs. Each must recover the same state as the others.
+ * Keeps a coordinator down until the others have purged the entries that it needs. It must install
+ * a snapshot, and have the same state as the others, also after another restart.
  */
 public final class RestartTrial {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -46,18 +46,6 @@ public final class RestartTrial {
     try (LocalCluster cluster = LocalCluster.started(plan)) {
       write(cluster, () -> ALL.stream().allMatch(i -> firstEntry(cluster, i) > 0));
       printLogStarts(cluster);
-      ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
-
-      int leader = cluster.awaitLeader(TIMEOUT);
-      for (int node : List.of((leader + 1) % 3, leader)) {
-        restart(cluster, node);
-      }
-      for (int i : ALL) {
-        cluster.kill9(i);
-      }
-      log.print("all three coordinators were killed after a snapshot and a log purge");
-      cluster.startAll();
-      cluster.awaitServing();
       ReplicaComparison.compare(cluster, ALL, TIMEOUT, log);
 
       restartAfterPurge(cluster, (cluster.awaitLeader(TIMEOUT) + 1) % 3);

@@ -11,12 +11,8 @@ import io.baton.jepsen.trials.TrialLog;
 import io.baton.jepsen.trials.load.AgentFleet;
 import io.baton.jepsen.trials.load.FleetListener;
 import io.baton.proto.v1.Event;
-import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
-import io.baton.proto.v1.ListEventsRequest;
-import io.baton.proto.v1.ListEventsResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +31,6 @@ public final class ManyAgentsTrial {
   private static final int TTL_MILLIS = 3_000;
   private static final int MAX_THREADS = 64;
   private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(3);
-  private static final int PAGE = 1_000;
 
   private final TrialLog log;
 
@@ -67,7 +62,7 @@ public final class ManyAgentsTrial {
         Await.until(
             AGENTS + " sessions and " + GROUPS + " active members",
             JOIN_TIMEOUT,
-            () -> fleet.active() == GROUPS && status(adminClient).getSessions() == AGENTS);
+            () -> fleet.active() == GROUPS && adminClient.status().getSessions() == AGENTS);
         log.print(
             "%d agents in %d groups joined in %.1f s; TTL %d ms; onPassive calls meanwhile: %s;"
                 + " highest scheduling delay %.0f ms",
@@ -88,7 +83,7 @@ public final class ManyAgentsTrial {
       AgentFleet fleet,
       FleetListener listener)
       throws InterruptedException {
-    GetStatusResponse initial = status(adminClient);
+    GetStatusResponse initial = adminClient.status();
     listener.resetLosses();
     Map<String, Long> pids = new LinkedHashMap<>();
     int leader = cluster.awaitLeader(Duration.ofSeconds(30));
@@ -109,7 +104,7 @@ public final class ManyAgentsTrial {
     }
     log.print(
         "ran for %d s; highest scheduling delay %.0f ms; the leader's term went from %d to %d",
-        SECONDS, worstMillis, initial.getTerm(), status(adminClient).getTerm());
+        SECONDS, worstMillis, initial.getTerm(), adminClient.status().getTerm());
     pids.forEach((name, pid) -> print(name, before.getOrDefault(name, ProcessUsage.of(pid)), pid));
     check(adminClient, fleet, listener, initial.getRevision(), threads);
   }
@@ -128,9 +123,9 @@ public final class ManyAgentsTrial {
       FleetListener listener,
       long from,
       long threads) {
-    int sessions = status(adminClient).getSessions();
+    int sessions = adminClient.status().getSessions();
     List<Event> lost =
-        events(adminClient, from).stream()
+        adminClient.events(from + 1).stream()
             .filter(e -> e.getType().equals("SESSION_ENDED") || e.getType().equals("MEMBER_GONE"))
             .toList();
     log.print(
@@ -153,33 +148,5 @@ public final class ManyAgentsTrial {
     if (threads > MAX_THREADS) {
       log.recordViolation("the agents use %d threads", threads);
     }
-  }
-
-  private static GetStatusResponse status(RetryingAdminClient adminClient) {
-    return adminClient
-        .client()
-        .read(false, stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
-  }
-
-  private static List<Event> events(RetryingAdminClient adminClient, long from) {
-    List<Event> events = new ArrayList<>();
-    long next = from + 1;
-    while (next != 0) {
-      long first = next;
-      ListEventsResponse page =
-          adminClient
-              .client()
-              .read(
-                  false,
-                  stub ->
-                      stub.listEvents(
-                          ListEventsRequest.newBuilder()
-                              .setFromRevision(first)
-                              .setLimit(PAGE)
-                              .build()));
-      events.addAll(page.getEventsList());
-      next = page.getNextRevision();
-    }
-    return events;
   }
 }
