@@ -29,20 +29,13 @@ final class BenchmarkResults {
     return quantile(0.5, of(metric, system));
   }
 
-  /** Returns the median that Baton's median is compared with, or NaN if it was not measured. */
-  double referenceValue(BenchmarkMetric metric) {
+  /** Returns the better of etcd's and ZooKeeper's medians, or NaN if one was not measured. */
+  double bestOfPeers(BenchmarkMetric metric) {
     double etcd = median(metric, "etcd");
     double zooKeeper = median(metric, "ZooKeeper");
-    double best =
-        metric.better == BenchmarkMetric.Better.LESS
-            ? Math.min(etcd, zooKeeper)
-            : Math.max(etcd, zooKeeper);
-    return switch (metric.reference) {
-      case ETCD -> etcd;
-      case ZOOKEEPER -> zooKeeper;
-      case BEST -> best;
-      case NONE -> 1;
-    };
+    return metric.better == BenchmarkMetric.Better.LESS
+        ? Math.min(etcd, zooKeeper)
+        : Math.max(etcd, zooKeeper);
   }
 
   /** Returns the given quantile of the values, or NaN if there are none. */

@@ -16,7 +16,7 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("| workload | ");
-    text.append(String.join(" | ", systems)).append(" | target |");
+    text.append(String.join(" | ", systems)).append(" | × best peer |");
     baseline().forEach(name -> text.append(" × ").append(name).append(" |"));
     text.append("\n| --- |").append(" --- |".repeat(systems.size() + 1 + baseline().size()));
     text.append('\n');
@@ -26,8 +26,10 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
           systems.stream()
               .map(name -> measurement(metric, name))
               .collect(Collectors.joining(" | ")));
-      text.append(" | ").append(verdict(metric)).append(" |");
-      baseline().forEach(name -> text.append(' ').append(change(metric, name)).append(" |"));
+      text.append(" | ").append(ratio(metric, results.bestOfPeers(metric))).append(" |");
+      for (String name : baseline()) {
+        text.append(' ').append(ratio(metric, results.median(metric, name))).append(" |");
+      }
       text.append('\n');
     }
     return text.toString();
@@ -38,10 +40,10 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
     return systems.stream().filter(name -> name.startsWith("Baton ")).toList();
   }
 
-  /** Formats Baton's result as a multiple of another version's result. */
-  private String change(BenchmarkMetric metric, String baseline) {
-    double ratio = results.median(metric, "Baton") / results.median(metric, baseline);
-    return Double.isFinite(ratio) ? "%.2f".formatted(ratio) : "–";
+  /** Formats Baton's result as a multiple of another result, if that result is positive. */
+  private String ratio(BenchmarkMetric metric, double other) {
+    double ratio = results.median(metric, "Baton") / other;
+    return other > 0 && Double.isFinite(ratio) ? "%.2f".formatted(ratio) : "–";
   }
 
   private String measurement(BenchmarkMetric metric, String system) {
@@ -58,28 +60,5 @@ record ResultsTable(BenchmarkResults results, List<String> systems) {
   /** Formats a value with at least three significant digits. */
   static String text(double measurement) {
     return measurement >= 100 ? "%,.0f".formatted(measurement) : "%.3g".formatted(measurement);
-  }
-
-  private String verdict(BenchmarkMetric metric) {
-    String reference =
-        switch (metric.reference) {
-          case ETCD -> " × etcd";
-          case ZOOKEEPER -> " × ZooKeeper";
-          case BEST -> " × best peer";
-          case NONE -> "";
-        };
-    String target =
-        "%s %.2g%s"
-            .formatted(
-                metric.better == BenchmarkMetric.Better.LESS ? "≤" : "≥", metric.factor, reference);
-    double measurement = results.median(metric, "Baton");
-    double referenceValue = results.referenceValue(metric);
-    if (Double.isNaN(measurement) || Double.isNaN(referenceValue)) {
-      return target;
-    }
-    String verdict = metric.isMet(measurement, referenceValue) ? "met" : "not met";
-    return referenceValue > 0
-        ? "%s: %.2f, %s".formatted(target, measurement / referenceValue, verdict)
-        : target + ": " + verdict;
   }
 }

@@ -9,7 +9,7 @@ class ResultsTableTest {
   private final BenchmarkResults results = new BenchmarkResults();
 
   @Test
-  void aRowShowsMediansWithTheirRangeAndWhetherTheTargetIsMet() {
+  void aRowShowsMediansWithTheirRangeAndTheRatioToTheBestPeer() {
     for (double millis : List.of(9.0, 4.0, 5.0)) {
       results.add(BenchmarkMetric.HANDOVER, "Baton", millis);
     }
@@ -17,9 +17,7 @@ class ResultsTableTest {
     results.add(BenchmarkMetric.HANDOVER, "ZooKeeper", 4);
 
     assertThat(row("planned handover, p50, warm"))
-        .isEqualTo(
-            "| planned handover, p50, warm, ms | 5.00 (4.00–9.00) | 10.0 | 4.00"
-                + " | ≤ 1.0 × best peer: 1.25, not met |");
+        .isEqualTo("| planned handover, p50, warm, ms | 5.00 (4.00–9.00) | 10.0 | 4.00 | 1.25 |");
   }
 
   @Test
@@ -29,7 +27,7 @@ class ResultsTableTest {
     results.add(BenchmarkMetric.READS, "ZooKeeper", 3_000);
 
     assertThat(row("linearizable reads, 256 in flight, warm"))
-        .endsWith("| 18,000 | 12,000 | 3,000 | ≥ 1.5 × best peer: 1.50, met |");
+        .endsWith("| 18,000 | 12,000 | 3,000 | 1.50 |");
   }
 
   /**
@@ -43,7 +41,7 @@ class ResultsTableTest {
     results.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
 
     assertThat(row("time beyond the TTL to expire 5,000 sessions"))
-        .endsWith("| ≤ 1.0 × best peer: not met |");
+        .endsWith("| 2.20 | – |");
   }
 
   @Test
@@ -53,16 +51,16 @@ class ResultsTableTest {
 
     String table = new ResultsTable(results, List.of("Baton", "Baton 5fbe061")).toString();
 
-    assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | target | × Baton 5fbe061 |");
-    assertThat(table).contains("| 18,000 | 12,000 | ≥ 1.5 × best peer | 1.50 |");
+    assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | × best peer | × Baton 5fbe061 |");
+    assertThat(table).contains("| 18,000 | 12,000 | – | 1.50 |");
   }
 
   @Test
-  void doesNotEvaluateATargetWithoutMeasurementsToCompareWith() {
+  void omitsTheRatioWithoutMeasurementsToCompareWith() {
     results.add(BenchmarkMetric.READS, "Baton", 18_000);
 
     assertThat(row("linearizable reads, 256 in flight, warm"))
-        .endsWith("| 18,000 | – | – | ≥ 1.5 × best peer |");
+        .endsWith("| 18,000 | – | – | – |");
   }
 
   private String row(String title) {
