@@ -44,6 +44,20 @@ export async function measureFrames(page, actions) {
 
 function summary(phase, frames) {
   const maxBy = (field) => frames.reduce((worst, frame) => (frame[field] > worst[field] ? frame : worst));
-  const [slowest, busiest] = [maxBy('millis'), maxBy('own')];
+  const [slowest, busiest] = [maxBy('millis'), maxBy('cpu')];
   return { phase, frames: frames.length, longest: Math.ceil(slowest.millis), cpuOfLongest: Math.ceil(slowest.cpu), maxCpu: Math.ceil(busiest.cpu) };
+}
+
+/** Renders a plain table in a single frame. Its cost is a baseline that scales with the speed of the machine. */
+export async function renderTable(page, rows, columns) {
+  await page.evaluate(async ([rows, columns]) => {
+    const table = document.createElement('table');
+    for (let index = 0; index < rows; index++) {
+      const row = table.appendChild(document.createElement('tr'));
+      for (let column = 0; column < columns; column++) row.insertCell().textContent = `${index} ${column}`;
+    }
+    document.body.append(table);
+    for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
+    table.remove();
+  }, [rows, columns]);
 }

@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { checkAppearance, closePage, launch, openPage, press, row, steps, waitForText } from './browser.js';
 import { Cluster } from './cluster.js';
-import { measureFrames } from './frames.js';
+import { measureFrames, renderTable } from './frames.js';
 
 const GROUPS = 5_000;
 const GROUPS_PER_AGENT = 50;
 const BATCH = 500;
-const MAX_FRAME_MILLIS = 100;
+const BASELINE_COLUMNS = 4;
 
 const cluster = new Cluster();
 const names = Array.from({ length: GROUPS }, (_, index) => `g${String(index).padStart(4, '0')}`);
@@ -48,7 +48,7 @@ step('the selected theme persists across a reload', async () => {
   assert.notEqual(await background(), light);
 });
 
-step(`with ${GROUPS} groups no frame takes over ${MAX_FRAME_MILLIS} ms`, async (t) => {
+step(`with ${GROUPS} groups no frame costs half as much as rendering a row for each group`, async (t) => {
   await cluster.apply(names.map((group) => ({ group, ttl: '60s', gather: '0s' })));
   const hosts = { a: cluster.startHost('a', 'host-a', ''), b: cluster.startHost('b', 'host-b', '') };
   /** Sends a command to the agents of a host that serve the groups in the index range [from, to). */
@@ -118,12 +118,17 @@ step(`with ${GROUPS} groups no frame takes over ${MAX_FRAME_MILLIS} ms`, async (
       await waitForText(page, '#overview', 'Slots held5,000 of 5,000Failovers, 24 h2,000+');
       await zoom();
     },
+    async baseline() {
+      await renderTable(page, GROUPS, BASELINE_COLUMNS);
+    },
   });
 
   for (const { phase, frames, longest, cpuOfLongest, maxCpu } of phases) {
     t.diagnostic(`${phase}: the longest of ${frames} frames took ${longest} ms (${cpuOfLongest} ms of CPU time); the maximum CPU time of a frame was ${maxCpu} ms`);
   }
-  assert.equal(phases.length, 6);
-  assert.deepEqual(phases.filter(({ longest }) => longest > MAX_FRAME_MILLIS), []);
+  assert.equal(phases.length, 7);
+  // CPU time is compared, because a frame's duration also depends on the load of the machine.
+  const baseline = phases.pop().maxCpu;
+  assert.deepEqual(phases.filter(({ maxCpu }) => !(maxCpu < baseline / 2)), []);
   await closePage(page);
 });
