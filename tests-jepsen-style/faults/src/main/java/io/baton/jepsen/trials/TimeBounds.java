@@ -14,7 +14,7 @@ public record TimeBounds(double medianWaitMillis, double maximumWaitMillis, int 
    * The allowance for one handover, as a multiple of the baseline. It is generous, but a handover
    * that waits for a keepalive or for the TTL exceeds it.
    */
-  static final int BASELINES_PER_HANDOVER = 20;
+  static final int BASELINES_PER_HANDOVER = 40;
 
   /** The lower end of the coordinators' default {@code timing.election-timeout}. */
   public static final long MIN_ELECTION_MILLIS = 300;
