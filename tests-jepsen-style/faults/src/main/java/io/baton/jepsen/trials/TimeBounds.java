@@ -11,10 +11,10 @@ package io.baton.jepsen.trials;
  */
 public record TimeBounds(double medianWaitMillis, double maximumWaitMillis, int handovers) {
   /**
-   * The allowance for one handover, as a multiple of the baseline. It is generous, but a handover
-   * that waits for a keepalive or for the TTL exceeds it.
+   * The allowance for one handover, as a multiple of the baseline. A handover takes a few commands,
+   * so this is generous, but one that waits for the TTL exceeds it.
    */
-  static final int BASELINES_PER_HANDOVER = 40;
+  static final int BASELINES_PER_HANDOVER = 20;
 
   /** The lower end of the coordinators' default {@code timing.election-timeout}. */
   public static final long MIN_ELECTION_MILLIS = 300;
