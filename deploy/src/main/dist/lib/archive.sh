@@ -50,15 +50,19 @@ build_archive() {
   trap 'rm -rf "$work"' EXIT
   trap 'exit 1' HUP INT TERM
 
-  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
-  if ! "$java" -Xshare:dump -XX:SharedClassListFile="$home/lib/classes.txt" -XX:SharedArchiveFile="$work/new.jsa" \
-    -XX:+UseG1GC -Xmx256m -cp "$home/lib/*" >"$work/log" 2>&1; then
-    archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
-    return 1
-  fi
   mkdir "$work/lib"
   if ! "$java" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/lib" >"$work/log" 2>&1; then
     archive_error="cannot unpack the RocksDB native library: $(head -n 1 "$work/log")"
+    return 1
+  fi
+  if ! list_classes; then
+    archive_error="the training run failed: $(tail -n 1 "$work/log")"
+    return 1
+  fi
+  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
+  if ! "$java" -Xshare:dump -XX:SharedClassListFile="$work/classes" -XX:SharedArchiveFile="$work/new.jsa" \
+    -XX:+UseG1GC -Xmx256m -cp "$home/lib/*" >"$work/log" 2>&1; then
+    archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
     return 1
   fi
   rm -rf "$directory/$key.lib"
@@ -68,6 +72,21 @@ build_archive() {
   # shellcheck disable=SC2012
   ls -t "$directory"/*.jsa | tail -n +3 | while IFS= read -r old; do rm -rf "$old" "${old%.jsa}.lib"; done
 }
+
+# Writes the names of the classes to archive to $work/classes. They are the classes that a short training run loads. The
+# run has a private directory and an empty environment, so that it cannot reach the user's cluster, data or systemd.
+# It skips bytecode verification to save time. The classes are verified when they are archived.
+list_classes() (
+  mkdir -m 700 "$work/training" && cd "$work/training" &&
+    env -i ${LANG:+"LANG=$LANG"} ${LC_ALL:+"LC_ALL=$LC_ALL"} BATON_CREDENTIALS=admin \
+      "$java" -XX:DumpLoadedClassList=loaded -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m \
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
+      -Duser.home="$PWD" -Djava.io.tmpdir="$PWD" -Djava.library.path="$PWD/../lib" \
+      -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false -Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider \
+      -cp "$home/lib/*:$home/lib/certs/*" io.baton.cli.training.TrainingRun io.baton.coordinator.Main >../log 2>&1 &&
+    # Omit generated classes and those in lib/certs, which are not on the archive's class path.
+    grep -Ev '^#| source:|[$]Proxy[0-9]|LambdaForm|0x|org/bouncycastle' loaded | sed 's/ id:.*//' >../classes
+)
 
 # Builds the archive in a detached process at the lowest priority. Does nothing in a container or under a cgroup CPU or
 # memory limit, because the build would use up resources that the coordinator needs.

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests the options that {@code bin/baton} passes to the JVM, using a fake {@code java} that prints
  * its arguments. When called to create an AppCDS archive, the fake blocks while a file named {@code
- * wait} exists, and then writes an empty archive.
+ * wait} exists, and then writes an empty archive. In the training run, it records its environment,
+ * and fails if a file named {@code fail} exists.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LauncherTest {
@@ -37,7 +38,11 @@ final class LauncherTest {
       """
       #!/bin/sh
       printf '%s\n' "$@"
-      case "$*" in *-Xshare:dump*) ;; *) exit 0 ;; esac
+      case "$*" in
+        *TrainingRun*) env >"${0%/*}/training-environment"; exec test ! -e "${0%/*}/fail" ;;
+        *-Xshare:dump*) ;;
+        *) exit 0 ;;
+      esac
       while [ -e "${0%/*}/wait" ]; do sleep 0.05; done
       for option; do
         case $option in -XX:SharedArchiveFile=*) : >"${option#*=}" ;; esac
@@ -52,7 +57,7 @@ final class LauncherTest {
     home = directory.resolve("baton");
     Files.createDirectories(home.resolve("lib"));
     Files.createDirectories(home.resolve("bin"));
-    for (String file : List.of("bin/baton", "lib/archive.sh", "lib/run.sh", "lib/classes.txt")) {
+    for (String file : List.of("bin/baton", "lib/archive.sh", "lib/run.sh")) {
       Files.copy(Path.of("../../deploy/src/main/dist", file), home.resolve(file));
     }
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
@@ -172,6 +177,29 @@ final class LauncherTest {
     start(Map.of("BATON_JAVA_OPTS", "-Xshare:off"), "server", "--prepare");
 
     assertThat(archives()).hasSize(1);
+  }
+
+  @Test
+  void theTrainingRunDoesNotSeeTheUsersSettings() throws Exception {
+    Files.delete(archives().get(0));
+
+    start(Map.of("BATON_BACKUP_DIR", "backups", "NOTIFY_SOCKET", "notify"), "server", "--prepare");
+
+    assertThat(directory.resolve("jdk/bin/training-environment"))
+        .content()
+        .doesNotContain("BATON_BACKUP_DIR", "NOTIFY_SOCKET");
+  }
+
+  @Test
+  void aFailedTrainingRunLeavesNoArchiveAndDoesNotPreventAStart() throws Exception {
+    Files.delete(archives().get(0));
+    Files.createFile(directory.resolve("jdk/bin/fail"));
+    Path environment = directory.resolve("jdk/bin/training-environment");
+    Files.delete(environment);
+
+    assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
+
+    await().atMost(TIMEOUT).until(() -> Files.exists(environment) && archives().isEmpty());
   }
 
   @Test

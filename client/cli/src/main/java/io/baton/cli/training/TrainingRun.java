@@ -1,0 +1,143 @@
+package io.baton.cli.training;
+
+import io.baton.agent.Agent;
+import io.baton.cli.Main;
+import io.baton.cli.output.ProcessStreams;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Loads the classes that belong in the AppCDS archive, by running two coordinators, two members and
+ * the CLI in one JVM. The coordinators listen on free loopback ports, and accept only certificates
+ * from a CA that is created for this run.
+ *
+ * <p>The launcher's {@code lib/archive.sh} starts this program in an empty working directory, with
+ * {@code BATON_CREDENTIALS=admin} as its only setting, and has the JVM record the loaded classes.
+ */
+public final class TrainingRun {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int PORTS = 6;
+  private static final String CONFIGURATION =
+      """
+      cluster: training
+      tls: {ca: coordinator-all/ca.crt, cert: coordinator-all/tls.crt, key: coordinator-all/tls.key}
+      coordinators:
+        - {id: n1, api: "%s", http: "%s", raft: "%s"}
+        - {id: n2, api: "%s", http: "%s", raft: "%s"}
+      """;
+
+  private TrainingRun() {}
+
+  /**
+   * Exits with 0 if every step succeeded. The only argument is the coordinator's main class, on
+   * which the CLI has no compile-time dependency.
+   */
+  public static void main(String[] arguments) {
+    FutureTask<Object> training = inBackground(() -> train(arguments[0]));
+    // Halt instead of exiting, because the coordinators' shutdown hooks would replace the exit code.
+    try {
+      training.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      Runtime.getRuntime().halt(0);
+    } catch (Exception e) {
+      System.err.println(e instanceof ExecutionException ? e.getMessage() : e.toString());
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private static boolean train(String serverClass) throws Exception {
+    cli("certs init");
+    cli("certs issue coordinator-all --host " + LOOPBACK);
+    cli("certs issue admin");
+    List<String> addresses = freeAddresses();
+    Files.writeString(Path.of("baton.yaml"), CONFIGURATION.formatted(addresses.toArray()));
+    Method server = Class.forName(serverClass).getMethod("main", String[].class);
+    // A coordinator's start blocks until its peer responds.
+    FutureTask<Object> peer = inBackground(() -> server.invoke(null, flags("n2")));
+    server.invoke(null, flags("n1"));
+    peer.get();
+
+    String endpoints = addresses.get(0) + "," + addresses.get(3);
+    String options = " --timeout 1m --endpoints " + endpoints;
+    cli("group create jobs" + options);
+    Agent first = join(endpoints, "a");
+    first.awaitActive(TIMEOUT).orElseThrow();
+    Agent second = join(endpoints, "b");
+    for (String query : List.of("status", "members jobs", "history jobs", "leases -o json=v2")) {
+      cli(query + options);
+    }
+    first.close();
+    second.awaitActive(TIMEOUT).orElseThrow();
+    loadSupervisorClasses();
+    return true;
+  }
+
+  private static FutureTask<Object> inBackground(Callable<Object> work) {
+    FutureTask<Object> task = new FutureTask<>(work);
+    new Thread(task, "baton-training").start();
+    return task;
+  }
+
+  /** Returns an {@code Object}, so that reflection passes the array as one argument. */
+  private static Object flags(String id) {
+    return new String[] {"--config=baton.yaml", "--node.id=" + id, "--node.data-dir=" + id};
+  }
+
+  private static Agent join(String endpoints, String member) {
+    Agent agent = Agent.builder().endpoints(endpoints).group("jobs").member(member).start();
+    agent.ready();
+    return agent;
+  }
+
+  private static void cli(String line) {
+    int exitCode = new Main(ProcessStreams.ofThisProcess()).run(line.split(" ", -1));
+    if (exitCode != 0) {
+      throw new IllegalStateException("'baton " + line + "' exited with " + exitCode);
+    }
+  }
+
+  /** Keeps all sockets open until the last one is bound, so that the ports are distinct. */
+  private static List<String> freeAddresses() throws IOException {
+    List<ServerSocket> sockets = new ArrayList<>();
+    while (sockets.size() < PORTS) {
+      sockets.add(new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK)));
+    }
+    for (ServerSocket socket : sockets) {
+      socket.close();
+    }
+    return sockets.stream().map(socket -> LOOPBACK + ":" + socket.getLocalPort()).toList();
+  }
+
+  /**
+   * Loads the classes of {@code baton run} without running it, because a supervisor takes over the
+   * signals of its JVM and starts other processes.
+   */
+  private static void loadSupervisorClasses() throws IOException, ClassNotFoundException {
+    for (String jar : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      if (new File(jar).getName().matches("(baton-run|jna)-.*")) {
+        try (ZipFile zip = new ZipFile(jar)) {
+          for (String name : zip.stream().map(ZipEntry::getName).toList()) {
+            if (name.matches("[^-]*\\.class")) {
+              String className = name.replace(".class", "").replace('/', '.');
+              Class.forName(className, false, TrainingRun.class.getClassLoader());
+            }
+          }
+        }
+      }
+    }
+  }
+}
