@@ -27,6 +27,7 @@ record ServerArguments(
       Usage: baton server --config FILE [--KEY=VALUE ...]
              baton server --check --config FILE
              baton server --dev [--api HOST:PORT]
+             baton server --prepare
 
         --config FILE   the cluster configuration; use the same file on every node
         --check         validate the configuration, print the effective settings and exit
@@ -37,6 +38,8 @@ record ServerArguments(
         --api HOST:PORT the API address of a --dev server; HTTP and Raft use the next two ports
                         (default: 127.0.0.1:7000, or 127.0.0.1:7010 on macOS if AirPlay
                         occupies port 7000)
+        --prepare       build the AppCDS archive, which speeds up later starts, and exit; must be
+                        the only option, and is not available on Windows
         --version       print the version
         --help          print this help
       """;
@@ -77,6 +80,10 @@ record ServerArguments(
       }
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument.substring(2) : argument.substring(2, equals);
+      if (name.equals("prepare")) {
+        throw new UsageException(
+            "--prepare must be the only option, and requires the launcher script bin/baton");
+      }
       if (equals < 0 && trySetSwitch(name)) {
         return false;
       }

@@ -74,7 +74,9 @@ class ReleasedServerTest {
     Matcher flag = FLAG.matcher(ServerArguments.USAGE);
     while (flag.find()) {
       String argument = "--" + flag.group(1) + (flag.group(2) == null ? "" : "=127.0.0.1:7010");
-      if (ServerArguments.parse(List.of("--help", "--dev", argument)).flags().isEmpty()) {
+      // The launcher script handles --prepare.
+      if (!argument.equals("--prepare")
+          && ServerArguments.parse(List.of("--help", "--dev", argument)).flags().isEmpty()) {
         offered.add("flag " + flag.group().strip());
       }
     }

@@ -60,6 +60,7 @@ class ServerArgumentsTest {
     assertThatThrownBy(() -> parse("--config")).hasMessage("--config needs a value");
     assertThatThrownBy(() -> parse("--config=x", "--api=h:1")).hasMessageContaining("--dev");
     assertThatThrownBy(() -> parse("--dev", "n1")).hasMessage("unexpected argument 'n1'");
+    assertThatThrownBy(() -> parse("--dev", "--prepare")).hasMessageContaining("the only option");
   }
 
   @Test
