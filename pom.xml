@@ -772,6 +772,62 @@
         </plugins>
       </build>
     </profile>
+    <!-- Runs ShellCheck once, on all shell scripts. The plugin contains the binary, but not for every platform. -->
+    <profile>
+      <id>shellcheck</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>dev.dimlight</groupId>
+            <artifactId>shellcheck-maven-plugin</artifactId>
+            <version>0.5.1</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>scripts</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <binaryResolutionMethod>embedded</binaryResolutionMethod>
+                  <failBuildIfWarnings>true</failBuildIfWarnings>
+                  <args>
+                    <arg>--external-sources</arg>
+                    <arg>--source-path=${project.basedir}</arg>
+                    <arg>--format=gcc</arg>
+                  </args>
+                  <sourceDirs>
+                    <sourceDir>
+                      <directory>${project.basedir}</directory>
+                      <includes>
+                        <include>**/*.sh</include>
+                        <include>.ci/run</include>
+                        <include>deploy/debian/p*</include>
+                        <include>deploy/src/main/dist/bin/baton</include>
+                        <include>scripts/*</include>
+                        <include>scripts/installation.d/boot</include>
+                      </includes>
+                      <excludes>
+                        <exclude>**/target/**</exclude>
+                        <exclude>**/node_modules/**</exclude>
+                        <exclude>.prove/**</exclude>
+                      </excludes>
+                    </sourceDir>
+                  </sourceDirs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Builds the same jars faster, by skipping the linters and the API comparison. -->
     <profile>
       <id>no-lint</id>
@@ -779,6 +835,7 @@
         <!-- A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
         <error-prone.argument>-parameters</error-prone.argument>
         <japicmp.skip>true</japicmp.skip>
+        <skip.shellcheck>true</skip.shellcheck>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
