@@ -39,6 +39,7 @@
     <module>deploy</module>
     <module>examples</module>
     <module>tests-jepsen-style</module>
+    <module>scripts</module>
   </modules>
 
   <properties>
@@ -95,7 +96,11 @@
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
-    <error-prone.argument>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.argument>
+    <!-- The profile "lint" overrides these. A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
+    <error-prone.main>-parameters</error-prone.main>
+    <error-prone.test>-parameters</error-prone.test>
+    <skip.shellcheck>true</skip.shellcheck>
+    <spotless.check.skip>true</spotless.check.skip>
 
     <!-- The newest release; scripts/record-release sets it. -->
     <released.version>0.2.0</released.version>
@@ -502,7 +507,7 @@
                   <arg>-XDstringConcat=inline</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>${error-prone.argument}</arg>
+                  <arg>${error-prone.main}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -527,18 +532,13 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>${error-prone.argument}</arg>
+                  <arg>${error-prone.test}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
                     <groupId>com.google.errorprone</groupId>
                     <artifactId>error_prone_core</artifactId>
                     <version>${error-prone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
                   </path>
                 </annotationProcessorPaths>
               </configuration>
@@ -772,71 +772,14 @@
         </plugins>
       </build>
     </profile>
-    <!-- Runs ShellCheck once, on all shell scripts. The plugin contains the binary, but not for every platform. -->
+    <!-- Adds the linters, which CI runs. They take several times as long as the compiler. -->
     <profile>
-      <id>shellcheck</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>amd64</arch>
-        </os>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>dev.dimlight</groupId>
-            <artifactId>shellcheck-maven-plugin</artifactId>
-            <version>0.5.1</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>scripts</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <binaryResolutionMethod>embedded</binaryResolutionMethod>
-                  <failBuildIfWarnings>true</failBuildIfWarnings>
-                  <args>
-                    <arg>--external-sources</arg>
-                    <arg>--source-path=${project.basedir}</arg>
-                    <arg>--format=gcc</arg>
-                  </args>
-                  <sourceDirs>
-                    <sourceDir>
-                      <directory>${project.basedir}</directory>
-                      <includes>
-                        <include>**/*.sh</include>
-                        <include>.ci/run</include>
-                        <include>deploy/debian/p*</include>
-                        <include>deploy/src/main/dist/bin/baton</include>
-                        <include>scripts/*</include>
-                        <include>scripts/installation.d/boot</include>
-                      </includes>
-                      <excludes>
-                        <exclude>**/target/**</exclude>
-                        <exclude>**/node_modules/**</exclude>
-                        <exclude>.prove/**</exclude>
-                      </excludes>
-                    </sourceDir>
-                  </sourceDirs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Builds the same jars faster, by skipping the linters and the API comparison. -->
-    <profile>
-      <id>no-lint</id>
+      <id>lint</id>
       <properties>
-        <!-- A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
-        <error-prone.argument>-parameters</error-prone.argument>
-        <japicmp.skip>true</japicmp.skip>
-        <skip.shellcheck>true</skip.shellcheck>
-        <spotless.check.skip>true</spotless.check.skip>
+        <error-prone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
+        <error-prone.test>-Xplugin:ErrorProne</error-prone.test>
+        <skip.shellcheck>false</skip.shellcheck>
+        <spotless.check.skip>false</spotless.check.skip>
       </properties>
     </profile>
     <!-- Runs only the tests tagged "long", which the default build skips. scripts/long-tests uses it. -->

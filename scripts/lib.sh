@@ -115,7 +115,7 @@ package() {
   local modules=$1 started_at
   shift
   started_at=$(mktemp)
-  (cd "$root" && mvn -q -B -ntp -Dstyle.color=never -Pno-lint -Dmaven.test.skip=true -pl "$modules" -am package) || {
+  (cd "$root" && mvn -q -B -ntp -Dstyle.color=never -Dmaven.test.skip=true -pl "$modules" -am package) || {
     rm -f "$started_at"
     fail "the build failed; see the messages above."
   }
