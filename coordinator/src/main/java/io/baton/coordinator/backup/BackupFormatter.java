@@ -54,7 +54,7 @@ public final class BackupFormatter {
   }
 
   /** Returns a description of what a restore loses and what happens after it. */
-  public static List<String> consequences(Backup backup, long unixSeconds) {
+  public static List<String> describeRestoreEffects(Backup backup, long unixSeconds) {
     ClusterState state = backup.state();
     long leases =
         state.groups().values().stream()

@@ -19,7 +19,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
     implements ClusterCommand.Handler<LogRequest.Builder> {
 
   @Override
-  public LogRequest.Builder found(ClusterCommand.Found command) {
+  public LogRequest.Builder bootstrap(ClusterCommand.Found command) {
     FoundCommand.Builder bootstrap =
         FoundCommand.newBuilder()
             .setClusterId(command.clusterId())
@@ -59,7 +59,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
   }
 
   @Override
-  public LogRequest.Builder witness(ClusterCommand.Witness command) {
+  public LogRequest.Builder reportRollback(ClusterCommand.Witness command) {
     return request.setWitness(
         WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
   }

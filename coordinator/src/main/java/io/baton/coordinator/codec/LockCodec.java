@@ -36,7 +36,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
   }
 
   @Override
-  public LogRequest.Builder rested(LockCommand.Rested command) {
+  public LogRequest.Builder minHoldElapsed(LockCommand.Rested command) {
     return request.setRested(command.epoch());
   }
 

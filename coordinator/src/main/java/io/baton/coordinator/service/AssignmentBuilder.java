@@ -55,13 +55,13 @@ final class AssignmentBuilder {
     Group group = state.group(groupName);
     Session session = state.session(sessionId);
     Member member = group == null || session == null ? null : memberOf(group, session);
-    List<ToAgent.Order> orders = new ArrayList<>();
+    List<ToAgent.LeaseInstruction> orders = new ArrayList<>();
     long joinRevision = member != null ? member.joinRevision() : sentJoinRevision;
     if (group != null && session != null) {
       for (int slot : session.slotsIn(groupName)) {
         Lease lease = group.lease(slot);
         if (lease != null) {
-          orders.add(order(lease));
+          orders.add(instructionFor(lease));
           joinRevision = member != null ? joinRevision : lease.joinRevision();
         }
       }
@@ -119,12 +119,12 @@ final class AssignmentBuilder {
    * Returns the order for one lease. A release that the holder started itself is included only once
    * the lease is revoked and the holder must stop early.
    */
-  private static ToAgent.Order order(Lease lease) {
+  private static ToAgent.LeaseInstruction instructionFor(Lease lease) {
     Lease.Revocation revocation = lease.revocation();
     GracefulRelease release = lease.release();
     GracefulRelease ordered =
         release != null && (release.isRequest() || lease.isRevoked()) ? release : null;
-    return new ToAgent.Order(
+    return new ToAgent.LeaseInstruction(
         lease.slot(),
         lease.epoch(),
         revocation == null ? 0 : revocation.revision(),

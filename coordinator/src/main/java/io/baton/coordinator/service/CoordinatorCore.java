@@ -261,7 +261,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       shortestTtl.changed(state, result.touched());
       watches.add(result.events());
     }
-    answer(result, now);
+    sendResults(result, now);
     if (isLeader()) {
       leaderTasks.observe(result);
       runLeaderStep(now);
@@ -276,7 +276,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
    * Sends everything that results from an applied round. Assignments must be sent before the
    * round's acknowledgements and command responses (protocol rule 13).
    */
-  private void answer(RoundResult result, long now) {
+  private void sendResults(RoundResult result, long now) {
     RoundBatcher.AppliedRound responses = rounds.applied(result);
     if (responses != null) {
       responses.respondToReads();
@@ -533,8 +533,8 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
 
     @Override
-    public void readInRound(Runnable answer, Consumer<RequestFailure> refuse) {
-      rounds.read(answer, refuse);
+    public void readInRound(Runnable sendResults, Consumer<RequestFailure> refuse) {
+      rounds.read(sendResults, refuse);
     }
   }
 }

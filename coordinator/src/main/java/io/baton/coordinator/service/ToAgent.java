@@ -60,7 +60,7 @@ public sealed interface ToAgent {
       long demoteMillis,
       FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
       PeerLists peers,
-      List<Order> leases,
+      List<LeaseInstruction> leases,
       @Nullable Cause endedCause,
       List<GroupCheck> checks,
       boolean acceptsReleasing)
@@ -77,7 +77,7 @@ public sealed interface ToAgent {
         long demoteMillis,
         FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
         PeerLists peers,
-        List<Order> leases,
+        List<LeaseInstruction> leases,
         @Nullable Cause endedCause,
         List<GroupCheck> checks) {
       this(
@@ -117,7 +117,7 @@ public sealed interface ToAgent {
    * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is
    *     also revoked, it must stop immediately
    */
-  record Order(
+  record LeaseInstruction(
       int slot,
       long epoch,
       long revokedRevision,
@@ -125,7 +125,7 @@ public sealed interface ToAgent {
       long releaseRevision,
       @Nullable Cause releaseCause) {
     /** Creates an order without a release request. */
-    public Order(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
+    public LeaseInstruction(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
       this(slot, epoch, revokedRevision, revokeCause, 0, null);
     }
   }

@@ -27,7 +27,7 @@ final class ClusterChanges {
     this.releases = releases;
   }
 
-  void clusterFounded(ClusterEvent.ClusterFounded event) {
+  void clusterBootstrapped(ClusterEvent.ClusterBootstrapped event) {
     state.cluster(
         state
             .cluster()
@@ -113,7 +113,7 @@ final class ClusterChanges {
   }
 
   /** Stops grants in the groups whose data was found to be rolled back. */
-  void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
+  void rollbackDetected(ClusterEvent.RollbackDetected event) {
     for (String group : event.groups()) {
       changes.startDelay(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOREVER_MILLIS);
       locks.dropWaiting(state.locks().claimsIn(group));

@@ -17,7 +17,7 @@ public sealed interface ClusterEvent extends Event {
     applyTo(applier.cluster());
   }
 
-  record ClusterFounded(
+  record ClusterBootstrapped(
       String clusterId, long maxTtlMillis, long defaultTtlMillis, long firstRevision)
       implements ClusterEvent {
     @Override
@@ -29,7 +29,7 @@ public sealed interface ClusterEvent extends Event {
 
     @Override
     public void applyTo(ClusterChanges changes) {
-      changes.clusterFounded(this);
+      changes.clusterBootstrapped(this);
     }
   }
 
@@ -169,7 +169,7 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record OldCopyNoticed(long witnessed, List<String> groups) implements ClusterEvent {
+  record RollbackDetected(long witnessed, List<String> groups) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.OLD_COPY_NOTICED)
@@ -179,7 +179,7 @@ public sealed interface ClusterEvent extends Event {
 
     @Override
     public void applyTo(ClusterChanges changes) {
-      changes.oldCopyNoticed(this);
+      changes.rollbackDetected(this);
     }
   }
 

@@ -124,7 +124,7 @@ final class GroupChanges {
 
   void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.requireGroup(event.group());
-    locks.dropResting(event.group());
+    locks.dropMinHoldClaims(event.group());
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.formerMembers().forEach(m -> changes.touch(m.key()));

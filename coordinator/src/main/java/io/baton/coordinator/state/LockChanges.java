@@ -67,7 +67,7 @@ final class LockChanges {
           event.releasedByAgent()
               ? changes.atMillis() + event.minHoldMillis()
               : claim.restEndMillis();
-      put(claim.resting(event.minHoldMillis(), end));
+      put(claim.inMinHold(event.minHoldMillis(), end));
     } else {
       state.locks().remove(claim);
       changes.touch(claim.key());
@@ -102,7 +102,7 @@ final class LockChanges {
    * Ends the claims that only serve out their minimum hold time, because their group is about to be
    * removed.
    */
-  void dropResting(String group) {
+  void dropMinHoldClaims(String group) {
     drop(state.locks().claimsIn(group), LockClaimState.Phase.RESTING);
   }
 

@@ -33,7 +33,7 @@ final class FrozenDatabase {
       Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
-  private final HistoryStore.Unsaved history;
+  private final HistoryStore.UnsavedChanges history;
   private final Position position;
   private final List<Entity> state;
   private long stateBytes;

@@ -161,19 +161,19 @@ final class HistoryStore {
   // ------------------------------------------------------------------ saving
 
   /** Captures the changes that the database does not have yet. Does no disk I/O. */
-  Unsaved captureUnsaved() {
+  UnsavedChanges captureUnsaved() {
     retained.removeIf(event -> !isRetained(event));
-    return new Unsaved(events.all(), retained.all(), Map.copyOf(oldestRetained), compacted);
+    return new UnsavedChanges(events.all(), retained.all(), Map.copyOf(oldestRetained), compacted);
   }
 
   /** The changes that were missing from the database at one point in time. */
-  final class Unsaved {
+  final class UnsavedChanges {
     private final List<HistoryEvent> events;
     private final List<HistoryEvent> retained;
     private final Map<String, Long> oldestRetained;
     private final long compacted;
 
-    private Unsaved(
+    private UnsavedChanges(
         List<HistoryEvent> events,
         List<HistoryEvent> retained,
         Map<String, Long> oldestRetained,

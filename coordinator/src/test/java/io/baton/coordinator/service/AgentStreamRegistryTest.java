@@ -70,7 +70,7 @@ final class AgentStreamRegistryTest {
     assertThat(only.group()).isEqualTo(Cluster.GROUP);
     assertThat(only.endedCause()).isNull();
     assertThat(only.leases())
-        .containsExactly(new ToAgent.Order(0, cluster.requireLease().epoch(), 0, null));
+        .containsExactly(new ToAgent.LeaseInstruction(0, cluster.requireLease().epoch(), 0, null));
     assertThat(agent.stream.kinds(0)).containsExactly("Welcome", "CompleteSet", "GroupView");
   }
 
@@ -83,7 +83,7 @@ final class AgentStreamRegistryTest {
     cluster.commit();
     ToAgent.Assignment only = agent.stream.last(ToAgent.CompleteSet.class).assignments().get(0);
     assertThat(only.endedCause()).isEqualTo(Cause.GROUP_DELETED);
-    assertThat(only.leases()).extracting(ToAgent.Order::epoch).containsExactly(epoch);
+    assertThat(only.leases()).extracting(ToAgent.LeaseInstruction::epoch).containsExactly(epoch);
     assertThat(only.leases().get(0).revokedRevision()).isPositive();
   }
 

@@ -322,7 +322,7 @@ final class LeaderTasksTest {
     cluster.commit();
     assertThat(cluster.holder()).isEqualTo("n");
     assertThat(next.stream.last(ToAgent.Assignment.class).leases())
-        .extracting(ToAgent.Order::revokedRevision)
+        .extracting(ToAgent.LeaseInstruction::revokedRevision)
         .containsExactly(0L);
   }
 

@@ -52,7 +52,7 @@ final class ReleaseTimingTest {
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", "n", 0));
   }
 
-  private ToAgent.Order order() {
+  private ToAgent.LeaseInstruction order() {
     return holder.stream.last(ToAgent.Assignment.class).leases().get(0);
   }
 
@@ -203,7 +203,7 @@ final class ReleaseTimingTest {
         new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot(Cluster.GROUP, 0)));
     cluster.run(15_000, holder, next);
 
-    assertThat(order()).isEqualTo(new ToAgent.Order(0, epoch, 0, null));
+    assertThat(order()).isEqualTo(new ToAgent.LeaseInstruction(0, epoch, 0, null));
     assertThat(next.stream.last(ToAgent.GroupView.class).active()).hasSize(1);
   }
 }

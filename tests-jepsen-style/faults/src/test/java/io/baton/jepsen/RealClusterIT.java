@@ -288,8 +288,8 @@ final class RealClusterIT {
 
   private AgentProcess agent(String member) {
     return AgentProcess.start(
-        AgentProcess.Plan.here(
-            AgentArguments.quiet(
+        AgentProcess.Plan.onLoopback(
+            AgentArguments.withoutPeriodicWrites(
                 cluster.endpoints(), GROUP, member, register.address(), TTL_MILLIS),
             cluster.directory()));
   }

@@ -117,7 +117,7 @@ public final class CliContext {
 
   /** Returns the public admin client, backed by the given connection. */
   public Operator operator(ClusterClient cluster) {
-    return ClusterOperator.over(cluster, streams.user());
+    return ClusterOperator.usingClient(cluster, streams.user());
   }
 
   public Actor actor(String reason) {

@@ -78,7 +78,7 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
   }
 
   /** Returns the coordinator that advertises the given API address. */
-  Optional<Coordinator> advertiser(String address) {
+  Optional<Coordinator> coordinatorAt(String address) {
     return coordinators().stream().filter(each -> each.getApiAddress().equals(address)).findFirst();
   }
 
@@ -95,7 +95,7 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
    * it.
    */
   String describe(ContactResult contact) {
-    return advertiser(contact.address()).map(each -> each.getId() + " at ").orElse("")
+    return coordinatorAt(contact.address()).map(each -> each.getId() + " at ").orElse("")
         + contact.address();
   }
 
@@ -103,6 +103,6 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
    * Returns the subject for a finding about the contact: the coordinator's id, or else the address.
    */
   String subjectOf(ContactResult contact) {
-    return advertiser(contact.address()).map(Coordinator::getId).orElse(contact.address());
+    return coordinatorAt(contact.address()).map(Coordinator::getId).orElse(contact.address());
   }
 }

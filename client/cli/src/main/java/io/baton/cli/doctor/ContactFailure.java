@@ -37,7 +37,7 @@ public record ContactFailure(Kind kind, String text) {
   }
 
   /** Returns whether the failure gives no sign of a coordinator at the address. */
-  boolean isAbsence() {
+  boolean indicatesNoCoordinator() {
     return switch (kind) {
       case UNKNOWN_HOST, CLOSED, SILENT, UNKNOWN_CALL -> true;
       case PLAINTEXT, DISTRUSTED, UNPROVEN, DENIED, STARTING, BUSY -> false;

@@ -42,7 +42,7 @@ public record ContactResult(
   }
 
   boolean isAbsent() {
-    return hello.isEmpty() && error.filter(ContactFailure::isAbsence).isPresent();
+    return hello.isEmpty() && error.filter(ContactFailure::indicatesNoCoordinator).isPresent();
   }
 
   String errorText() {

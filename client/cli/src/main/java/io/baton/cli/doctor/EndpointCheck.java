@@ -17,7 +17,7 @@ final class EndpointCheck {
     List<Finding> findings = new ArrayList<>();
     if (roster.status().isPresent()) {
       given.stream()
-          .filter(contact -> roster.advertiser(contact.address()).isEmpty())
+          .filter(contact -> roster.coordinatorAt(contact.address()).isEmpty())
           .forEach(contact -> findStale(roster, contact).ifPresent(findings::add));
       if (facts.client().fromEnvironment() && findings.isEmpty()) {
         missing(roster, given).ifPresent(findings::add);

@@ -50,7 +50,7 @@ final class PortCheck {
   }
 
   private void checkApiPort(ContactResult contact) {
-    Optional<Coordinator> owner = roster.advertiser(contact.address());
+    Optional<Coordinator> owner = roster.coordinatorAt(contact.address());
     if (contact.isAbsent() && owner.map(facts::isRunning).orElse(roster.status().isEmpty())) {
       findings.add(
           Finding.warning(

@@ -100,7 +100,7 @@ final class QuorumCheck {
                   + " coordinators, and joining later needs baton coordinator add"));
     } else if (contact.failedWith(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()
-            && contact.error().filter(ContactFailure::isAbsence).isPresent())) {
+            && contact.error().filter(ContactFailure::indicatesNoCoordinator).isPresent())) {
       findings.add(
           Finding.warning(
               "coordinator-busy",

@@ -39,17 +39,17 @@ final class TimingCheck {
           .ifPresent(
               first -> measured.add("the shortest TTL is " + TimeFormats.setting(ttl(first))));
       checkSafeTtl(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
-      tight(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
+      checkMargin(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
           .ifPresent(findings::add);
     }
-    List<RoundTrip> trips = trips(facts);
-    trips.stream()
+    List<RoundTrip> roundTrips = roundTrips(facts);
+    roundTrips.stream()
         .max(Comparator.comparingLong(RoundTrip::micros))
         .ifPresent(
             longest ->
                 measured.add(
                     "between coordinators up to " + MeasurementFormat.micros(longest.micros())));
-    trips.stream()
+    roundTrips.stream()
         .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
         .max(Comparator.comparingLong(RoundTrip::micros))
         .ifPresent(longest -> findings.add(slowLinkFinding(longest)));
@@ -85,30 +85,30 @@ final class TimingCheck {
                     setTtlAdvice(below, safeMillis)));
   }
 
-  private static Optional<Finding> tight(
+  private static Optional<Finding> checkMargin(
       List<Group> groups, long renewalMicros, long safeMillis, long maxMillis) {
     long needed = RENEWALS * renewalMicros / 1_000;
-    List<Group> tight =
+    List<Group> checkMargin =
         groups.stream().filter(group -> renewalWindowMillis(group, ttl(group)) < needed).toList();
-    if (tight.isEmpty()) {
+    if (checkMargin.isEmpty()) {
       return Optional.empty();
     }
-    Group first = tight.get(0);
+    Group first = checkMargin.get(0);
     String latencyAdvice =
         "reduce the latency of the network to the leader, and of the coordinators' disks";
     OptionalLong sufficientTtl =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
             .filter(
-                ttl -> tight.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
+                ttl -> checkMargin.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
         Finding.warning(
             "ttl-tight",
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
-                .formatted(MeasurementFormat.micros(renewalMicros), describe(tight), RENEWALS),
+                .formatted(MeasurementFormat.micros(renewalMicros), describe(checkMargin), RENEWALS),
             sufficientTtl.isPresent()
-                ? setTtlAdvice(tight, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
+                ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
                 : latencyAdvice));
   }
 
@@ -139,12 +139,12 @@ final class TimingCheck {
 
   private record RoundTrip(String from, String to, long micros, long electionMinMillis) {}
 
-  private static List<RoundTrip> trips(ClusterFacts facts) {
-    List<RoundTrip> trips = new ArrayList<>();
+  private static List<RoundTrip> roundTrips(ClusterFacts facts) {
+    List<RoundTrip> roundTrips = new ArrayList<>();
     for (ExamineResponse from : facts.examineResponses()) {
       for (WayExamination link : from.getWaysList()) {
         if (link.getApiFailure().isEmpty()) {
-          trips.add(
+          roundTrips.add(
               new RoundTrip(
                   from.getCoordinatorId(),
                   link.getCoordinatorId(),
@@ -153,7 +153,7 @@ final class TimingCheck {
         }
       }
     }
-    return trips;
+    return roundTrips;
   }
 
   /**

@@ -17,14 +17,14 @@ import java.util.TreeSet;
  *
  * @param holders the ids of the holders that have started, sorted
  */
-record ActiveSummary(int held, int wanted, List<String> holders) {
+record ActiveSummary(int held, int expectedHolders, List<String> holders) {
   /** The maximum number of members to list by name. For more, only their count is shown. */
   static final int MAX_NAMES = 3;
 
   static ActiveSummary of(GetStatusResponse status, Group group) {
     List<Lease> started = GroupHealth.activeLeases(group);
     List<String> holders = started.stream().map(Lease::getMember).distinct().sorted().toList();
-    return new ActiveSummary(started.size(), wanted(status, group), holders);
+    return new ActiveSummary(started.size(), expectedHolders(status, group), holders);
   }
 
   /**
@@ -32,7 +32,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
    * the eligible members, whereas the status page uses the number of candidates, which older
    * coordinators do not report.
    */
-  private static int wanted(GetStatusResponse status, Group group) {
+  private static int expectedHolders(GetStatusResponse status, Group group) {
     return group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
         ? Math.max(group.getLeasesCount(), countEligibleMembers(status, group))
         : GroupHealth.desiredSlots(group);
@@ -69,7 +69,7 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
   }
 
   String count() {
-    return held + " of " + wanted;
+    return held + " of " + expectedHolders;
   }
 
   String names() {

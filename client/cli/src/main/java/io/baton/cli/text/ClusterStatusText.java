@@ -124,7 +124,7 @@ public final class ClusterStatusText {
       return line.append("   no active member").toString();
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
-    if (actives.wanted() > 1) {
+    if (actives.expectedHolders() > 1) {
       line.append("   ").append(actives.count()).append(" active");
     }
     if (group.getLeasesCount() > MAX_LEASES) {

@@ -133,7 +133,7 @@ final class ProblemFinder {
     } else if (lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
-    if (!down && actives.held() < actives.wanted()) {
+    if (!down && actives.held() < actives.expectedHolders()) {
       String hint =
           group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
               ? ". Try: baton members " + name

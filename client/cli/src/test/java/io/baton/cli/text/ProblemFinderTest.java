@@ -124,7 +124,7 @@ class ProblemFinderTest {
   private static int wanted(Group group, Member... members) {
     GetStatusResponse status =
         GetStatusResponse.newBuilder().addAllMembers(List.of(members)).build();
-    return ActiveSummary.of(status, group).wanted();
+    return ActiveSummary.of(status, group).expectedHolders();
   }
 
   private static Group group(String name, String waitsFor) {

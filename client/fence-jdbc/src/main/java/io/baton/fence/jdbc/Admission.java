@@ -11,15 +11,15 @@ import java.util.Optional;
 final class Admission {
   private final Token token;
   private final Deadline deadline;
-  private final EpochMemory memory;
-  private final Eviction eviction;
+  private final EpochMemory epochCache;
+  private final Eviction evictor;
   private boolean firstAttempt = true;
 
-  Admission(Token token, Deadline deadline, EpochMemory memory) {
+  Admission(Token token, Deadline deadline, EpochMemory epochCache) {
     this.token = token;
     this.deadline = deadline;
-    this.memory = memory;
-    this.eviction = new Eviction(token, deadline, memory);
+    this.epochCache = epochCache;
+    this.evictor = new Eviction(token, deadline, epochCache);
   }
 
   /**
@@ -30,10 +30,10 @@ final class Admission {
     while (true) {
       Optional<FenceRow> row = read(steps);
       if (row.isPresent() && (isClaimed(row.get()) || tryClaim(steps, row.get()))) {
-        memory.recordClaim(token);
+        epochCache.recordClaim(token);
         return;
       }
-      eviction.requireTimeLeft(steps.dialect());
+      evictor.requireTimeLeft(steps.dialect());
     }
   }
 
@@ -42,7 +42,7 @@ final class Admission {
     Dialect dialect = steps.dialect();
     // Locking a row that has an earlier epoch would block the claim. Read the row first, unless the
     // epoch is known to be claimed.
-    boolean skipInitialRead = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
+    boolean skipInitialRead = epochCache.wasClaimed(token) || dialect.isReadOnly(steps.connection());
     if (!skipInitialRead) {
       restart(steps);
     }
@@ -53,26 +53,26 @@ final class Admission {
         if (found.isPresent()) {
           row = found.get().row();
           if (isClaimed(row)) {
-            memory.recordClaim(token);
+            epochCache.recordClaim(token);
             return;
           }
           if (found.get().readOnly()) {
             return;
           }
-          memory.recordLostClaim();
+          epochCache.recordLostClaim();
           restart(steps);
         }
-        eviction.requireTimeLeft(dialect);
+        evictor.requireTimeLeft(dialect);
       } else if (tryClaim(steps, row)) {
-        memory.recordClaim(token);
+        epochCache.recordClaim(token);
         if (!steps.ownTransactions()) {
           // The claim's exclusive locks fence the transaction that it is part of.
           return;
         }
         row = token.row();
       } else {
-        eviction.requireTimeLeft(dialect);
-        row = memory.wasClaimed(token) ? token.row() : read(steps).orElse(token.row());
+        evictor.requireTimeLeft(dialect);
+        row = epochCache.wasClaimed(token) ? token.row() : read(steps).orElse(token.row());
       }
     }
   }
@@ -83,7 +83,7 @@ final class Admission {
    */
   private boolean isClaimed(FenceRow row) {
     if (token.isRefusedBy(row)) {
-      throw memory.refuse(token, row.epoch());
+      throw epochCache.refuse(token, row.epoch());
     }
     return row.equals(token.row());
   }
@@ -102,7 +102,7 @@ final class Admission {
       }
     }
     restart(steps);
-    eviction.onBlocked(steps, token.row());
+    evictor.onBlocked(steps, token.row());
     return Optional.empty();
   }
 
@@ -118,7 +118,7 @@ final class Admission {
         throw e;
       }
     }
-    eviction.onBlocked(steps, from);
+    evictor.onBlocked(steps, from);
     return false;
   }
 
@@ -130,7 +130,7 @@ final class Admission {
         throw e;
       }
     }
-    eviction.onBlocked(steps, FenceRow.MISSING);
+    evictor.onBlocked(steps, FenceRow.MISSING);
     return Optional.empty();
   }
 

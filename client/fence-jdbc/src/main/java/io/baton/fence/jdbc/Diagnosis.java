@@ -75,7 +75,7 @@ final class Diagnosis {
     List<Connection> broken = new ArrayList<>();
     try {
       do {
-        Optional<Connection> spare = SpareConnection.within(database, deadline.remainingMillis());
+        Optional<Connection> spare = SpareConnection.tryAcquire(database, deadline.remainingMillis());
         if (spare.isEmpty()) {
           break;
         }

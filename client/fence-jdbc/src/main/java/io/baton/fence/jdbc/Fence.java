@@ -264,7 +264,7 @@ public final class Fence {
    * caller's rollback, and delays no other caller.
    */
   private void claimOnSpareConnection(Admission admission) throws SQLException {
-    Optional<Connection> spare = SpareConnection.within(database, SPARE_CONNECTION_MILLIS);
+    Optional<Connection> spare = SpareConnection.tryAcquire(database, SPARE_CONNECTION_MILLIS);
     if (spare.isPresent()) {
       Transaction.use(spare.get(), connection -> claimOn(connection, admission));
     }

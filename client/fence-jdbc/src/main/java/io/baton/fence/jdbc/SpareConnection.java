@@ -17,7 +17,7 @@ final class SpareConnection {
    * Returns a connection that the caller must close, or nothing if none is available in time. JDBC
    * has no timeout for a single request, so a daemon thread waits, and closes a late connection.
    */
-  static Optional<Connection> within(DataSource database, long millis) {
+  static Optional<Connection> tryAcquire(DataSource database, long millis) {
     CompletableFuture<Optional<Connection>> result = new CompletableFuture<>();
     Thread thread = new Thread(() -> fetch(database, result), "baton-fence-connection");
     thread.setDaemon(true);

@@ -124,7 +124,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private Deadline deadline() {
-    Duration left = overallDeadline == null ? timeout : overallDeadline.left();
+    Duration left = overallDeadline == null ? timeout : overallDeadline.remaining();
     Duration allowed = left.compareTo(PROBE_TIMEOUT) < 0 ? PROBE_TIMEOUT : left;
     return Deadline.in(allowed.compareTo(timeout) < 0 ? allowed : timeout);
   }
@@ -289,7 +289,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private AdminServiceBlockingStub stub(HostPort endpoint, Kind kind, Deadline deadline) {
-    Duration limit = kind == Kind.ONCE ? deadline.left() : deadline.leftAtMost(ATTEMPT_TIMEOUT);
+    Duration limit = kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(ATTEMPT_TIMEOUT);
     return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
   }
@@ -318,7 +318,7 @@ public final class ClusterClient implements AutoCloseable {
     }
     if (selector.isExhausted()) {
       try {
-        Thread.sleep(deadline.leftAtMost(Duration.ofMillis(BACKOFF_MILLIS)).toMillis());
+        Thread.sleep(deadline.remainingAtMost(Duration.ofMillis(BACKOFF_MILLIS)).toMillis());
       } catch (InterruptedException interrupted) {
         throw interrupted();
       }
@@ -327,7 +327,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private static boolean allowsAttempt(Deadline deadline) {
-    return deadline.left().compareTo(MIN_ATTEMPT_TIME) >= 0;
+    return deadline.remaining().compareTo(MIN_ATTEMPT_TIME) >= 0;
   }
 
   private CommandFailure timeoutFailure(CallFailure last, @Nullable CallFailure lastRejection) {

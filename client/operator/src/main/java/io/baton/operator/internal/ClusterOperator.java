@@ -50,7 +50,7 @@ public final class ClusterOperator implements Operator {
   }
 
   /** Returns an operator that uses the given client. Only the client's thread may call it. */
-  public static Operator over(ClusterClient cluster, String actorName) {
+  public static Operator usingClient(ClusterClient cluster, String actorName) {
     return new ClusterOperator(() -> cluster, actorName);
   }
 

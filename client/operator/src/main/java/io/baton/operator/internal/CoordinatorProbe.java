@@ -56,7 +56,7 @@ record CoordinatorProbe(ChannelPool channels) {
 
   private static void join(Thread thread, Deadline deadline) {
     try {
-      thread.join(Math.max(1, deadline.left().toMillis()));
+      thread.join(Math.max(1, deadline.remaining().toMillis()));
     } catch (InterruptedException interrupted) {
       throw ClusterClient.interrupted();
     }

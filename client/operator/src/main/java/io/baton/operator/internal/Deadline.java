@@ -35,7 +35,7 @@ public record Deadline(long nanos) {
   }
 
   /** Returns the remaining time, or zero if the deadline has passed. */
-  public Duration left() {
+  public Duration remaining() {
     return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
   }
 
@@ -52,15 +52,15 @@ public record Deadline(long nanos) {
   /** Sleeps for the given time, but not beyond the deadline. */
   public void sleep(Duration time) {
     try {
-      Thread.sleep(leftAtMost(time).toMillis());
+      Thread.sleep(remainingAtMost(time).toMillis());
     } catch (InterruptedException interrupted) {
       throw ClusterClient.interrupted();
     }
   }
 
   /** Returns the remaining time, capped at the given limit. */
-  Duration leftAtMost(Duration limit) {
-    Duration left = left();
-    return left.compareTo(limit) < 0 ? left : limit;
+  Duration remainingAtMost(Duration limit) {
+    Duration remaining = remaining();
+    return remaining.compareTo(limit) < 0 ? remaining : limit;
   }
 }

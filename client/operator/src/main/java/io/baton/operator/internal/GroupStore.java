@@ -84,7 +84,7 @@ public final class GroupStore {
     FeatureLevels.requireSupportFor(groups.stream().map(GroupToApply::getSpec).toList(), cluster);
     HelloResponse hello = cluster.hello();
     if (!hello.getFeaturesList().contains(APPLY_GROUPS)) {
-      requireWholeSpecSupport(hello);
+      requireSpecReplacement(hello);
       LegacyGroupUpdates legacy = new LegacyGroupUpdates(this, cluster, actor, mode);
       groups.forEach(group -> onResult.accept(group, legacy.apply(group)));
       return;
@@ -156,7 +156,7 @@ public final class GroupStore {
    * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as
    * validate-only or as a full replacement.
    */
-  private static void requireWholeSpecSupport(HelloResponse hello) {
+  private static void requireSpecReplacement(HelloResponse hello) {
     if (!hello.getFeaturesList().contains(REPLACE_SPEC_FEATURE)) {
       throw new CommandFailure(
           ExitCode.FAILED,

@@ -42,7 +42,7 @@ record RunningSwitchover(
     events.afterEachBatch(
         () ->
             monitor
-                .poll(extend && deadline.left().compareTo(URGENT) < 0)
+                .poll(extend && deadline.remaining().compareTo(URGENT) < 0)
                 .filter(needed -> extend)
                 .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(timeout)))));
     boolean ended =

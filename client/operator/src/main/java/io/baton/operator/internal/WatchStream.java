@@ -108,7 +108,7 @@ abstract class WatchStream<R> {
   private boolean deliver(WatchCall<?, R> call) {
     while (true) {
       Duration pollTimeout =
-          deadline == null ? HEARTBEAT_TIMEOUT : deadline.leftAtMost(HEARTBEAT_TIMEOUT);
+          deadline == null ? HEARTBEAT_TIMEOUT : deadline.remainingAtMost(HEARTBEAT_TIMEOUT);
       WatchCall.Item<R> item = call.poll(pollTimeout);
       if (item instanceof WatchCall.Batch<R> batch) {
         if (isBehind(batch.response())) {
@@ -161,7 +161,7 @@ abstract class WatchStream<R> {
 
   private void backOff() {
     try {
-      Thread.sleep(reconnectDeadline.leftAtMost(RECONNECT_DELAY).toMillis());
+      Thread.sleep(reconnectDeadline.remainingAtMost(RECONNECT_DELAY).toMillis());
     } catch (InterruptedException interrupted) {
       throw ClusterClient.interrupted();
     }

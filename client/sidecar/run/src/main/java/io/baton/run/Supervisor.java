@@ -59,7 +59,7 @@ public final class Supervisor implements AutoCloseable {
     this.log = log;
     // The supervisor notifies systemd itself, so the command must not do so.
     Inheritance inheritance =
-        Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
+        Inheritance.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
@@ -69,7 +69,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       listener = new CommandRoleListener(settings, guard, status, metrics);
       if (marker != null) {
-        agentBuilder.stateDirectory(marker.directory()).detectDeadPredecessors(marker.earlierCommandsAreGone());
+        agentBuilder.stateDirectory(marker.directory()).detectDeadPredecessors(marker.haveEarlierCommandsExited());
       }
       agent = configure(agentBuilder, settings).start();
       started = true;
@@ -169,14 +169,14 @@ public final class Supervisor implements AutoCloseable {
     }
     systemd.send("READY=1\nSTATUS=passive");
     probeStart();
-    every(DEADLINE_REFRESH, listener::refreshDeadline);
-    every(ONE_SECOND, new GuardMonitor(guard, log));
-    every(ONE_SECOND, this::probeStart);
-    every(ONE_SECOND, this::reportLiveness);
+    schedulePeriodically(DEADLINE_REFRESH, listener::refreshDeadline);
+    schedulePeriodically(ONE_SECOND, new GuardMonitor(guard, log));
+    schedulePeriodically(ONE_SECOND, this::probeStart);
+    schedulePeriodically(ONE_SECOND, this::reportLiveness);
     listener.start();
   }
 
-  private void every(Duration period, Runnable task) {
+  private void schedulePeriodically(Duration period, Runnable task) {
     var unused =
         timers.scheduleWithFixedDelay(
             task, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);

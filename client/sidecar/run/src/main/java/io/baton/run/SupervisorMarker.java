@@ -47,7 +47,7 @@ final class SupervisorMarker {
   }
 
   /** Returns whether every process of every earlier supervisor is known to be gone. */
-  boolean earlierCommandsAreGone() {
+  boolean haveEarlierCommandsExited() {
     return earlier.isEmpty();
   }
 

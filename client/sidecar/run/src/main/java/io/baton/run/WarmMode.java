@@ -137,7 +137,7 @@ final class WarmMode implements CommandMode {
         status.ready();
       }
       ProgramExit exit = command.awaitExit();
-      if (exitWindow.hasPassed() || !isOrderly(exit)) {
+      if (exitWindow.hasPassed() || !isGracefulExit(exit)) {
         return Optional.of(exit);
       }
       if (role != Role.DEMOTED) {
@@ -162,7 +162,7 @@ final class WarmMode implements CommandMode {
   }
 
   /** Returns whether the command exited as it would after {@code pg_ctl stop} or {@code kill}. */
-  private static boolean isOrderly(ProgramExit exit) {
+  private static boolean isGracefulExit(ProgramExit exit) {
     return exit.isSuccess() || exit.status().equals(ExitStatus.killedBy(Signal.TERM));
   }
 

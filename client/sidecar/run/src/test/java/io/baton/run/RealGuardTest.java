@@ -23,7 +23,7 @@ abstract class RealGuardTest {
 
   @BeforeAll
   static void startGuard() throws Exception {
-    guard = new GuardClient(Inheritance.ofCaller(), Containment.SUBREAPER, "", line -> {});
+    guard = new GuardClient(Inheritance.fromLauncher(), Containment.SUBREAPER, "", line -> {});
   }
 
   @BeforeEach

@@ -14,10 +14,10 @@ final class SupervisorMarkerTest {
   @Test
   void anEarlierCommandCountsAsGoneOnlyIfItsGuardDeletedTheMarker() throws IOException {
     Files.delete(new SupervisorMarker(directory).file());
-    assertThat(new SupervisorMarker(directory).earlierCommandsAreGone()).isTrue();
+    assertThat(new SupervisorMarker(directory).haveEarlierCommandsExited()).isTrue();
 
     SupervisorMarker afterCrash = new SupervisorMarker(directory);
-    assertThat(afterCrash.earlierCommandsAreGone()).isFalse();
+    assertThat(afterCrash.haveEarlierCommandsExited()).isFalse();
 
     afterCrash.deleteEarlier();
     assertThat(directory.toFile().list())

@@ -136,7 +136,7 @@ public final class CoordinatorMessageCodec {
             .setOnCoordinatorLoss(WireEnums.loss(assignment.onCoordinatorLoss()))
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(WireEnums.cause(assignment.endedCause()));
-    assignment.leases().forEach(o -> wire.addLeases(order(o)));
+    assignment.leases().forEach(o -> wire.addLeases(encodeInstruction(o)));
     wire.setAfterPromises(assignment.peers().afterPromises());
     if (assignment.peers().offered().revision() != 0) {
       wire.setPeers(
@@ -160,14 +160,14 @@ public final class CoordinatorMessageCodec {
     return wire.build();
   }
 
-  private static Order order(ToAgent.Order order) {
+  private static Order encodeInstruction(ToAgent.LeaseInstruction encodeInstruction) {
     return Order.newBuilder()
-        .setSlot(order.slot())
-        .setEpoch(order.epoch())
-        .setRevokedAtRevision(order.revokedRevision())
-        .setRevokeCause(WireEnums.cause(order.revokeCause()))
-        .setReleaseRequestedAtRevision(order.releaseRevision())
-        .setReleaseCause(WireEnums.cause(order.releaseCause()))
+        .setSlot(encodeInstruction.slot())
+        .setEpoch(encodeInstruction.epoch())
+        .setRevokedAtRevision(encodeInstruction.revokedRevision())
+        .setRevokeCause(WireEnums.cause(encodeInstruction.revokeCause()))
+        .setReleaseRequestedAtRevision(encodeInstruction.releaseRevision())
+        .setReleaseCause(WireEnums.cause(encodeInstruction.releaseCause()))
         .build();
   }
 

@@ -20,7 +20,7 @@ final class HandoverText {
         + " from "
         + record.from()
         + " ("
-        + circumstances(record)
+        + describeContext(record)
         + "). Timeline: "
         + phases(record)
         + ".";
@@ -33,32 +33,32 @@ final class HandoverText {
     return record.cause() == Cause.SWITCHOVER ? "Switchover" : "Handover";
   }
 
-  private static String circumstances(HandoverRecord record) {
-    StringJoiner circumstances = new StringJoiner(", ");
-    circumstances.add(causeName(record.cause()));
+  private static String describeContext(HandoverRecord record) {
+    StringJoiner describeContext = new StringJoiner(", ");
+    describeContext.add(causeName(record.cause()));
     if (record.silentMillis() > 0) {
-      circumstances.add("no renewal for " + DurationText.of(record.silentMillis()));
+      describeContext.add("no renewal for " + DurationText.of(record.silentMillis()));
     }
     if (!record.detail().isEmpty()) {
-      circumstances.add('"' + record.detail() + '"');
+      describeContext.add('"' + record.detail() + '"');
     }
     Actor operator = record.orderedBy();
     if (operator != null) {
       String reason = operator.reason();
-      circumstances.add(
+      describeContext.add(
           "requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
     }
     if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
-      circumstances.add("lease ended: " + causeName(record.ended()));
+      describeContext.add("lease ended: " + causeName(record.ended()));
     }
     StopRecord stop = record.stop();
     if (stop != null && stop.forced()) {
-      circumstances.add("forced stop" + (stop.detail().isEmpty() ? "" : ": " + stop.detail()));
+      describeContext.add("forced stop" + (stop.detail().isEmpty() ? "" : ": " + stop.detail()));
     }
     if (record.failedAttempts() > 0) {
-      circumstances.add("failed attempts: " + record.failedAttempts());
+      describeContext.add("failed attempts: " + record.failedAttempts());
     }
-    return circumstances.toString();
+    return describeContext.toString();
   }
 
   private static String causeName(Cause cause) {

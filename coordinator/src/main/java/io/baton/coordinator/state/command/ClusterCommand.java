@@ -50,7 +50,7 @@ public sealed interface ClusterCommand extends Command {
 
     @Override
     public <R> R accept(Handler<R> handler) {
-      return handler.found(this);
+      return handler.bootstrap(this);
     }
   }
 
@@ -124,13 +124,13 @@ public sealed interface ClusterCommand extends Command {
 
     @Override
     public <R> R accept(Handler<R> handler) {
-      return handler.witness(this);
+      return handler.reportRollback(this);
     }
   }
 
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
-    R found(Found command);
+    R bootstrap(Found command);
 
     R registerCoordinator(RegisterCoordinator command);
 
@@ -140,6 +140,6 @@ public sealed interface ClusterCommand extends Command {
 
     R restore(Restore command);
 
-    R witness(Witness command);
+    R reportRollback(Witness command);
   }
 }

@@ -57,7 +57,7 @@ public sealed interface LockCommand extends Command {
   record Rested(long epoch) implements LockCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
-      return handler.rested(this);
+      return handler.minHoldElapsed(this);
     }
   }
 
@@ -67,6 +67,6 @@ public sealed interface LockCommand extends Command {
 
     R release(Release command);
 
-    R rested(Rested command);
+    R minHoldElapsed(Rested command);
   }
 }

@@ -24,7 +24,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   }
 
   @Override
-  public Decision found(ClusterCommand.Found command) {
+  public Decision bootstrap(ClusterCommand.Found command) {
     if (!state.cluster().id().isEmpty()) {
       return Decision.reject(
           Code.ALREADY_EXISTS,
@@ -33,7 +33,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
     }
     List<Event> events = new ArrayList<>();
     events.add(
-        new ClusterEvent.ClusterFounded(
+        new ClusterEvent.ClusterBootstrapped(
             command.clusterId(),
             command.maxTtlMillis(),
             command.defaultTtlMillis(),
@@ -62,7 +62,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
    * groups that are created later, and matches only if the reporter is trusted for all groups.
    */
   @Override
-  public Decision witness(ClusterCommand.Witness command) {
+  public Decision reportRollback(ClusterCommand.Witness command) {
     List<String> groups =
         Stream.concat(Stream.of(""), state.groups().keySet().stream())
             .filter(
@@ -72,7 +72,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
             .toList();
     return groups.isEmpty()
         ? Decision.noChange()
-        : Decision.accept(new ClusterEvent.OldCopyNoticed(command.revision(), groups));
+        : Decision.accept(new ClusterEvent.RollbackDetected(command.revision(), groups));
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class FollowUpDecisions {
     }
     HostDrainOrder drains = new HostDrainOrder(state);
     for (String name : groupNames) {
-      for (String host : drains.hostsToLeave(name)) {
+      for (String host : drains.drainedHostsWithLeases(name)) {
         List<Event> next = drains.isTurnOf(name, host) ? of(name, host) : List.of();
         if (!next.isEmpty()) {
           return next;

@@ -115,7 +115,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   @Override
-  public Decision rested(LockCommand.Rested command) {
+  public Decision minHoldElapsed(LockCommand.Rested command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     return claim == null || claim.phase() != Phase.RESTING
         ? Decision.obsolete("the claim is not waiting for its minimum hold time to end")

@@ -53,7 +53,7 @@ public record LockClaimState(
         Phase.HELD);
   }
 
-  public LockClaimState resting(long millis, long endMillis) {
+  public LockClaimState inMinHold(long millis, long endMillis) {
     return new LockClaimState(group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING);
   }
 }

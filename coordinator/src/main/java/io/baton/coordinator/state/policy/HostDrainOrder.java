@@ -37,7 +37,7 @@ public final class HostDrainOrder {
   }
 
   /** Returns the hosts from which a drain is currently moving a lease of the group. */
-  static SortedSet<String> hostsBeingLeft(ClusterState state, Group group) {
+  static SortedSet<String> hostsWithMovingLeases(ClusterState state, Group group) {
     SortedSet<String> hosts = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
       String from = slot.drainedFrom();
@@ -55,7 +55,7 @@ public final class HostDrainOrder {
   }
 
   /** Returns the drained hosts on which the group still has a lease to give up. */
-  public SortedSet<String> hostsToLeave(String groupName) {
+  public SortedSet<String> drainedHostsWithLeases(String groupName) {
     Group group = state.group(groupName);
     if (group == null) {
       return Collections.emptySortedSet();
@@ -96,7 +96,7 @@ public final class HostDrainOrder {
     if (movingGroupsByHost == null) {
       movingGroupsByHost = new TreeMap<>();
       for (Group group : state.groups().values()) {
-        for (String host : hostsBeingLeft(state, group)) {
+        for (String host : hostsWithMovingLeases(state, group)) {
           movingGroupsByHost
               .computeIfAbsent(host, first -> new TreeSet<>())
               .add(group.info().name());

@@ -149,7 +149,7 @@ public final class MemberRules {
    */
   private Set<String> drainingHosts() {
     if (drainingHosts == null) {
-      drainingHosts = HostDrainOrder.hostsBeingLeft(state, group);
+      drainingHosts = HostDrainOrder.hostsWithMovingLeases(state, group);
       if (!drainingHosts.isEmpty()) {
         HostDrainOrder drains = new HostDrainOrder(state);
         drainingHosts.removeIf(host -> !drains.isTurnOf(group.info().name(), host));

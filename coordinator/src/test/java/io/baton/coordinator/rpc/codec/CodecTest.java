@@ -170,7 +170,7 @@ class CodecTest {
   @Test
   void everyMessageToAnAgentCanBeEncoded() {
     ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000);
-    ToAgent.Order order = new ToAgent.Order(0, 4, 5, Cause.SWITCHOVER);
+    ToAgent.LeaseInstruction order = new ToAgent.LeaseInstruction(0, 4, 5, Cause.SWITCHOVER);
     ToAgent.Assignment assignment =
         new ToAgent.Assignment(
             7,

@@ -33,7 +33,7 @@ final class BenchmarkResults {
   double bestOfPeers(BenchmarkMetric metric) {
     double etcd = median(metric, "etcd");
     double zooKeeper = median(metric, "ZooKeeper");
-    return metric.better == BenchmarkMetric.Better.LESS
+    return metric.better == BenchmarkMetric.PreferredDirection.LESS
         ? Math.min(etcd, zooKeeper)
         : Math.max(etcd, zooKeeper);
   }

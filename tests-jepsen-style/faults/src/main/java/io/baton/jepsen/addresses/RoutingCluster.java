@@ -177,14 +177,14 @@ public final class RoutingCluster implements AutoCloseable {
    * Blocks until one member is active and the other is ready to take over, and returns the active
    * member's id.
    */
-  public String settle() throws InterruptedException {
+  public String awaitActiveAndStandby() throws InterruptedException {
     Await.until("a standby", TIMEOUT, () -> MEMBERS.stream().allMatch(group::isReady));
     return Await.value("an active member", TIMEOUT, this::active);
   }
 
   /** Requests a switchover to the other member. */
   public void switchover() throws InterruptedException {
-    String active = settle();
+    String active = awaitActiveAndStandby();
     group.switchoverTo(MEMBERS.get(1 - MEMBERS.indexOf(active)));
   }
 

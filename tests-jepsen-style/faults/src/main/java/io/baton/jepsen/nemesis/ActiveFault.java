@@ -35,7 +35,7 @@ public record ActiveFault(String detail, Extent extent, Runnable end) {
    * Returns a fault that runs in the background and finishes on its own once the cluster is
    * healthy.
    */
-  static ActiveFault settling(String detail, Runnable settle) {
+  static ActiveFault selfEnding(String detail, Runnable settle) {
     return new ActiveFault(detail, Extent.UNTIL_SETTLED, settle);
   }
 }

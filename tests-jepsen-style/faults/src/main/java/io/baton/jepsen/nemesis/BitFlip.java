@@ -50,7 +50,7 @@ final class BitFlip implements Nemesis {
                           || (!mustBeDetected && isResponding(env, victim)));
               replacement.run(stop);
             });
-    return ActiveFault.settling(description + "; " + replacement.describe(), work::close);
+    return ActiveFault.selfEnding(description + "; " + replacement.describe(), work::close);
   }
 
   private static boolean isResponding(TestEnvironment env, int coordinator) {

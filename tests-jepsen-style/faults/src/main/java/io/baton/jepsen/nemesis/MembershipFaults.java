@@ -15,6 +15,6 @@ final class MembershipFaults implements Nemesis {
     CoordinatorReplacement replacement =
         new CoordinatorReplacement(env, VictimPicker.leaderOrOther(env, random));
     BackgroundTask work = BackgroundTask.start(name(), replacement::run);
-    return ActiveFault.settling(replacement.describe(), work::close);
+    return ActiveFault.selfEnding(replacement.describe(), work::close);
   }
 }

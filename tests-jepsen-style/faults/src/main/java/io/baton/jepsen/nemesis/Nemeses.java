@@ -31,7 +31,7 @@ public final class Nemeses {
   /** Returns the {@link #defaults} nemeses, and the one that exceeds the clock drift bound. */
   public static List<Nemesis> all() {
     List<Nemesis> all = defaults();
-    all.add(ShimFaults.wildClocks());
+    all.add(ShimFaults.excessiveClockDrift());
     return all;
   }
 }

@@ -27,7 +27,7 @@ final class NetworkFaults {
         new SimpleNemesis("isolate-follower", (s, r) -> isolate(s, VictimPicker.follower(s, r))),
         new SimpleNemesis(
             "isolate-leader-from-peers", (s, r) -> isolateFromPeers(s, VictimPicker.leader(s, r))),
-        new SimpleNemesis("halves", NetworkFaults::halves),
+        new SimpleNemesis("halves", NetworkFaults::partitionInHalves),
         new SimpleNemesis(
             "one-way-in", (s, r) -> oneWay(s, VictimPicker.leaderOrOther(s, r), true)),
         new SimpleNemesis(
@@ -70,7 +70,7 @@ final class NetworkFaults {
     return ActiveFault.until(host + " from its peers", repair::repair);
   }
 
-  private static ActiveFault halves(TestEnvironment env, RandomGenerator random) {
+  private static ActiveFault partitionInHalves(TestEnvironment env, RandomGenerator random) {
     List<String> all = VictimPicker.names(env, VictimPicker.shuffled(env, random));
     int majority = env.coordinators().majority();
     List<String> majoritySide = all.subList(0, majority);

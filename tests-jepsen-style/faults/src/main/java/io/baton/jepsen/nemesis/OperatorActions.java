@@ -42,7 +42,7 @@ final class OperatorActions {
     GroupPlan groupPlan = VictimPicker.group(env, random);
     GroupRecreation recreation = new GroupRecreation(env, groupPlan);
     BackgroundTask work = BackgroundTask.start("operator", stop -> recreation.run());
-    return ActiveFault.settling(groupPlan.name(), work::close);
+    return ActiveFault.selfEnding(groupPlan.name(), work::close);
   }
 
   private static ActiveFault resign(TestEnvironment env, RandomGenerator random) {

@@ -41,7 +41,7 @@ final class ShimFaults {
    * Returns a nemesis that exceeds the drift bound on which guarantee 1 (at most one active member)
    * depends. Only fencing is guaranteed with it.
    */
-  static Nemesis wildClocks() {
+  static Nemesis excessiveClockDrift() {
     return new ShimNemesis(Nemeses.BEYOND_DRIFT_BOUND, ShimFaults::exceedDriftBound);
   }
 

@@ -29,7 +29,7 @@ final class TemporaryCommand {
   static ActiveFault inBackground(TestEnvironment env, String detail, Command command) {
     TemporaryCommand sender = new TemporaryCommand(env, detail);
     BackgroundTask work = BackgroundTask.start("operator", stop -> sender.send(command));
-    return ActiveFault.settling(detail, work::close);
+    return ActiveFault.selfEnding(detail, work::close);
   }
 
   /**
@@ -52,14 +52,14 @@ final class TemporaryCommand {
                 sender.send(each);
               }
             });
-    return ActiveFault.settling("%s for %d ms".formatted(detail, millis), work::close);
+    return ActiveFault.selfEnding("%s for %d ms".formatted(detail, millis), work::close);
   }
 
   /** Runs an action that consists of more than a single command. */
   static ActiveFault runInBackground(TestEnvironment env, String detail, Runnable action) {
     TemporaryCommand sender = new TemporaryCommand(env, detail);
     BackgroundTask work = BackgroundTask.start("operator", stop -> sender.attempt(action));
-    return ActiveFault.settling(detail, work::close);
+    return ActiveFault.selfEnding(detail, work::close);
   }
 
   private void send(Command command) {

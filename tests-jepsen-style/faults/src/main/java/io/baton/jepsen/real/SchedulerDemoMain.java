@@ -56,7 +56,7 @@ public final class SchedulerDemoMain {
       }
       try (RoutingCluster cluster =
           RoutingCluster.open(port -> runArguments(port, database.url()))) {
-        String unused = cluster.settle();
+        String unused = cluster.awaitActiveAndStandby();
         int port = cluster.startRouting(RoutingMethod.POLLED);
         Set<String> accepted;
         out.println("| event | jobs accepted | rejected and retried | longest pause, s |");
@@ -64,9 +64,9 @@ public final class SchedulerDemoMain {
         try (JobClients clients = new JobClients(port)) {
           runEvent(out, clients, "none", () -> {});
           runEvent(out, clients, "switchover", cluster::switchover);
-          runEvent(out, clients, "kill -9 of the scheduler", () -> cluster.kill(cluster.settle()));
+          runEvent(out, clients, "kill -9 of the scheduler", () -> cluster.kill(cluster.awaitActiveAndStandby()));
           runEvent(
-              out, clients, "the active node is frozen", () -> cluster.freeze(cluster.settle()));
+              out, clients, "the active node is frozen", () -> cluster.freeze(cluster.awaitActiveAndStandby()));
           runEvent(out, clients, "PostgreSQL is restarted", database::restart);
           accepted = clients.accepted();
         }

@@ -30,7 +30,7 @@ public final class EmbeddedGroup implements MemberPair {
   private final List<AgentProcess> started = new ArrayList<>();
 
   /**
-   * Creates the group. {@link #settle} starts its members.
+   * Creates the group. {@link #awaitActiveAndStandby} starts its members.
    *
    * @param stopTime how long {@code onPassive} takes unless it is interrupted
    */
@@ -47,7 +47,7 @@ public final class EmbeddedGroup implements MemberPair {
   }
 
   @Override
-  public String settle() throws InterruptedException {
+  public String awaitActiveAndStandby() throws InterruptedException {
     for (String member : MEMBERS) {
       AgentProcess present = processes.get(member);
       if (present == null || !present.isRunning()) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface MemberPair extends AutoCloseable {
   List<String> MEMBERS = List.of("m1", "m2");
 
-  /** How often {@link #settle} polls the coordinators; each request costs them a Raft round. */
+  /** How often {@link #awaitActiveAndStandby} polls the coordinators; each request costs them a Raft round. */
   Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Returns the partner of a member. */
@@ -25,7 +25,7 @@ public interface MemberPair extends AutoCloseable {
   /**
    * Restarts dead members, waits until one is working and the other is ready, and names the first.
    */
-  String settle() throws InterruptedException;
+  String awaitActiveAndStandby() throws InterruptedException;
 
   /** Returns when the member first started its work after the given time, if it has. */
   Optional<Instant> startAfter(String member, Instant time);

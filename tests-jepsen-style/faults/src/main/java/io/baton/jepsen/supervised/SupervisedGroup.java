@@ -39,7 +39,7 @@ public final class SupervisedGroup implements MemberPair {
   private final Map<String, SupervisorProcess> supervisions = new LinkedHashMap<>();
 
   /**
-   * Creates the group. {@link #settle} starts its members.
+   * Creates the group. {@link #awaitActiveAndStandby} starts its members.
    *
    * @param options for {@code baton run}, each as one word
    */
@@ -71,11 +71,11 @@ public final class SupervisedGroup implements MemberPair {
   }
 
   @Override
-  public String settle() throws InterruptedException {
+  public String awaitActiveAndStandby() throws InterruptedException {
     return awaitRunning().instance().member();
   }
 
-  /** Like {@link #settle}, but returns the processes. */
+  /** Like {@link #awaitActiveAndStandby}, but returns the processes. */
   public Running awaitRunning() throws InterruptedException {
     return Await.value(
         admin.name() + ": a running command and a ready standby",

@@ -55,7 +55,7 @@ final class FaultStorm {
 
   /**
    * Runs the storm, and blocks until its last fault has ended. Background faults may still be
-   * running (see {@link #settle}).
+   * running (see {@link #awaitBackgroundFaults}).
    */
   void run() throws InterruptedException {
     startNanos = System.nanoTime();
@@ -68,7 +68,7 @@ final class FaultStorm {
   }
 
   /** Waits for the background faults to finish. Call this after the environment has been healed. */
-  void settle() {
+  void awaitBackgroundFaults() {
     settling.forEach(this::end);
   }
 

@@ -230,7 +230,7 @@ public final class TortureRun {
     long stopped = System.nanoTime();
     try {
       env.heal();
-      storm.settle();
+      storm.awaitBackgroundFaults();
       env.awaitRecovery(options.recoveryTimeout());
     } catch (NotRecoveredException failure) {
       findings.add(

@@ -87,7 +87,7 @@ public record TimedExperiment(ClusterSetup setup, List<Variant> variants) implem
       SchedulingDelayProbe delayProbe)
       throws InterruptedException {
     try {
-      trialCluster.settle();
+      trialCluster.restartAndAwaitRecovery();
       sampleBaseline.run();
       delayProbe.reset();
       return variant.trial().on(trialCluster);

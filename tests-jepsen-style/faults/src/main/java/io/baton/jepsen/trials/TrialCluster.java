@@ -77,7 +77,7 @@ public final class TrialCluster implements AutoCloseable {
       for (int i = 1; i <= setup.members(); i++) {
         trialCluster.members.add(trialCluster.start("m" + i));
       }
-      trialCluster.settle();
+      trialCluster.restartAndAwaitRecovery();
       return trialCluster;
     } catch (RuntimeException | InterruptedException e) {
       trialCluster.keepFiles();
@@ -111,7 +111,7 @@ public final class TrialCluster implements AutoCloseable {
   private TrialMember start(String id) {
     return new TrialMember(
         AgentProcess.start(
-            AgentProcess.Plan.here(arguments(id), cluster.directory())
+            AgentProcess.Plan.onLoopback(arguments(id), cluster.directory())
                 .withClassPath(memberClasses)));
   }
 
@@ -143,7 +143,7 @@ public final class TrialCluster implements AutoCloseable {
   // ------------------------------------------------------------------ between trials
 
   /** Restarts all dead processes, and blocks until the cluster is fully recovered. */
-  public void settle() throws InterruptedException {
+  public void restartAndAwaitRecovery() throws InterruptedException {
     cluster.startAll();
     cluster.awaitServing();
     for (int i = 0; i < members.size(); i++) {
@@ -208,7 +208,7 @@ public final class TrialCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ during trials
 
-  /** Returns the first active member. There is always one after {@link #settle}. */
+  /** Returns the first active member. There is always one after {@link #restartAndAwaitRecovery}. */
   public TrialMember active() {
     return actives().stream()
         .findFirst()

@@ -46,7 +46,7 @@ public record AgentArguments(
   }
 
   /** Returns the arguments for a service that writes only on activation and on command. */
-  public static AgentArguments quiet(
+  public static AgentArguments withoutPeriodicWrites(
       List<String> endpoints, String group, String member, String register, long pauseMillis) {
     return simple(endpoints, group, member, register, pauseMillis, 0);
   }

@@ -45,7 +45,7 @@ public final class AgentProcess implements AutoCloseable {
     }
 
     /** Returns a plan for an agent on the loopback interface. */
-    public static Plan here(AgentArguments arguments, Path directory) {
+    public static Plan onLoopback(AgentArguments arguments, Path directory) {
       return new Plan(
           arguments, ProcessLocation.loopback(), directory, LongUnaryOperator.identity());
     }

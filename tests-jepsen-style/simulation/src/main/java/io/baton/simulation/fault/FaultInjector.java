@@ -152,7 +152,7 @@ public final class FaultInjector {
     long delayNanos = random.nextInt(4_000) * SimScheduler.MILLI;
     scheduler.after(
         nanos + random.nextInt(10) * SimScheduler.MILLI,
-        () -> cluster.network().holdUp(agent, delayNanos));
+        () -> cluster.network().retransmissionDelay(agent, delayNanos));
     long crashAfterNanos = nanos + (10 + random.nextInt(100)) * SimScheduler.MILLI;
     scheduler.after(crashAfterNanos, agent::crash);
     scheduler.after(crashAfterNanos + random.nextInt(1_000) * SimScheduler.MILLI, agent::restart);

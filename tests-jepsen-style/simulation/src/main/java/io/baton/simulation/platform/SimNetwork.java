@@ -49,7 +49,7 @@ public final class SimNetwork {
    * Returns a random retransmission delay for a message, usually 0. The first messages of a stream
    * are delayed more often.
    */
-  private long holdUp(int sent) {
+  private long retransmissionDelay(int sent) {
     boolean retransmitted =
         links.spikes() && random.nextInt(sent < EARLY_MESSAGES ? 50 : 3_000) == 0;
     return retransmitted ? (long) (random.nextDouble() * MAX_RETRANSMIT_NANOS) : 0;
@@ -81,9 +81,9 @@ public final class SimNetwork {
   }
 
   /** Delays the messages that an agent sends on its current streams for the given duration. */
-  public void holdUp(SimAgent agent, long nanos) {
+  public void retransmissionDelay(SimAgent agent, long nanos) {
     long until = scheduler.now() + nanos;
-    streams.stream().filter(s -> s.agent == agent).forEach(s -> s.holdUp(until));
+    streams.stream().filter(s -> s.agent == agent).forEach(s -> s.retransmissionDelay(until));
   }
 
   public void coordinatorDied(SimCoordinator coordinator) {
@@ -195,14 +195,14 @@ public final class SimNetwork {
       delayedUntil = Math.max(delayedUntil, scheduler.now() + MAX_RETRANSMIT_NANOS);
     }
 
-    private void holdUp(long until) {
+    private void retransmissionDelay(long until) {
       upAt = Math.max(upAt, until);
       delayedUntil = Math.max(delayedUntil, until);
     }
 
     /** Adds a random retransmission delay to the time at which the link would deliver a message. */
     private long arrival(long at, int sent) {
-      long held = SimNetwork.this.holdUp(sent);
+      long held = SimNetwork.this.retransmissionDelay(sent);
       if (held > 0) {
         delayedUntil = Math.max(delayedUntil, at + held);
       }

@@ -179,7 +179,7 @@ final class WireRoundTripTest {
             7,
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
-            List.of(new ToAgent.Order(8, 9, 0, null), new ToAgent.Order(10, 11, 12, Cause.LAPSED)),
+            List.of(new ToAgent.LeaseInstruction(8, 9, 0, null), new ToAgent.LeaseInstruction(10, 11, 12, Cause.LAPSED)),
             Cause.SUPERSEDED,
             List.of()),
         new InboundMessage.Assignment(

@@ -95,7 +95,7 @@ public final class AgentCore {
           && session.maySwitchTo(refusal.devClusterId())) {
         followDevCluster(refusal.devClusterId());
       } else {
-        stream.onClosed(reason, at.nanos(), stake());
+        stream.onClosed(reason, at.nanos(), lossAtRisk());
       }
     }
     evaluate();
@@ -398,13 +398,13 @@ public final class AgentCore {
     return member;
   }
 
-  private ReconnectPolicy.Stake stake() {
+  private ReconnectPolicy.LossAtRisk lossAtRisk() {
     for (GroupMemberState member : members.values()) {
       if (member.holdsLease() || member.claims().holdsLock()) {
-        return ReconnectPolicy.Stake.LEASE;
+        return ReconnectPolicy.LossAtRisk.LEASE;
       }
     }
-    return session.id() != 0 ? ReconnectPolicy.Stake.SESSION : ReconnectPolicy.Stake.NOTHING;
+    return session.id() != 0 ? ReconnectPolicy.LossAtRisk.SESSION : ReconnectPolicy.LossAtRisk.NOTHING;
   }
 
   private SessionTiming timing() {
@@ -460,7 +460,7 @@ public final class AgentCore {
     forEachMember(GroupMemberState::evaluate);
     members.values().forEach(member -> member.requestPromises(now, session.clusterId()));
     if (!shutdown.finished()) {
-      stream.evaluate(at, timing(), stake());
+      stream.evaluate(at, timing(), lossAtRisk());
       members.values().forEach(member -> trackOutage(member, at));
       sendPending(at);
       advanceShutdown(at);

@@ -29,7 +29,7 @@ final class GivenPromises {
     predecessorsUntil = now + durations.maxLocalNanos(PROMISE_MILLIS);
   }
 
-  PromiseResponse give(long now) {
+  PromiseResponse grantPromise(long now) {
     until = Math.max(until, now + durations.maxLocalNanos(PROMISE_MILLIS));
     return PromiseResponse.of(PROMISE_MILLIS);
   }

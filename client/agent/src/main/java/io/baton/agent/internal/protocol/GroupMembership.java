@@ -154,7 +154,7 @@ final class GroupMembership {
 
   private @Nullable LeaseLifecycle leaseEligibleForPromises() {
     for (LeaseLifecycle lease : leases.values()) {
-      if (lease.wasActive() && lease.isRenewed() && agreement.mayRely() && !ended) {
+      if (lease.wasActive() && lease.isRenewed() && agreement.mayRelyOnPromises() && !ended) {
         return lease;
       }
     }
@@ -316,7 +316,7 @@ final class GroupMembership {
     for (AssignedLease assigned : assignment.leases()) {
       LeaseLifecycle lease = leases.get(assigned.epoch());
       if (lease == null) {
-        lease = adoptFromPast(assigned.epoch(), past, now);
+        lease = adoptFromEarlierMembership(assigned.epoch(), past, now);
       }
       if (lease == null) {
         acceptGrant(assigned, now, startFrom, closing);
@@ -359,7 +359,7 @@ final class GroupMembership {
     }
   }
 
-  private @Nullable LeaseLifecycle adoptFromPast(long epoch, List<GroupMembership> past, long now) {
+  private @Nullable LeaseLifecycle adoptFromEarlierMembership(long epoch, List<GroupMembership> past, long now) {
     for (GroupMembership earlier : past) {
       LeaseLifecycle lease = earlier == this ? null : earlier.leases.get(epoch);
       if (lease != null) {

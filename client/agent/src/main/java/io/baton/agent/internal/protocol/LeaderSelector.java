@@ -34,8 +34,8 @@ final class LeaderSelector {
   }
 
   /** Applies a hint, and returns whether it names a new leader to connect to. */
-  boolean learn(LeaderHint hint) {
-    learnList(hint);
+  boolean applyHint(LeaderHint hint) {
+    adoptCoordinatorList(hint);
     boolean newer = hint.term() > term || (hint.term() == term && leader.isEmpty());
     if (!newer) {
       return false;
@@ -53,7 +53,7 @@ final class LeaderSelector {
    * Adopts the newest list of coordinators regardless of the term, because the list can change
    * under one leader.
    */
-  private void learnList(LeaderHint hint) {
+  private void adoptCoordinatorList(LeaderHint hint) {
     if (!hint.coordinators().isEmpty() && hint.revision() >= listRevision) {
       listRevision = hint.revision();
       Set<String> all = new LinkedHashSet<>(hint.coordinators());
@@ -71,7 +71,7 @@ final class LeaderSelector {
     term = hint.term();
     leader = "";
     leaderUsable = false;
-    boolean unused = learn(hint);
+    boolean unused = applyHint(hint);
   }
 
   /**
@@ -112,7 +112,7 @@ final class LeaderSelector {
    * preferred, because no other coordinator will serve sooner.
    */
   void onLeaderNotReady(LeaderHint hint) {
-    learn(hint);
+    applyHint(hint);
     leaderUsable = leaderUsable || hint.address().equals(leader);
   }
 

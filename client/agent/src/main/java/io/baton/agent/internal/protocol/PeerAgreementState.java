@@ -43,7 +43,7 @@ final class PeerAgreementState {
   /** Applies the peer lists of the latest assignment. */
   void applyPeerLists(InboundMessage.Peers peers) {
     acknowledged = peers.acknowledged();
-    hasEverRelied |= mayRely();
+    hasEverRelied |= mayRelyOnPromises();
     if (peers.offered().revision() == 0) {
       reset();
     } else {
@@ -99,7 +99,7 @@ final class PeerAgreementState {
    * enforce a list. They also cannot once the newest list is empty, because an empty list restricts
    * no grant.
    */
-  boolean mayRely() {
+  boolean mayRelyOnPromises() {
     return !acknowledged.peers().isEmpty() && !newest().peers().isEmpty();
   }
 
@@ -110,7 +110,7 @@ final class PeerAgreementState {
 
   /** Returns when the next promise requests are due. */
   long nextRequestAt() {
-    return mayRely() ? nextRequestTime : NanoTimes.NEVER;
+    return mayRelyOnPromises() ? nextRequestTime : NanoTimes.NEVER;
   }
 
   /**
@@ -164,7 +164,7 @@ final class PeerAgreementState {
    * not promised.
    */
   long allPromisedUntil() {
-    if (!mayRely()) {
+    if (!mayRelyOnPromises()) {
       return NanoTimes.DISTANT_PAST;
     }
     long earliest = NanoTimes.NEVER;

@@ -25,7 +25,7 @@ final class ReconnectPolicy {
   private static final long OVERLOAD_RESET_AFTER = 60 * NanoTimes.SECOND;
 
   /** The most valuable thing that a late reconnection would cost. It caps the delay. */
-  enum Stake {
+  enum LossAtRisk {
     LEASE(250 * NanoTimes.MILLI),
     /** A session, for which a new leader allows only a short grace period (protocol rule 9). */
     SESSION(500 * NanoTimes.MILLI),
@@ -33,7 +33,7 @@ final class ReconnectPolicy {
 
     private final long maxDelay;
 
-    Stake(long maxDelay) {
+    LossAtRisk(long maxDelay) {
       this.maxDelay = maxDelay;
     }
   }
@@ -50,7 +50,7 @@ final class ReconnectPolicy {
   }
 
   /** Returns the delay before the next attempt, which is 0 after a stream that had worked. */
-  long nextDelay(Stake stake) {
+  long nextDelay(LossAtRisk stake) {
     int attempt = failures++;
     if (attempt == 0) {
       return 0;
@@ -66,7 +66,7 @@ final class ReconnectPolicy {
    * Returns the delay after a coordinator closed a stream because of overload. The delay grows even
    * if the stream had worked until then, because the next stream may cause the same load.
    */
-  long delayAfterOverload(long now, Stake stake) {
+  long delayAfterOverload(long now, LossAtRisk stake) {
     boolean reset =
         overloadedAt == NanoTimes.DISTANT_PAST || now - overloadedAt > OVERLOAD_RESET_AFTER;
     overloads = reset ? 1 : overloads + 1;

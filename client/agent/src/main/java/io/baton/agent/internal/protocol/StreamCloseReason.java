@@ -8,7 +8,7 @@ public sealed interface StreamCloseReason {
    */
   record NotLeader(LeaderHint hint) implements StreamCloseReason {
     /** Returns whether the coordinator is the leader itself, but does not serve requests yet. */
-    boolean namesItself(String address) {
+    boolean isUnreadyLeader(String address) {
       return hint.address().equals(address);
     }
   }

@@ -79,7 +79,7 @@ final class StreamState {
   // ------------------------------------------------------------------ stream lifecycle
 
   /** Abandons the stream if it has timed out, and opens a new one if that is due. */
-  void evaluate(long now, SessionTiming timing, ReconnectPolicy.Stake stake) {
+  void evaluate(long now, SessionTiming timing, ReconnectPolicy.LossAtRisk stake) {
     discountLocalPause(now);
     if (isSynced() || streamNumber == 0) {
       lastWorkingAt = isSynced() && now >= timeoutAt(timing) ? lastReceivedAt : now;
@@ -139,7 +139,7 @@ final class StreamState {
   }
 
   /** Handles the closing of the newest stream by the coordinator or the network. */
-  void onClosed(StreamCloseReason closeReason, long now, ReconnectPolicy.Stake stake) {
+  void onClosed(StreamCloseReason closeReason, long now, ReconnectPolicy.LossAtRisk stake) {
     recordWorking(now);
     if (closeReason instanceof StreamCloseReason.Refused refusal) {
       onRejected(refusal.message(), now);
@@ -152,11 +152,11 @@ final class StreamState {
         && session.isForeign(foreign.hint())) {
       retry(now, stake, address + " belongs to another cluster: " + foreign.hint().clusterId());
     } else if (closeReason instanceof StreamCloseReason.NotLeader elected
-        && elected.namesItself(address)) {
+        && elected.isUnreadyLeader(address)) {
       leaders.onLeaderNotReady(elected.hint());
       openAt = now + retries.nextDelay(stake);
     } else if (closeReason instanceof StreamCloseReason.NotLeader notLeader) {
-      leaders.learn(notLeader.hint());
+      leaders.applyHint(notLeader.hint());
       scheduleReconnect(now, stake);
       reportIfPersistent(notLeaderMessage(notLeader.hint().address()), true);
     } else if (closeReason instanceof StreamCloseReason.Overloaded overloaded) {
@@ -177,7 +177,7 @@ final class StreamState {
         .formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
-  private void overloaded(long now, ReconnectPolicy.Stake stake, String reason) {
+  private void overloaded(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     openAt = now + retries.delayAfterOverload(now, stake);
     reportIfPersistent(reason, false);
   }
@@ -202,19 +202,19 @@ final class StreamState {
     context.effects().reportProblem(null, reason);
   }
 
-  private void closeAndRetry(long now, ReconnectPolicy.Stake stake, String reason) {
+  private void closeAndRetry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     phase = Phase.CLOSED;
     refusals = 0;
     leaders.markFailed(address);
     retry(now, stake, reason);
   }
 
-  private void retry(long now, ReconnectPolicy.Stake stake, String reason) {
+  private void retry(long now, ReconnectPolicy.LossAtRisk stake, String reason) {
     scheduleReconnect(now, stake);
     reportIfPersistent(reason, false);
   }
 
-  private void scheduleReconnect(long now, ReconnectPolicy.Stake stake) {
+  private void scheduleReconnect(long now, ReconnectPolicy.LossAtRisk stake) {
     openAt = leaders.hasUsableLeader() ? now : now + retries.nextDelay(stake);
   }
 
@@ -238,7 +238,7 @@ final class StreamState {
    * (protocol rule 13).
    */
   void onLeaderHint(LeaderHint hint, long now) {
-    if (session.isForeign(hint) || !leaders.learn(hint)) {
+    if (session.isForeign(hint) || !leaders.applyHint(hint)) {
       return;
     }
     retries.onNewLeader();

@@ -54,10 +54,10 @@ public final class StatusCommand extends ClusterSubcommand {
     Operator operator = context.operator(cluster);
     GetStatusResponse fullStatus = fetchStatus(operator, read.local);
     GetStatusResponse status = group.isEmpty() ? fullStatus : filterByGroup(fullStatus);
-    Set<String> answering = answering(cluster, fullStatus);
+    Set<String> respondingCoordinators = respondingCoordinators(cluster, fullStatus);
     StatusDiagnosis diagnosis =
         group.isEmpty()
-            ? StatusDiagnosis.ofCluster(status, answering)
+            ? StatusDiagnosis.ofCluster(status, respondingCoordinators)
             : StatusDiagnosis.ofGroup(status, status.getGroups(0));
     int possibleLevel = check ? 0 : possibleLevel(cluster, fullStatus);
     if (context.format() == OutputFormat.json) {
@@ -69,7 +69,7 @@ public final class StatusCommand extends ClusterSubcommand {
           display ->
               check
                   ? diagnosis.text()
-                  : ClusterStatusText.render(status, answering, possibleLevel, display));
+                  : ClusterStatusText.render(status, respondingCoordinators, possibleLevel, display));
     }
     return check ? exitCode(diagnosis.health()) : ExitCode.OK;
   }
@@ -121,7 +121,7 @@ public final class StatusCommand extends ClusterSubcommand {
     return local ? operator.localStatus() : operator.status();
   }
 
-  static Set<String> answering(ClusterClient cluster, GetStatusResponse status) {
+  static Set<String> respondingCoordinators(ClusterClient cluster, GetStatusResponse status) {
     List<String> addresses =
         status.getCoordinatorsList().stream().map(Coordinator::getApiAddress).toList();
     return Set.copyOf(cluster.reachableAddresses(addresses));

@@ -119,7 +119,7 @@ public final class TopCommand extends ClusterSubcommand {
 
   private String text(ClusterClient cluster, GetStatusResponse status) {
     Display display = context.display();
-    Set<String> answering = StatusCommand.answering(cluster, status);
+    Set<String> answering = StatusCommand.respondingCoordinators(cluster, status);
     return WrappedText.fit(TopText.render(status, answering, display), display.columns());
   }
 

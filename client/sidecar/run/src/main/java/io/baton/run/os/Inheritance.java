@@ -45,7 +45,7 @@ public record Inheritance(
    * Returns what the launcher script inherited from its caller. Without the launcher, returns this
    * JVM's environment and default signal settings.
    */
-  public static Inheritance ofCaller() throws IOException {
+  public static Inheritance fromLauncher() throws IOException {
     String state = System.getenv(SAVED_STATE);
     if (state == null) {
       return new Inheritance(ownEnvironment(), 0, 0, List.of());

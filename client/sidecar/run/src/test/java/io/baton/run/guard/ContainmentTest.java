@@ -44,7 +44,7 @@ final class ContainmentTest {
     assumeTrue(containment == Containment.SUBREAPER || hasNamespaces(), "no user namespaces");
     scripts = new ScriptDirectory(directory);
     Path marker = Files.createFile(scripts.file("marker"));
-    guard = new GuardClient(Inheritance.ofCaller(), containment, marker.toString(), line -> {});
+    guard = new GuardClient(Inheritance.fromLauncher(), containment, marker.toString(), line -> {});
   }
 
   static boolean hasNamespaces() throws InterruptedException {

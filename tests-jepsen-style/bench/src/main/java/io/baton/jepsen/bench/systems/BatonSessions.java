@@ -49,7 +49,7 @@ final class BatonSessions implements SessionSet {
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final AtomicLong keepalives = new AtomicLong();
     private volatile CompletableFuture<Void> renewed = CompletableFuture.completedFuture(null);
-    private StreamObserver<AgentMessage> stream = new Unopened();
+    private StreamObserver<AgentMessage> stream = new NoOpStream();
     private volatile @Nullable Throwable end;
 
     SessionCall(int number) {
@@ -124,7 +124,7 @@ final class BatonSessions implements SessionSet {
   }
 
   /** A no-op placeholder, so that a session's stream is never null. */
-  private static final class Unopened implements StreamObserver<AgentMessage> {
+  private static final class NoOpStream implements StreamObserver<AgentMessage> {
     @Override
     public void onNext(AgentMessage message) {}
 

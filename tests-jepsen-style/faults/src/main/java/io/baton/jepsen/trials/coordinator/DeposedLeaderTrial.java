@@ -120,7 +120,7 @@ public final class DeposedLeaderTrial implements Experiment {
       }
       if (priorLoad != PriorLoad.SILENT) {
         RawSession session = new RawSession(id, cluster.channel(leader), acknowledgements);
-        load.every(priorLoad == PriorLoad.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
+        load.schedulePeriodically(priorLoad == PriorLoad.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
         Await.until("the session to open", RECOVERY_TIMEOUT, session::isOpen);
       }
       TimeUnit.SECONDS.sleep(priorLoad == PriorLoad.BUSY ? BUSY_SECONDS : IDLE_SECONDS);
@@ -131,7 +131,7 @@ public final class DeposedLeaderTrial implements Experiment {
         start(load, clients);
       }
       RawSession late = new RawSession(id, cluster.channel(leader), acknowledgements);
-      load.every(KEEPALIVE_MILLIS, late::keepAlive);
+      load.schedulePeriodically(KEEPALIVE_MILLIS, late::keepAlive);
       checker = watch(id, partitionNanos, acknowledgements, log);
       network.heal();
     }
@@ -148,8 +148,8 @@ public final class DeposedLeaderTrial implements Experiment {
 
   private static void start(OpenLoopLoad load, List<PinnedClient> clients) {
     for (PinnedClient client : clients) {
-      load.every(READ_MILLIS, client::read);
-      load.every(WRITE_MILLIS, client::write);
+      load.schedulePeriodically(READ_MILLIS, client::read);
+      load.schedulePeriodically(WRITE_MILLIS, client::write);
     }
   }
 

@@ -122,7 +122,7 @@ public final class RestoreTrial {
   private void rollBackAllDirectories() throws InterruptedException {
     killAll();
     shell.run("mkdir copy; cp -a n1 n2 n3 copy");
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
     long highest = advanceEpochs();
     killAll();
     shell.run("rm -r n1 n2 n3 recovered.backup; mv copy/* .");
@@ -174,7 +174,7 @@ public final class RestoreTrial {
   private long advanceEpochs() throws InterruptedException {
     for (int i = 0; i < 3; i++) {
       trialCluster.operator().switchover(0, trialCluster.standbys().get(0)).run();
-      trialCluster.settle();
+      trialCluster.restartAndAwaitRecovery();
     }
     return trialCluster.status().getRevision();
   }
@@ -206,7 +206,7 @@ public final class RestoreTrial {
     long millis =
         TimeUnit.NANOSECONDS.toMillis(
             trialCluster.awaitActivation(trialCluster.members(), started) - started);
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
     long epoch = trialCluster.group().getLeases(0).getEpoch();
     log.print(
         "%s: a member was active %d ms after the coordinators were started (maximum TTL %d ms),"

@@ -12,7 +12,7 @@ public final class OpenLoopLoad implements AutoCloseable {
   private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(1);
 
   /** Runs the task at the given interval, starting now. */
-  public void every(long millis, Runnable work) {
+  public void schedulePeriodically(long millis, Runnable work) {
     var unused = thread.scheduleAtFixedRate(work, 0, millis, TimeUnit.MILLISECONDS);
   }
 

@@ -31,15 +31,15 @@ public final class DoubleFailureTrial {
                 "both at once: from kill -9 of the active member and the coordinator leader to"
                     + " onActive",
                 ttl -> TimeBounds.median(ttl + TimeBounds.MAX_ELECTION_MILLIS),
-                DoubleFailureTrial::together),
+                DoubleFailureTrial::simultaneousFailures),
             new TimedExperiment.Variant(
                 "both, the active member 2 s earlier: from kill -9 of the coordinator leader to"
                     + " onActive",
                 ttl -> TimeBounds.maximum(ttl + TimeBounds.MIN_ELECTION_MILLIS),
-                DoubleFailureTrial::oneAfterTheOther)));
+                DoubleFailureTrial::sequentialFailures)));
   }
 
-  private static TrialResult together(TrialCluster trialCluster) throws InterruptedException {
+  private static TrialResult simultaneousFailures(TrialCluster trialCluster) throws InterruptedException {
     List<TrialMember> standbys = trialCluster.standbys();
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
     long killed = trialCluster.active().kill9();
@@ -48,7 +48,7 @@ public final class DoubleFailureTrial {
         trialCluster.awaitActivation(standbys, killed) - killed, "", trialCluster.violations());
   }
 
-  private static TrialResult oneAfterTheOther(TrialCluster trialCluster)
+  private static TrialResult sequentialFailures(TrialCluster trialCluster)
       throws InterruptedException {
     List<TrialMember> standbys = trialCluster.standbys();
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);

@@ -81,7 +81,7 @@ public final class FreezeTrial {
       TrialCluster trialCluster, TrialMember frozen, TrialMember successor, List<String> violations)
       throws InterruptedException {
     long before = epochOf(successor);
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
     int position = frozen.process().position();
     trialCluster.operator().switchover(0, frozen).run();
     AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.TIMEOUT, position);

@@ -62,7 +62,7 @@ public final class LongStopTrial implements Experiment {
                   new EmbeddedGroup(cluster, "embedded-" + suffix, spec, SLOW_STOP),
                   new SupervisedGroup(cluster, "run-" + suffix, spec, CommandShape.STOPS_SLOWLY))) {
             pairs.add(pair);
-            pair.settle();
+            pair.awaitActiveAndStandby();
             cases.add(() -> report(pair, runCase(cluster, pair, fault, ttl), out));
           }
         }
@@ -83,7 +83,7 @@ public final class LongStopTrial implements Experiment {
       SupervisedCluster cluster, MemberPair pair, Fault fault, Duration ttl)
       throws InterruptedException {
     try {
-      String holder = pair.settle();
+      String holder = pair.awaitActiveAndStandby();
       Instant requested = Instant.now();
       pair.admin().switchoverTo(MemberPair.other(holder));
       TimeUnit.MILLISECONDS.sleep(SLOW_STOP.toMillis() / 2);

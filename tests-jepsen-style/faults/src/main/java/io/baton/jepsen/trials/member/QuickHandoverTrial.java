@@ -112,7 +112,7 @@ public final class QuickHandoverTrial implements Experiment {
   }
 
   private static double switchoverMillis(MemberPair pair) throws InterruptedException {
-    String successor = MemberPair.other(pair.settle());
+    String successor = MemberPair.other(pair.awaitActiveAndStandby());
     TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     Instant requested = Instant.now();
     pair.admin().switchoverTo(successor);
@@ -121,7 +121,7 @@ public final class QuickHandoverTrial implements Experiment {
             "the successor's start",
             SupervisedCluster.TIMEOUT,
             () -> pair.startAfter(successor, requested));
-    pair.settle();
+    pair.awaitActiveAndStandby();
     return Duration.between(requested, started).toNanos() / 1e6;
   }
 }

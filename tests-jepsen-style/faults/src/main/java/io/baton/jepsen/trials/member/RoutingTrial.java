@@ -43,7 +43,7 @@ public final class RoutingTrial implements Experiment {
           out.println("skipped: " + method.skipReason().get());
           continue;
         }
-        String unused = cluster.settle();
+        String unused = cluster.awaitActiveAndStandby();
         int port = cluster.startRouting(method);
         for (Change change : Change.values()) {
           out.println(row(method, change, port, options.trials(), cluster, evaluation, delayProbe));
@@ -68,7 +68,7 @@ public final class RoutingTrial implements Experiment {
       throws InterruptedException {
     List<TimedRequests.Totals> outcomes = new ArrayList<>();
     for (int i = 0; i < trials; i++) {
-      String active = cluster.settle();
+      String active = cluster.awaitActiveAndStandby();
       delayProbe.reset();
       TimedRequests.Totals outcome;
       try (TimedRequests requests = new TimedRequests(port)) {

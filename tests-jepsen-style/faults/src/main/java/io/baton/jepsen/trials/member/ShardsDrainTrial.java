@@ -94,7 +94,7 @@ public final class ShardsDrainTrial {
       undrain.run();
     }
 
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
     int back = moved(without, owners(trialCluster.members())).size();
     if (back > SHARE) {
       violations.add("%d slots moved back for a share of %d".formatted(back, SHARE));

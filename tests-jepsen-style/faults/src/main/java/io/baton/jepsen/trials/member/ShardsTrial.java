@@ -114,7 +114,7 @@ public final class ShardsTrial {
   private AgentProcess start(String member) {
     int weight = 1 + Integer.parseInt(member.substring(1)) % 3;
     return AgentProcess.start(
-        AgentProcess.Plan.here(
+        AgentProcess.Plan.onLoopback(
             AgentArguments.shards(cluster.endpoints(), GROUP, member, register.address(), weight),
             cluster.directory()));
   }

@@ -83,7 +83,7 @@ final class SupervisedFaults {
           SupervisedGroup group = createGroup(spec, shape, restarts);
           groups.add(group);
           // One after the other: sixteen JVMs that start at once can starve the coordinators.
-          group.settle();
+          group.awaitActiveAndStandby();
           tasks.add(() -> runTrials(group));
         }
       }
@@ -146,7 +146,7 @@ final class SupervisedFaults {
   private boolean runTrial(SupervisedGroup group, Plan plan) throws InterruptedException {
     List<String> violations = new ArrayList<>();
     try {
-      group.settle();
+      group.awaitActiveAndStandby();
       TimeUnit.MILLISECONDS.sleep(random.nextInt(MAX_DELAY_MILLIS));
       if (plan.equals(CUT_OFF)) {
         cutOff(group, group.awaitRunning());
@@ -154,7 +154,7 @@ final class SupervisedFaults {
         inject(group, group.awaitRunning(), plan.faults(), plan.gapMillis());
       }
       // A process that was thawed must not start the command beside the successor either.
-      group.settle();
+      group.awaitActiveAndStandby();
     } catch (IllegalStateException timeout) {
       violations.add(String.valueOf(timeout.getMessage()));
     }

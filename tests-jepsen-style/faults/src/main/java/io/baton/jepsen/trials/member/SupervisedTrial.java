@@ -123,7 +123,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
         delayProbe.reset();
         Duration time = variant.trial().on(group, running);
         double schedulingDelayMillis = delayProbe.maxDelayMillis();
-        group.settle();
+        group.awaitActiveAndStandby();
         out.println(
             evaluation.add(
                 TrialResult.of(time.toNanos(), "", group.overlaps()), schedulingDelayMillis));

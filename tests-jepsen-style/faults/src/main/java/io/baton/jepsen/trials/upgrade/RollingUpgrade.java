@@ -177,7 +177,7 @@ final class RollingUpgrade {
       close(leaving);
     }
     awaitExit(leaving);
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
     if (unaffected.roleChanges().size() != (active ? 1 : 0)) {
       violations.addAll(unaffected.roleChanges());
     }
@@ -252,6 +252,6 @@ final class RollingUpgrade {
             ? List.of()
             : List.of(ReplicaComparator.describe(states)));
     replace(0, current);
-    trialCluster.settle();
+    trialCluster.restartAndAwaitRecovery();
   }
 }

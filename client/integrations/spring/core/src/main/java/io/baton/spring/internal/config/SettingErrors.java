@@ -20,19 +20,19 @@ final class SettingErrors {
               .map(Groups.Membership::prefix)
               .findFirst()
               .orElse("baton");
-      return mistake(prefix, invalid.setting(), invalid.reason(), error);
+      return configurationError(prefix, invalid.setting(), invalid.reason(), error);
     }
     // Directories and ports fail with other exception types, but with the same message format.
     String message = String.valueOf(error.getMessage());
     for (String setting : List.of("stateDirectory", "http", "peers")) {
       if (message.startsWith(setting + ": ")) {
-        return mistake("baton", setting, message.substring(setting.length() + 2), error);
+        return configurationError("baton", setting, message.substring(setting.length() + 2), error);
       }
     }
     return error;
   }
 
-  private static ConfigurationException mistake(
+  private static ConfigurationException configurationError(
       String prefix, String setting, String problem, RuntimeException cause) {
     String key = setting.equals("check") ? "followHealth" : setting;
     String property = prefix + "." + DataObjectPropertyName.toDashedForm(key);

@@ -40,14 +40,14 @@ public final class SchedulerLockSkips {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static Advising batonAroundSchedulerLock(BeanFactory beans) {
-    return new Advising(true, call -> countIfSkipped((ProxyMethodInvocation) call, beans));
+  static AdviceInstaller batonAroundSchedulerLock(BeanFactory beans) {
+    return new AdviceInstaller(true, call -> countIfSkipped((ProxyMethodInvocation) call, beans));
   }
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static Advising batonInsideSchedulerLock() {
-    return new Advising(
+  static AdviceInstaller batonInsideSchedulerLock() {
+    return new AdviceInstaller(
         false,
         call -> {
           if (((ProxyMethodInvocation) call).getUserAttribute(BEGUN)
@@ -91,8 +91,8 @@ public final class SchedulerLockSkips {
    * Adds the advices. This post-processor runs before the post-processors of the role guard and of
    * {@code @Async}, so its advices run inside theirs.
    */
-  static final class Advising extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-    Advising(boolean outside, MethodInterceptor advice) {
+  static final class AdviceInstaller extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+    AdviceInstaller(boolean outside, MethodInterceptor advice) {
       advisor =
           new DefaultPointcutAdvisor(
               new AnnotationMatchingPointcut(null, SchedulerLock.class, true), advice);

@@ -28,17 +28,17 @@ public final class SkippedCalls {
     }
   }
 
-  private static final class Tally {
+  private static final class SkipCounter {
     final AtomicLong count = new AtomicLong();
     final AtomicLong nextLogNanos;
 
-    Tally(long now) {
+    SkipCounter(long now) {
       nextLogNanos = new AtomicLong(now);
     }
   }
 
   private final LongSupplier nanoClock;
-  private final Map<GuardedMethod, Tally> tallies = new ConcurrentHashMap<>();
+  private final Map<GuardedMethod, SkipCounter> counters = new ConcurrentHashMap<>();
   private final List<BiConsumer<GuardedMethod, AtomicLong>> observers = new ArrayList<>();
 
   /** Creates an instance with no recorded calls. */
@@ -49,11 +49,11 @@ public final class SkippedCalls {
   /** Counts a call, and returns whether it was logged. */
   public boolean record(GuardedMethod method, String reason) {
     long now = nanoClock.getAsLong();
-    Tally known = tallies.get(method);
-    Tally tally = known != null ? known : add(method, now);
-    long count = tally.count.incrementAndGet();
-    long due = tally.nextLogNanos.get();
-    if (now - due < 0 || !tally.nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
+    SkipCounter known = counters.get(method);
+    SkipCounter counter = known != null ? known : add(method, now);
+    long count = counter.count.incrementAndGet();
+    long due = counter.nextLogNanos.get();
+    if (now - due < 0 || !counter.nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
       return false;
     }
     LOG.info(
@@ -65,9 +65,9 @@ public final class SkippedCalls {
     return true;
   }
 
-  private synchronized Tally add(GuardedMethod method, long now) {
-    Tally created = new Tally(now);
-    Tally earlier = tallies.putIfAbsent(method, created);
+  private synchronized SkipCounter add(GuardedMethod method, long now) {
+    SkipCounter created = new SkipCounter(now);
+    SkipCounter earlier = counters.putIfAbsent(method, created);
     if (earlier != null) {
       return earlier;
     }
@@ -81,6 +81,6 @@ public final class SkippedCalls {
    */
   public synchronized void observe(BiConsumer<GuardedMethod, AtomicLong> observer) {
     observers.add(observer);
-    tallies.forEach((method, tally) -> observer.accept(method, tally.count));
+    counters.forEach((method, counter) -> observer.accept(method, counter.count));
   }
 }

@@ -113,7 +113,7 @@ final class ListenerCatalog {
   private static void claim(Map<Listener, String> groupOf, Listener listener, String group) {
     String other = groupOf.putIfAbsent(listener, group);
     if (other != null && !other.equals(group)) {
-      throw mistake(
+      throw configurationError(
           listener,
           "it is assigned to two groups, " + other + " and " + group,
           "Use the same group in its @OnlyWhileActive annotations and in the properties.");
@@ -127,7 +127,7 @@ final class ListenerCatalog {
       properties.setPropertyValue(AUTO_STARTUP, false);
     }
     if (lifecycle.isAutoStartup() || lifecycle.isRunning()) {
-      throw mistake(
+      throw configurationError(
           listener,
           "it starts by itself, so it would also run on a passive instance",
           "Make its isAutoStartup() return false, and do not start it during initialization.");
@@ -135,7 +135,7 @@ final class ListenerCatalog {
     listener.assign(group);
     Optional<ListenerContainer.Hazard> hazard = listener.hazard();
     if (hazard.isPresent()) {
-      throw mistake(listener, hazard.get().problem(), hazard.get().fix());
+      throw configurationError(listener, hazard.get().problem(), hazard.get().fix());
     }
     if (starts) {
       group.add(listener);
@@ -146,7 +146,7 @@ final class ListenerCatalog {
    * Creates a configuration error for the listener. The message also names the listener method,
    * because generated ids are not descriptive.
    */
-  private static ConfigurationException mistake(Listener listener, String problem, String fix) {
+  private static ConfigurationException configurationError(Listener listener, String problem, String fix) {
     String method =
         listener.container().handlerMethods().stream()
             .findFirst()
