@@ -3,7 +3,7 @@ package io.baton.coordinator;
 import io.baton.coordinator.logs.LogTimestamps;
 import io.baton.coordinator.service.EventJournal;
 import io.baton.coordinator.service.Ticker;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class EventLogger implements EventJournal {
     fields.put("member", event.member());
     fields.put("epoch", event.epoch() == 0 ? "" : event.epoch());
     fields.put("session", event.session() == 0 ? "" : event.session());
-    Cause cause = event.cause();
+    ChangeCause cause = event.cause();
     fields.put("cause", cause == null ? "" : cause.name());
     fields.values().removeIf(""::equals);
     event.details().forEach(fields::putIfAbsent);

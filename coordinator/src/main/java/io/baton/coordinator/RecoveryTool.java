@@ -101,7 +101,8 @@ public final class RecoveryTool implements ToolProvider {
     requireRestorable(backup, config);
     Path data = config.node().dataDir();
     BackupFormatter.contents(backup).forEach(out::println);
-    BackupFormatter.describeRestoreEffects(backup, Instant.now().getEpochSecond()).forEach(out::println);
+    BackupFormatter.describeRestoreEffects(backup, Instant.now().getEpochSecond())
+        .forEach(out::println);
     out.println(
         "Directory: "
             + data

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ class EventLoggerTest {
         0,
         7,
         0,
-        Cause.SWITCHOVER,
+        ChangeCause.SWITCHOVER,
         new Actor("ann", "a \"new\"\nline=1"),
         List.of(),
         0,

@@ -5,7 +5,7 @@ import io.baton.cli.command.BatonCommand;
 import io.baton.cli.output.ProcessStreams;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.NativeText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +36,8 @@ public final class Main {
   /** Runs one command line and exits the process with its exit code. */
   public static void main(String[] args) throws IOException {
     // The command of "baton run" must get its arguments byte for byte.
-    String[] arguments = Inheritance.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
+    String[] arguments =
+        InheritedEnvironment.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
     System.exit(new Main(ProcessStreams.ofThisProcess()).run(arguments));
   }
 

@@ -161,7 +161,9 @@ public final class TestCluster implements AutoCloseable {
             members(state)
                 .filter(each -> each.group().equals(group) && each.id().equals(member))
                 .anyMatch(
-                    each -> each.readiness() == io.baton.coordinator.state.model.Readiness.READY));
+                    each ->
+                        each.readiness()
+                            == io.baton.coordinator.state.model.MemberReadiness.READY));
   }
 
   private static Stream<Lease> activeLeases(ClusterState state, String name) {

@@ -231,7 +231,9 @@ public final class YamlFile {
                         () ->
                             mistakes.add(
                                 entry.keyOrigin(), unknownKeyMessage(prefix, givenKey, known))));
-    values.values().removeIf(entry -> isEmptyOrNull(entry.node()) || expandsToNothing(entry.node()));
+    values
+        .values()
+        .removeIf(entry -> isEmptyOrNull(entry.node()) || expandsToNothing(entry.node()));
     return values;
   }
 

@@ -58,7 +58,9 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
   /** Returns the authenticated name of the connection's client, if it presented a certificate. */
   Optional<String> authenticatedName(Channel connection) throws CertificateException {
     SslHandler tls = connection.pipeline().get(SslHandler.class);
-    return tls == null ? Optional.empty() : credentials.keys().authenticate(tls.engine().getSession());
+    return tls == null
+        ? Optional.empty()
+        : credentials.keys().authenticate(tls.engine().getSession());
   }
 
   /** Audits an invalid client certificate and returns the response for it. */

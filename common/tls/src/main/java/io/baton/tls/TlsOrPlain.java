@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 
 /**
  * Lets a gRPC port accept both TLS and plaintext, chosen by the first byte of each connection. It
- * does not authenticate clients. The service must call {@link Keys#authenticate}, which lets it report to
- * a client why it was rejected.
+ * does not authenticate clients. The service must call {@link Keys#authenticate}, which lets it
+ * report to a client why it was rejected.
  */
 public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator {
   /** The first byte of a TLS handshake. No HTTP request starts with it. */

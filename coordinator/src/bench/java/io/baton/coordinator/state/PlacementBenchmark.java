@@ -4,7 +4,7 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.ShardRebalancer;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -80,7 +80,7 @@ public class PlacementBenchmark {
   private static StateFixture unhealthy(StateFixture healthy) {
     StateFixture unhealthy = new StateFixture(ClusterState.restore(healthy.entities()));
     for (int i = 0; i < MEMBERS - 1; i++) {
-      unhealthy.ready(unhealthy.member(GROUP, "m" + i).session(), GROUP, Readiness.UNHEALTHY);
+      unhealthy.ready(unhealthy.member(GROUP, "m" + i).session(), GROUP, MemberReadiness.UNHEALTHY);
     }
     return unhealthy;
   }

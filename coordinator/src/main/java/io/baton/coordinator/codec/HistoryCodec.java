@@ -2,7 +2,7 @@ package io.baton.coordinator.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
@@ -42,7 +42,7 @@ public final class HistoryCodec {
             .setCandidatesOmitted(event.candidatesOmitted())
             .addAllDetails(SharedTypeCodec.encode(event.details()));
     EventTypeCodec.encode(event.type(), image);
-    Cause cause = event.cause();
+    ChangeCause cause = event.cause();
     if (cause != null) {
       image.setCause(SharedTypeCodec.CAUSE.encode(cause));
     }

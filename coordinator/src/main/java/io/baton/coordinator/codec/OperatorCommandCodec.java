@@ -109,7 +109,8 @@ record OperatorCommandCodec(LogRequest.Builder request)
       case MEMBER -> new HandoverSelector.OfMember(selection.getGroup(), selection.getMember());
       case HOST -> new HandoverSelector.OfHost(selection.getHost());
       case LEASES_NOT_SET ->
-          throw new CorruptDataException("invalid handover command: no slot, member or host is set");
+          throw new CorruptDataException(
+              "invalid handover command: no slot, member or host is set");
     };
   }
 

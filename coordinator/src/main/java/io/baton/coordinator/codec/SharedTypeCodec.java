@@ -1,12 +1,12 @@
 package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -21,10 +21,10 @@ import java.util.TreeMap;
 final class SharedTypeCodec {
   static final EnumCodec<GroupMode, io.baton.disk.v1.Mode> MODE =
       new EnumCodec<>(GroupMode.class, io.baton.disk.v1.Mode.class, "MODE_");
-  static final EnumCodec<Readiness, io.baton.disk.v1.Readiness> READINESS =
-      new EnumCodec<>(Readiness.class, io.baton.disk.v1.Readiness.class, "READINESS_");
-  static final EnumCodec<Cause, io.baton.disk.v1.Cause> CAUSE =
-      new EnumCodec<>(Cause.class, io.baton.disk.v1.Cause.class, "CAUSE_");
+  static final EnumCodec<MemberReadiness, io.baton.disk.v1.Readiness> READINESS =
+      new EnumCodec<>(MemberReadiness.class, io.baton.disk.v1.Readiness.class, "READINESS_");
+  static final EnumCodec<ChangeCause, io.baton.disk.v1.Cause> CAUSE =
+      new EnumCodec<>(ChangeCause.class, io.baton.disk.v1.Cause.class, "CAUSE_");
 
   static final EnumCodec<PendingDelay.Kind, WaitKind> WAIT =
       new EnumCodec<>(PendingDelay.Kind.class, WaitKind.class, "WAIT_KIND_");

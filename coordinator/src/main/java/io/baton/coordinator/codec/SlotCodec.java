@@ -1,7 +1,7 @@
 package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.Lease;
@@ -81,7 +81,7 @@ final class SlotCodec {
             .setAtMillis(revocation.atMillis())
             .setDetail(revocation.detail())
             .setDetectedMillis(revocation.detectedMillis());
-    Cause trigger = revocation.trigger();
+    ChangeCause trigger = revocation.trigger();
     if (trigger != null) {
       image.setTrigger(SharedTypeCodec.CAUSE.encode(trigger));
     }

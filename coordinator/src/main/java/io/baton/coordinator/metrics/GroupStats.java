@@ -7,7 +7,7 @@ import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -60,7 +60,7 @@ record GroupStats(
         epoch = Math.max(epoch, lease.epoch());
       }
     }
-    Map<Readiness, Integer> byReadiness = new EnumMap<>(Readiness.class);
+    Map<MemberReadiness, Integer> byReadiness = new EnumMap<>(MemberReadiness.class);
     int candidates = 0;
     Function<Member, Optional<FailoverRule>> exclusionRule =
         PlacementExplanation.exclusionRules(state, group);
@@ -76,9 +76,9 @@ record GroupStats(
         active,
         waiting,
         epoch,
-        byReadiness.getOrDefault(Readiness.READY, 0),
-        byReadiness.getOrDefault(Readiness.SYNCING, 0),
-        byReadiness.getOrDefault(Readiness.UNHEALTHY, 0),
+        byReadiness.getOrDefault(MemberReadiness.READY, 0),
+        byReadiness.getOrDefault(MemberReadiness.SYNCING, 0),
+        byReadiness.getOrDefault(MemberReadiness.UNHEALTHY, 0),
         GroupHealth.standbys(mode.isSharded(), mode.hasSlotPerMember(), held, candidates),
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),

@@ -1,6 +1,6 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.metrics.DurationRecorder;
@@ -27,18 +27,18 @@ public final class HandoverCounters {
    * The causes of planned handovers. Their series all exist from startup, because Prometheus sees
    * no increase in a series that first appears with the value 1.
    */
-  private static final Set<Cause> PLANNED =
+  private static final Set<ChangeCause> PLANNED =
       EnumSet.of(
-          Cause.SWITCHOVER,
-          Cause.RESIGNED,
-          Cause.LEFT,
-          Cause.DRAINED,
-          Cause.REVOKED,
-          Cause.FAILBACK,
-          Cause.REBALANCED,
-          Cause.SPEC_CHANGED,
-          Cause.HANDOVER_ABORTED,
-          Cause.STOPPED);
+          ChangeCause.SWITCHOVER,
+          ChangeCause.RESIGNED,
+          ChangeCause.LEFT,
+          ChangeCause.DRAINED,
+          ChangeCause.REVOKED,
+          ChangeCause.FAILBACK,
+          ChangeCause.REBALANCED,
+          ChangeCause.SPEC_CHANGED,
+          ChangeCause.HANDOVER_ABORTED,
+          ChangeCause.STOPPED);
 
   /**
    * The failover statistics of one group.
@@ -53,7 +53,7 @@ public final class HandoverCounters {
 
   private final RaftLogCounters log;
   private final StopCounters stops = new StopCounters();
-  private final Map<Cause, Long> byCause = new ConcurrentHashMap<>();
+  private final Map<ChangeCause, Long> byCause = new ConcurrentHashMap<>();
   private final Map<HandoverPhase, DurationRecorder> failovers = phases();
   private final Map<HandoverPhase, DurationRecorder> planned = phases();
   private final Map<String, GroupFailovers> byGroup = new HashMap<>();
@@ -110,8 +110,8 @@ public final class HandoverCounters {
 
   void register(MeterGroup meters) {
     stops.register(meters);
-    for (Cause cause : Cause.values()) {
-      if (cause.isFailure() || cause == Cause.FAILOVER) {
+    for (ChangeCause cause : ChangeCause.values()) {
+      if (cause.isFailure() || cause == ChangeCause.FAILOVER) {
         count(meters, "baton_failovers_total", "Completed failovers, counted per slot.", cause);
       } else if (PLANNED.contains(cause)) {
         count(
@@ -129,7 +129,7 @@ public final class HandoverCounters {
         planned);
   }
 
-  private void count(MeterGroup meters, String name, String help, Cause cause) {
+  private void count(MeterGroup meters, String name, String help, ChangeCause cause) {
     meters.counter(
         name, help, () -> byCause.getOrDefault(cause, 0L), "cause", MeterGroup.labelValue(cause));
   }

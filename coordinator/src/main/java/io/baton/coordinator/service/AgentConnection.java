@@ -12,7 +12,7 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -368,7 +368,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /** Notifies the agent that its session has ended, and closes the stream. */
-  void closeWithSessionGone(Cause cause) {
+  void closeWithSessionGone(ChangeCause cause) {
     if (!closed) {
       stream.send(new ToAgent.SessionGone(session, core.state().revision(), cause));
       close(new RequestFailure.Replaced("the session has ended"));

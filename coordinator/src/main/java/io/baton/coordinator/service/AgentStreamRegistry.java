@@ -11,7 +11,7 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import java.util.ArrayList;
@@ -117,9 +117,9 @@ final class AgentStreamRegistry {
         () -> {
           Session session = core.state().session(connection.session());
           if (session == null || !session.agent().equals(connection.agentId())) {
-            closeWithSessionGone(connection, Cause.SESSION_EXPIRED);
+            closeWithSessionGone(connection, ChangeCause.SESSION_EXPIRED);
           } else if (session.superseded()) {
-            closeWithSessionGone(connection, Cause.SUPERSEDED);
+            closeWithSessionGone(connection, ChangeCause.SUPERSEDED);
           } else {
             welcome(connection, session.id());
           }
@@ -212,14 +212,14 @@ final class AgentStreamRegistry {
         }
         AgentConnection connection = bySession.get(event.session());
         if (connection != null) {
-          Cause cause = event.cause();
-          closeWithSessionGone(connection, cause == null ? Cause.SESSION_EXPIRED : cause);
+          ChangeCause cause = event.cause();
+          closeWithSessionGone(connection, cause == null ? ChangeCause.SESSION_EXPIRED : cause);
         }
       }
     }
   }
 
-  private void closeWithSessionGone(AgentConnection connection, Cause cause) {
+  private void closeWithSessionGone(AgentConnection connection, ChangeCause cause) {
     connection.closeWithSessionGone(cause);
     highestStreamNumbers.remove(connection.agentId(), connection.streamNumber());
   }

@@ -4,7 +4,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClaimRef;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockClaimState;
@@ -102,9 +102,9 @@ final class AssignmentBuilder {
     return id == null ? null : group.member(id);
   }
 
-  private static Cause endedCause(@Nullable Group group, long sessionId) {
+  private static ChangeCause endedCause(@Nullable Group group, long sessionId) {
     if (group == null || group.info().deleting()) {
-      return Cause.GROUP_DELETED;
+      return ChangeCause.GROUP_DELETED;
     }
     for (Member gone : group.formerMembers()) {
       Member.Gone departure = gone.gone();
@@ -112,7 +112,7 @@ final class AssignmentBuilder {
         return departure.cause();
       }
     }
-    return Cause.SESSION_EXPIRED;
+    return ChangeCause.SESSION_EXPIRED;
   }
 
   /**

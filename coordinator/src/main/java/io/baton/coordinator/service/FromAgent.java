@@ -2,9 +2,9 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.LockCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public sealed interface FromAgent {
       MemberLocation site,
       boolean sharesOut,
       boolean runsChecks,
-      Readiness readiness,
+      MemberReadiness readiness,
       long stoppedEpoch,
       boolean handlesReleaseRequests)
       implements FromAgent {
@@ -54,7 +54,7 @@ public sealed interface FromAgent {
         MemberLocation site,
         boolean sharesOut,
         boolean runsChecks,
-        Readiness readiness,
+        MemberReadiness readiness,
         long stoppedEpoch) {
       this(
           joinId,
@@ -117,7 +117,7 @@ public sealed interface FromAgent {
   record Report(
       String group,
       long joinRevision,
-      Readiness readiness,
+      MemberReadiness readiness,
       String readinessDetail,
       List<SlotEpoch> started,
       List<Lapse> lapsed,
@@ -131,7 +131,7 @@ public sealed interface FromAgent {
     public Report(
         String group,
         long joinRevision,
-        Readiness readiness,
+        MemberReadiness readiness,
         String readinessDetail,
         List<SlotEpoch> started,
         List<Lapse> lapsed,
@@ -196,5 +196,5 @@ public sealed interface FromAgent {
   record SlotEpoch(int slot, long epoch) {}
 
   /** A lease that the agent ended, or is ending, on its own initiative. */
-  record Lapse(int slot, long epoch, Cause cause, String detail) {}
+  record Lapse(int slot, long epoch, ChangeCause cause, String detail) {}
 }

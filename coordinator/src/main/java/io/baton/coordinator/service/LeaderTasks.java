@@ -6,7 +6,7 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +77,7 @@ final class LeaderTasks {
     }
     for (HistoryEvent event : result.events()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED) {
-        massExpiryDetector.ended(event.session(), event.cause() == Cause.SESSION_EXPIRED);
+        massExpiryDetector.ended(event.session(), event.cause() == ChangeCause.SESSION_EXPIRED);
       }
     }
   }

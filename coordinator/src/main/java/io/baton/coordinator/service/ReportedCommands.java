@@ -5,7 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -86,8 +86,10 @@ final class ReportedCommands {
     for (FromAgent.Lapse lapse : report.lapsed()) {
       Lease lease = heldLease(lapse.slot(), lapse.epoch());
       if (lease != null && !lease.isRevoked()) {
-        Cause cause =
-            lapse.cause() == Cause.SERVICE_FAILED && !graceful ? Cause.LAPSED : lapse.cause();
+        ChangeCause cause =
+            lapse.cause() == ChangeCause.SERVICE_FAILED && !graceful
+                ? ChangeCause.LAPSED
+                : lapse.cause();
         commands.add(
             new AgentCommand.Lapsed(
                 session, name, lapse.slot(), lapse.epoch(), cause, lapse.detail()));

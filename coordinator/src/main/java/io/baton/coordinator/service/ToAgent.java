@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -61,7 +61,7 @@ public sealed interface ToAgent {
       FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
       PeerLists peers,
       List<LeaseInstruction> leases,
-      @Nullable Cause endedCause,
+      @Nullable ChangeCause endedCause,
       List<GroupCheck> checks,
       boolean acceptsReleasing)
       implements ToAgent {
@@ -78,7 +78,7 @@ public sealed interface ToAgent {
         FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
         PeerLists peers,
         List<LeaseInstruction> leases,
-        @Nullable Cause endedCause,
+        @Nullable ChangeCause endedCause,
         List<GroupCheck> checks) {
       this(
           session,
@@ -121,11 +121,12 @@ public sealed interface ToAgent {
       int slot,
       long epoch,
       long revokedRevision,
-      @Nullable Cause revokeCause,
+      @Nullable ChangeCause revokeCause,
       long releaseRevision,
-      @Nullable Cause releaseCause) {
+      @Nullable ChangeCause releaseCause) {
     /** Creates an order without a release request. */
-    public LeaseInstruction(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
+    public LeaseInstruction(
+        int slot, long epoch, long revokedRevision, @Nullable ChangeCause revokeCause) {
       this(slot, epoch, revokedRevision, revokeCause, 0, null);
     }
   }
@@ -174,7 +175,7 @@ public sealed interface ToAgent {
       boolean started) {}
 
   /** Reports that the session no longer exists. This is the last message of the stream. */
-  record SessionGone(long session, long revision, Cause cause) implements ToAgent {}
+  record SessionGone(long session, long revision, ChangeCause cause) implements ToAgent {}
 
   /** Reports that another coordinator is the leader. */
   record Leader(LeaderHint hint) implements ToAgent {}

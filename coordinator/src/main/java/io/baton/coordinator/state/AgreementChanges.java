@@ -1,6 +1,6 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
@@ -71,9 +71,9 @@ final class AgreementChanges {
    * Ends the agreement of a lease that has ended. The agreement is kept if the holder may still be
    * running under it, that is, if it has acknowledged peers and is not known to have stopped.
    */
-  void onLeaseEnded(Lease lease, Cause cause) {
+  void onLeaseEnded(Lease lease, ChangeCause cause) {
     PeerAgreement agreement = state.agreement(lease.group());
-    boolean knownToHaveStopped = cause == Cause.STOPPED || cause == Cause.PROVEN_DEAD;
+    boolean knownToHaveStopped = cause == ChangeCause.STOPPED || cause == ChangeCause.PROVEN_DEAD;
     if (agreement != null
         && agreement.belongsTo(lease)
         && (knownToHaveStopped || !agreement.hasAcknowledgedPeers())) {

@@ -1,6 +1,6 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
@@ -59,7 +59,7 @@ public sealed interface AgreementEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.PEER_SUCCEEDED)
           .group(group)
           .member(next.member())
-          .cause(Cause.PROVEN_DEAD);
+          .cause(ChangeCause.PROVEN_DEAD);
     }
 
     @Override
@@ -68,7 +68,7 @@ public sealed interface AgreementEvent extends Event {
     }
   }
 
-  record AgreementEnded(String group, String member, Cause cause) implements AgreementEvent {
+  record AgreementEnded(String group, String member, ChangeCause cause) implements AgreementEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.AGREEMENT_ENDED)

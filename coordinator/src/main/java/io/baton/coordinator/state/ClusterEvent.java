@@ -1,7 +1,7 @@
 package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
@@ -23,7 +23,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_FOUNDED)
-          .cause(Cause.CLUSTER_FORMED)
+          .cause(ChangeCause.CLUSTER_FORMED)
           .detail("cluster_id", clusterId);
     }
 
@@ -37,7 +37,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("coordinator", coordinator.id())
           .detail("address", coordinator.apiAddress())
           .detail("directory", coordinator.directory());
@@ -53,7 +53,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_RETIRED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("coordinator", id);
     }
 
@@ -68,7 +68,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEADER_SUSPECTED_ITSELF)
-          .cause(Cause.SELF_SUSPICION)
+          .cause(ChangeCause.SELF_SUSPICION)
           .detail("coordinator", coordinator)
           .detail("lost", Integer.toString(lost))
           .detail("renewed", Integer.toString(renewed))
@@ -85,7 +85,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_PAUSED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
@@ -95,7 +95,7 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  record ClusterResumed(Cause cause) implements ClusterEvent {
+  record ClusterResumed(ChangeCause cause) implements ClusterEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESUMED).cause(cause);
@@ -111,7 +111,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_DRAINED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("host", host);
     }
 
@@ -125,7 +125,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.HOST_UNDRAINED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("host", host);
     }
 
@@ -143,7 +143,7 @@ public sealed interface ClusterEvent extends Event {
       long oldest = retention == null ? 0 : retention.oldest().revision();
       return HistoryEventBuilder.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
           .group(group)
-          .cause(Cause.DEADLINE_PASSED)
+          .cause(ChangeCause.DEADLINE_PASSED)
           .detail("from_revision", Long.toString(oldest));
     }
 
@@ -158,7 +158,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESTORED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("from_revision", Long.toString(before.revision()))
           .detail("millis", Long.toString(holdMillis));
     }
@@ -187,7 +187,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_GRANTED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("account", account.name())
           .detail("role", account.role().label())
           .detail("groups", String.join(",", account.groups()))
@@ -210,7 +210,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_REVOKED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("account", name);
     }
 
@@ -224,7 +224,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_SWITCHED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("to", enforced ? "on" : "off");
     }
 
@@ -238,7 +238,7 @@ public sealed interface ClusterEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.LEVEL_RAISED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("level", Integer.toString(level))
           .detail("version", version);
     }

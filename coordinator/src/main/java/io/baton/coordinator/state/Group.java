@@ -3,7 +3,7 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.Collection;
@@ -101,7 +101,7 @@ public final class Group {
   }
 
   void put(Member member) {
-    if (member.isCurrent() && member.readiness() != Readiness.SYNCING) {
+    if (member.isCurrent() && member.readiness() != MemberReadiness.SYNCING) {
       nonSyncingMembers.put(member.id(), member);
     } else {
       nonSyncingMembers.remove(member.id());

@@ -1,6 +1,6 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -61,7 +61,7 @@ public sealed interface GroupEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_DELETED)
           .group(group)
-          .cause(Cause.REQUESTED);
+          .cause(ChangeCause.REQUESTED);
     }
 
     @Override
@@ -75,7 +75,7 @@ public sealed interface GroupEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_REMOVED)
           .group(group)
-          .cause(Cause.GROUP_DELETED);
+          .cause(ChangeCause.GROUP_DELETED);
     }
 
     @Override
@@ -89,7 +89,7 @@ public sealed interface GroupEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_PAUSED)
           .group(group)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
 
@@ -99,7 +99,7 @@ public sealed interface GroupEvent extends Event {
     }
   }
 
-  record GroupResumed(String group, Cause cause) implements GroupEvent {
+  record GroupResumed(String group, ChangeCause cause) implements GroupEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_RESUMED).group(group).cause(cause);
@@ -117,7 +117,7 @@ public sealed interface GroupEvent extends Event {
       OperatingState operating = before.requireGroup(group).info().operating();
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_FLAPPING)
           .group(group)
-          .cause(Cause.FLAPPING)
+          .cause(ChangeCause.FLAPPING)
           .detail("failovers", Integer.toString(operating.failovers().size()));
     }
 
@@ -132,7 +132,7 @@ public sealed interface GroupEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED)
           .group(group)
-          .cause(Cause.REQUESTED);
+          .cause(ChangeCause.REQUESTED);
     }
 
     @Override
@@ -158,7 +158,7 @@ public sealed interface GroupEvent extends Event {
 
   private static HistoryEventBuilder withSpecDetails(HistoryEventBuilder builder, GroupSpec spec) {
     return builder
-        .cause(Cause.REQUESTED)
+        .cause(ChangeCause.REQUESTED)
         .detail("mode", spec.mode().name())
         .detail("slots", Integer.toString(spec.slots()))
         .detail("failover", spec.failover().kind().name())

@@ -2,7 +2,7 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
@@ -23,7 +23,7 @@ final class HistoryEventBuilder {
   private int slot;
   private long epoch;
   private long session;
-  private @Nullable Cause cause;
+  private @Nullable ChangeCause cause;
   private List<Candidate> candidates = List.of();
   private int candidatesOmitted;
   private final Map<String, String> details = new TreeMap<>();
@@ -58,7 +58,7 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  HistoryEventBuilder cause(Cause eventCause) {
+  HistoryEventBuilder cause(ChangeCause eventCause) {
     cause = eventCause;
     return this;
   }

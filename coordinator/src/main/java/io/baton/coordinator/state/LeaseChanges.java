@@ -2,13 +2,13 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.decision.MoveInitiators;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -124,10 +124,11 @@ final class LeaseChanges {
    */
   private long detectedMillis(Group group, LeaseEvent.LeaseRevoked event) {
     Member holder = group.member(event.member());
-    if (holder == null || holder.readiness() != Readiness.UNHEALTHY) {
+    if (holder == null || holder.readiness() != MemberReadiness.UNHEALTHY) {
       return changes.atMillis();
     }
-    boolean forHealth = event.cause() == Cause.UNHEALTHY || event.cause() == Cause.FAILOVER;
+    boolean forHealth =
+        event.cause() == ChangeCause.UNHEALTHY || event.cause() == ChangeCause.FAILOVER;
     return forHealth ? holder.readinessMillis() : changes.atMillis();
   }
 
@@ -188,13 +189,15 @@ final class LeaseChanges {
   private void countFailure(Group group, Lease lease, LeaseEvent.LeaseEnded event) {
     GroupSpec spec = group.info().spec();
     Lease.Revocation revocation = lease.revocation();
-    Cause cause = revocation == null ? event.cause() : revocation.cause();
+    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     if (changes.isLevel2OrHigher()
         && cause.isFailure()
         && !spec.mode().isSharded()
         && !spec.mode().hasSlotPerMember()) {
       boolean processAlive =
-          cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED;
+          cause == ChangeCause.LAPSED
+              || cause == ChangeCause.PROMOTION_FAILED
+              || cause == ChangeCause.SERVICE_FAILED;
       changes.updateOperatingState(
           event.group(), s -> s.withMemberFailures(lease.member(), processAlive ? 2 : 1));
       changes.startDelay(
@@ -214,11 +217,11 @@ final class LeaseChanges {
 
   private static boolean hasFailedToStart(Member member, Lease lease, LeaseEvent.LeaseEnded event) {
     Lease.Revocation revocation = lease.revocation();
-    Cause cause = revocation == null ? event.cause() : revocation.cause();
+    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     return member.startFailed()
         || (member.session() == lease.session()
             && !lease.started()
-            && (cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED));
+            && (cause == ChangeCause.PROMOTION_FAILED || cause == ChangeCause.SERVICE_FAILED));
   }
 
   /**
@@ -231,7 +234,7 @@ final class LeaseChanges {
     HandoverRecord earlier = unfinished == null ? null : unfinished.record();
     Session session = state.session(lease.session());
     long position = session == null ? 0 : session.progress(lease.group()).position();
-    Cause cause = revocation == null ? event.cause() : revocation.cause();
+    ChangeCause cause = revocation == null ? event.cause() : revocation.cause();
     return new Slot.Handover(
         lease.member(),
         unfinished == null ? lease.session() : unfinished.session(),
@@ -239,7 +242,7 @@ final class LeaseChanges {
         cause,
         revocation == null ? "" : revocation.target(),
         Math.max(unfinished == null ? 0 : unfinished.position(), position),
-        cause == Cause.FAILOVER,
+        cause == ChangeCause.FAILOVER,
         unfinished != null && unfinished.isHandoverDecided(),
         record(lease, event, position, earlier));
   }
@@ -264,7 +267,7 @@ final class LeaseChanges {
 
   private void beginLockDelay(Group group, LeaseEvent.LeaseEnded event) {
     long millis = group.info().spec().failover().lockDelayMillis();
-    if (millis > 0 && event.cause() != Cause.STOPPED) {
+    if (millis > 0 && event.cause() != ChangeCause.STOPPED) {
       changes.startDelay(event.group(), PendingDelay.Kind.LOCK_DELAY, event.slot(), millis);
     }
   }
@@ -290,7 +293,8 @@ final class LeaseChanges {
   void failoverApproved(LeaseEvent.FailoverApproved event) {
     Slot slot = changes.slot(event.group(), event.slot());
     Slot.Handover handover = slot.handover();
-    Slot.Handover none = new Slot.Handover("", 0, 0, Cause.FREE_SLOT, "", 0, false, false, null);
+    Slot.Handover none =
+        new Slot.Handover("", 0, 0, ChangeCause.FREE_SLOT, "", 0, false, false, null);
     changes.put(
         state.requireGroup(event.group()),
         slot.free((handover == null ? none : handover).approve(event.target(), changes.actor())));

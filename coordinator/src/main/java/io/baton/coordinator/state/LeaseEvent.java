@@ -1,7 +1,7 @@
 package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -30,7 +30,7 @@ public sealed interface LeaseEvent extends Event {
       int slot,
       String member,
       String previous,
-      Cause cause,
+      ChangeCause cause,
       List<Candidate> candidates,
       int candidatesOmitted,
       @Nullable Lease regained)
@@ -80,10 +80,10 @@ public sealed interface LeaseEvent extends Event {
       int slot,
       String member,
       long epoch,
-      Cause cause,
+      ChangeCause cause,
       String target,
       String detail,
-      @Nullable Cause trigger)
+      @Nullable ChangeCause trigger)
       implements LeaseEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
@@ -115,7 +115,7 @@ public sealed interface LeaseEvent extends Event {
       int slot,
       String member,
       long epoch,
-      Cause cause,
+      ChangeCause cause,
       long silentMillis,
       @Nullable StopRecord stop)
       implements LeaseEvent {
@@ -146,7 +146,7 @@ public sealed interface LeaseEvent extends Event {
           .group(group)
           .member(member)
           .lease(slot, epoch)
-          .cause(Cause.SWITCHOVER)
+          .cause(ChangeCause.SWITCHOVER)
           .detail("target", target)
           .detail("millis", Long.toString(millis));
     }
@@ -157,7 +157,7 @@ public sealed interface LeaseEvent extends Event {
     }
   }
 
-  record SwitchoverDropped(String group, int slot, String target, Cause cause)
+  record SwitchoverDropped(String group, int slot, String target, ChangeCause cause)
       implements LeaseEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
@@ -180,7 +180,7 @@ public sealed interface LeaseEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.FAILOVER_APPROVED)
           .group(group)
           .lease(slot, 0)
-          .cause(Cause.FAILOVER)
+          .cause(ChangeCause.FAILOVER)
           .detail("target", target);
     }
 
@@ -194,7 +194,7 @@ public sealed interface LeaseEvent extends Event {
       String group,
       int slot,
       String from,
-      Cause cause,
+      ChangeCause cause,
       List<Candidate> candidates,
       int candidatesOmitted)
       implements LeaseEvent {

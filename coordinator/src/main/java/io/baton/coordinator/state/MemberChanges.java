@@ -4,8 +4,8 @@ import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.SessionInfo;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.FailoverCounter;
@@ -139,7 +139,7 @@ final class MemberChanges {
     if (member != null) {
       changes.put(
           group, member.withReadiness(event.readiness(), event.detail(), changes.atMillis()));
-      if (event.readiness() != Readiness.UNHEALTHY) {
+      if (event.readiness() != MemberReadiness.UNHEALTHY) {
         changes.clearWithheld(group, slot -> isHeldBy(slot, member));
         failovers.endFinishedFailovers(group);
       }

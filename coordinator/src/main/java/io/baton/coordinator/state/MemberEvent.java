@@ -1,10 +1,10 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.Map;
 
 /** An event that changes a session or a member. */
@@ -21,7 +21,7 @@ public sealed interface MemberEvent extends Event {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_OPENED)
-          .cause(Cause.REQUESTED)
+          .cause(ChangeCause.REQUESTED)
           .detail("agent", agent);
     }
 
@@ -36,7 +36,7 @@ public sealed interface MemberEvent extends Event {
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_SUPERSEDED)
           .session(session)
-          .cause(Cause.SUPERSEDED);
+          .cause(ChangeCause.SUPERSEDED);
     }
 
     @Override
@@ -45,7 +45,7 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record SessionEnded(long session, Cause cause) implements MemberEvent {
+  record SessionEnded(long session, ChangeCause cause) implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
@@ -66,7 +66,7 @@ public sealed interface MemberEvent extends Event {
       String address,
       Map<String, String> metadata,
       MemberLocation site,
-      Readiness readiness,
+      MemberReadiness readiness,
       boolean handlesReleaseRequests)
       implements MemberEvent {
     @Override
@@ -75,7 +75,7 @@ public sealed interface MemberEvent extends Event {
           .group(group)
           .member(member)
           .session(session)
-          .cause(Cause.JOINED)
+          .cause(ChangeCause.JOINED)
           .detail("address", address)
           .detail("incarnation", incarnation)
           .detail("readiness", readiness.name());
@@ -87,7 +87,7 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record MemberGone(String group, String member, Cause cause) implements MemberEvent {
+  record MemberGone(String group, String member, ChangeCause cause) implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       Member known = before.requireGroup(group).member(member);
@@ -104,7 +104,7 @@ public sealed interface MemberEvent extends Event {
     }
   }
 
-  record ReadinessChanged(String group, String member, Readiness readiness, String detail)
+  record ReadinessChanged(String group, String member, MemberReadiness readiness, String detail)
       implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
@@ -142,7 +142,7 @@ public sealed interface MemberEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_DRAINED)
           .group(group)
           .member(member)
-          .cause(Cause.REQUESTED);
+          .cause(ChangeCause.REQUESTED);
     }
 
     @Override
@@ -157,7 +157,7 @@ public sealed interface MemberEvent extends Event {
       return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_UNDRAINED)
           .group(group)
           .member(member)
-          .cause(Cause.REQUESTED);
+          .cause(ChangeCause.REQUESTED);
     }
 
     @Override

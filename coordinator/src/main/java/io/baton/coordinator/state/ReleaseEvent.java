@@ -3,7 +3,7 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.decision.MoveInitiators;
 import io.baton.coordinator.state.model.AbortReason;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
@@ -20,7 +20,7 @@ public sealed interface ReleaseEvent extends Event {
   }
 
   /** The coordinator requests a release, or the holder reports that it has begun one. */
-  record ReleaseBegun(Lease lease, Cause cause, String target, String detail)
+  record ReleaseBegun(Lease lease, ChangeCause cause, String target, String detail)
       implements ReleaseEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
@@ -47,7 +47,7 @@ public sealed interface ReleaseEvent extends Event {
       return describe(HistoryEvent.Type.LEASE_RELEASE_ABORTED, lease)
           .cause(reason.cause())
           .detail("reason", reason.label())
-          .detail("move", (release == null ? Cause.DRAINED : release.cause()).name())
+          .detail("move", (release == null ? ChangeCause.DRAINED : release.cause()).name())
           .detail("target", release == null ? "" : release.target())
           .detail("queued", release == null ? "true" : "");
     }

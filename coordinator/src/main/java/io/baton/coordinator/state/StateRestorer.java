@@ -2,7 +2,7 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -130,7 +130,7 @@ public final class StateRestorer {
                 ? 0
                 : old.requireSession(lease.session()).progress(slot.group()).position());
     return slot.free(
-        new Slot.Handover("", 0, 0, Cause.FREE_SLOT, "", position, false, false, null));
+        new Slot.Handover("", 0, 0, ChangeCause.FREE_SLOT, "", position, false, false, null));
   }
 
   /**

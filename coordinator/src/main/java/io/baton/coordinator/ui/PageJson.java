@@ -1,7 +1,7 @@
 package io.baton.coordinator.ui;
 
 import com.google.gson.Gson;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.health.GroupHealth;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
@@ -35,8 +35,8 @@ final class PageJson {
 
   private static final Gson GSON = new Gson();
   private static final Set<String> FAILOVERS =
-      Arrays.stream(Cause.values())
-          .filter(Cause::isFailover)
+      Arrays.stream(ChangeCause.values())
+          .filter(ChangeCause::isFailover)
           .map(cause -> "CAUSE_" + cause.name())
           .collect(Collectors.toUnmodifiableSet());
 

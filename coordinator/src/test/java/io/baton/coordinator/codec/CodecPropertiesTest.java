@@ -15,7 +15,7 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.FailoverRule;
@@ -125,7 +125,8 @@ class CodecPropertiesTest {
 
     assertThat(((Slot) EntityCodec.decode(old.toByteArray())).handover())
         .isEqualTo(
-            new Slot.Handover("db-1", 4, 5, Cause.SESSION_EXPIRED, "", 0, false, false, null));
+            new Slot.Handover(
+                "db-1", 4, 5, ChangeCause.SESSION_EXPIRED, "", 0, false, false, null));
   }
 
   @Example

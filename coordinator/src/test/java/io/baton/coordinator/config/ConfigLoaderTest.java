@@ -1,7 +1,6 @@
 package io.baton.coordinator.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.HostPort;
@@ -273,7 +272,8 @@ class ConfigLoaderTest {
 
     ConfigLoader.LoadedConfig loaded =
         ConfigLoader.load(
-            new ConfigSources("baton.yaml", text, Map.of(), Map.of(), "n1", dataInWorkingDirectory));
+            new ConfigSources(
+                "baton.yaml", text, Map.of(), Map.of(), "n1", dataInWorkingDirectory));
 
     assertThat(loaded.config().tls().orElseThrow().toString()).contains("/etc/baton/ca.crt");
     assertThat(loaded.config().backup().orElseThrow().directory()).hasToString("/run/data");

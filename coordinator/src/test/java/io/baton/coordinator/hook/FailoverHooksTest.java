@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.baton.coordinator.config.HookConfig;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,8 +60,8 @@ final class FailoverHooksTest {
   void retriesAFailoverUntilAcceptedAndSkipsASwitchover() {
     errorStatuses.add(503);
     try (FailoverHooks hooks = hooks(false)) {
-      hooks.onEvent(SampleNotifications.event("web", 0, 100, Cause.SWITCHOVER));
-      hooks.onEvent(SampleNotifications.event("web", 0, 200, Cause.UNHEALTHY));
+      hooks.onEvent(SampleNotifications.event("web", 0, 100, ChangeCause.SWITCHOVER));
+      hooks.onEvent(SampleNotifications.event("web", 0, 200, ChangeCause.UNHEALTHY));
 
       await().atMost(TIMEOUT).until(() -> posted.size() == 2);
       assertThat(posted)
@@ -73,7 +73,7 @@ final class FailoverHooksTest {
   void aNewLeaderPostsItsBacklog() {
     isLeader.set(false);
     try (FailoverHooks hooks = hooks(true)) {
-      hooks.onEvent(SampleNotifications.event("web", 0, 100, Cause.SWITCHOVER));
+      hooks.onEvent(SampleNotifications.event("web", 0, 100, ChangeCause.SWITCHOVER));
       isLeader.set(true);
 
       await().atMost(TIMEOUT).until(() -> posted.size() == 1);

@@ -2,7 +2,7 @@ package io.baton.coordinator.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +78,9 @@ final class HookBacklogTest {
     backlog.startDueCalls(true, 0).forEach(backlog::onSuccess);
 
     backlog.add(
-        SampleNotifications.of(SampleNotifications.event("web", 1, 100, Cause.SESSION_EXPIRED)), 0);
+        SampleNotifications.of(
+            SampleNotifications.event("web", 1, 100, ChangeCause.SESSION_EXPIRED)),
+        0);
 
     assertThat(backlog.isEmpty()).isTrue();
   }

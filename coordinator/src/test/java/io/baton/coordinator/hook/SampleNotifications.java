@@ -1,7 +1,7 @@
 package io.baton.coordinator.hook;
 
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
@@ -13,7 +13,7 @@ final class SampleNotifications {
   private SampleNotifications() {}
 
   static FailoverNotification of(String group, long detectedMillis) {
-    return of(event(group, 0, detectedMillis, Cause.SESSION_EXPIRED));
+    return of(event(group, 0, detectedMillis, ChangeCause.SESSION_EXPIRED));
   }
 
   static FailoverNotification of(HistoryEvent event) {
@@ -22,7 +22,7 @@ final class SampleNotifications {
   }
 
   /** Returns a LEASE_STARTED event whose epoch is {@code detectedMillis + slot}. */
-  static HistoryEvent event(String group, int slot, long detectedMillis, Cause cause) {
+  static HistoryEvent event(String group, int slot, long detectedMillis, ChangeCause cause) {
     long at = detectedMillis;
     HandoverRecord handover =
         new HandoverRecord(

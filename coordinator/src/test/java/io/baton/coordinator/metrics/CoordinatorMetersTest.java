@@ -9,10 +9,10 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -58,9 +58,9 @@ class CoordinatorMetersTest {
    * to start.
    */
   private void failOver(String group) {
-    long session = node.join(group, "first", Readiness.READY);
+    long session = node.join(group, "first", MemberReadiness.READY);
     node.start(group, 0);
-    node.join(group, "second", Readiness.READY);
+    node.join(group, "second", MemberReadiness.READY);
     long renewal = Objects.requireNonNull(node.state().session(session)).renewalNumber();
     long spec = Objects.requireNonNull(node.state().group(group)).info().specRevision();
     node.accept(new LeaderCommand.Expire(session, group, renewal, spec, 5_100));
@@ -70,8 +70,8 @@ class CoordinatorMetersTest {
 
   @Test
   void aSlotCountsAsActiveOnceItsHolderHasStarted() {
-    node.join("g", "a", Readiness.READY);
-    node.join("g", "b", Readiness.SYNCING);
+    node.join("g", "a", MemberReadiness.READY);
+    node.join("g", "b", MemberReadiness.SYNCING);
     assertThat(node.scrape())
         .containsEntry("baton_groups_without_active", 1.0)
         .containsEntry("baton_group_active_slots{group=g}", 0.0);
@@ -85,7 +85,7 @@ class CoordinatorMetersTest {
         .containsEntry("baton_group_members{group=g,readiness=syncing}", 1.0)
         .containsEntry("baton_sessions", 2.0);
 
-    node.join("g", "c", Readiness.READY);
+    node.join("g", "c", MemberReadiness.READY);
     node.accept(new OperatorCommand.Pause("", 0));
     assertThat(node.scrape())
         .containsEntry("baton_group_standbys{group=g}", 1.0)
@@ -97,8 +97,8 @@ class CoordinatorMetersTest {
     node.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
     node.accept(new GroupCommand.CreateGroup("shards", GroupSpec.of(GroupMode.SHARDED, 8)));
     for (String member : List.of("a", "b", "c")) {
-      node.join("all", member, Readiness.READY);
-      node.join("shards", member, Readiness.READY);
+      node.join("all", member, MemberReadiness.READY);
+      node.join("shards", member, MemberReadiness.READY);
     }
     assertThat(node.scrape())
         .containsEntry("baton_group_slots{group=all}", 3.0)
@@ -124,9 +124,9 @@ class CoordinatorMetersTest {
 
   @Test
   void aSwitchoverIsNotCountedAsAFailover() {
-    node.join("g", "a", Readiness.READY);
+    node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);
-    node.join("g", "b", Readiness.READY);
+    node.join("g", "b", MemberReadiness.READY);
     node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
     node.millis += 40;
     node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
@@ -143,9 +143,9 @@ class CoordinatorMetersTest {
   @Test
   void waitingAbortedAndForcedHandoversAreCounted() {
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
-    node.join("g", "a", Readiness.READY);
+    node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);
-    node.join("g", "b", Readiness.READY);
+    node.join("g", "b", MemberReadiness.READY);
     node.accept(new AgentCommand.EnableReleaseRequests(lease.session(), "g", lease.joinRevision()));
     node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
     assertThat(node.scrape())
@@ -166,11 +166,12 @@ class CoordinatorMetersTest {
   @Test
   void aServiceFailureIsCountedAsAFailover() {
     node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
-    node.join("g", "a", Readiness.READY);
+    node.join("g", "a", MemberReadiness.READY);
     Lease lease = node.start("g", 0);
-    node.join("g", "b", Readiness.READY);
+    node.join("g", "b", MemberReadiness.READY);
     node.accept(
-        new AgentCommand.Lapsed(lease.session(), "g", 0, lease.epoch(), Cause.SERVICE_FAILED, ""));
+        new AgentCommand.Lapsed(
+            lease.session(), "g", 0, lease.epoch(), ChangeCause.SERVICE_FAILED, ""));
     node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), StopRecord.CLEAN));
     node.start("g", 0);
 
@@ -186,14 +187,14 @@ class CoordinatorMetersTest {
             "a",
             1,
             1,
-            Cause.UNHEALTHY,
+            ChangeCause.UNHEALTHY,
             "",
             null,
             0,
             5_000,
             1_000,
             1_000,
-            Cause.SESSION_EXPIRED,
+            ChangeCause.SESSION_EXPIRED,
             4_000,
             0,
             4_000,

@@ -20,7 +20,7 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.metrics.MeterGroup;
@@ -141,7 +141,7 @@ final class MeasuredNode implements ReplicatedLog {
   }
 
   /** Opens a session, joins the group, and returns the session id. */
-  long join(String group, String member, Readiness readiness) {
+  long join(String group, String member, MemberReadiness readiness) {
     long session = ((Outcome.Opened) accept(new AgentCommand.OpenSession(member))).session();
     accept(
         new AgentCommand.Join(

@@ -7,7 +7,7 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.RequestId;
@@ -69,7 +69,7 @@ public abstract class AdminTest extends WireTest {
                   new MemberLocation(member.equals("a") ? hostOfA : hostOfB, "", 1, ""),
                   true,
                   true,
-                  Readiness.READY,
+                  MemberReadiness.READY,
                   0)));
     }
   }

@@ -11,8 +11,8 @@ import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.OperatingState;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.StateLimits;
@@ -117,7 +117,7 @@ final class GroupWatchWireTest extends WireTest {
         id + ":80",
         metadata,
         location,
-        Readiness.READY,
+        MemberReadiness.READY,
         detail,
         0,
         0,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.LeaderCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.Actor;
@@ -252,7 +252,12 @@ final class PolicyWireTest extends AdminTest {
     api.apply(
         CommandRequest.of(
             new AgentCommand.Lapsed(
-                b.getSession(), "g", 0, b.getEpoch(), Cause.PROMOTION_FAILED, "disk on fire")));
+                b.getSession(),
+                "g",
+                0,
+                b.getEpoch(),
+                ChangeCause.PROMOTION_FAILED,
+                "disk on fire")));
     api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch())));
 
     assertThat(membersThatFailedToStart("g")).containsExactly("b");

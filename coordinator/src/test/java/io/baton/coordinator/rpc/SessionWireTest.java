@@ -10,7 +10,7 @@ import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.CommandRequest;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
@@ -191,7 +191,7 @@ class SessionWireTest extends WireTest {
     await().until(() -> api.received.size() == 1);
     FromAgent.Report report = (FromAgent.Report) api.received.get(0);
     assertThat(report.lapsed().get(0).detail()).hasSize(512);
-    assertThat(report.lapsed().get(0).cause()).isEqualTo(Cause.PROMOTION_FAILED);
+    assertThat(report.lapsed().get(0).cause()).isEqualTo(ChangeCause.PROMOTION_FAILED);
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,7 +61,7 @@ final class Agent {
             MemberLocation.UNKNOWN,
             true,
             true,
-            Readiness.READY,
+            MemberReadiness.READY,
             0,
             handlesReleaseRequests));
     return joinId;
@@ -76,7 +76,7 @@ final class Agent {
   }
 
   void lapsed(long epoch) {
-    report(List.of(new FromAgent.Lapse(0, epoch, Cause.LAPSED, "")), List.of());
+    report(List.of(new FromAgent.Lapse(0, epoch, ChangeCause.LAPSED, "")), List.of());
   }
 
   void report(List<FromAgent.Lapse> lapsed, List<FromAgent.SlotEpoch> stopped) {
@@ -91,7 +91,7 @@ final class Agent {
         new FromAgent.Report(
             Cluster.GROUP,
             joinRevision(),
-            Readiness.READY,
+            MemberReadiness.READY,
             "",
             started,
             lapsed,

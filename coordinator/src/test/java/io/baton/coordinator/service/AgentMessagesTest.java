@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -170,7 +170,7 @@ final class AgentMessagesTest {
     cluster.commit();
     assertThat(cluster.holder()).isEqualTo("m");
     agent.report(
-        List.of(new FromAgent.Lapse(0, epoch, Cause.LAPSED, "")),
+        List.of(new FromAgent.Lapse(0, epoch, ChangeCause.LAPSED, "")),
         List.of(new FromAgent.SlotEpoch(0, epoch)));
     cluster.commit();
     assertThat(cluster.holder()).isEqualTo("n");
@@ -184,10 +184,10 @@ final class AgentMessagesTest {
         new FromAgent.Report(
             Cluster.GROUP,
             agent.joinRevision(),
-            Readiness.UNHEALTHY,
+            MemberReadiness.UNHEALTHY,
             "disk full",
             List.of(),
-            List.of(new FromAgent.Lapse(0, epoch, Cause.LAPSED, "")),
+            List.of(new FromAgent.Lapse(0, epoch, ChangeCause.LAPSED, "")),
             List.of(new FromAgent.SlotEpoch(0, epoch)),
             0,
             0,
@@ -212,7 +212,7 @@ final class AgentMessagesTest {
     Agent agent = cluster.agent("m");
     agent.connection.received(new FromAgent.Close());
     cluster.commit();
-    assertThat(agent.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.LEFT);
+    assertThat(agent.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(ChangeCause.LEFT);
     assertThat(first.state().sessions()).isEmpty();
   }
 
@@ -222,6 +222,6 @@ final class AgentMessagesTest {
     agent.keepAlive();
     agent.connection.received(new FromAgent.Close());
     cluster.commit();
-    assertThat(agent.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.LEFT);
+    assertThat(agent.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(ChangeCause.LEFT);
   }
 }

@@ -6,8 +6,8 @@ import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Renewal;
-import io.baton.coordinator.state.model.Cause;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.GroupCheck;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -82,7 +82,7 @@ final class AgentStreamRegistryTest {
     agent.connect(first);
     cluster.commit();
     ToAgent.Assignment only = agent.stream.last(ToAgent.CompleteSet.class).assignments().get(0);
-    assertThat(only.endedCause()).isEqualTo(Cause.GROUP_DELETED);
+    assertThat(only.endedCause()).isEqualTo(ChangeCause.GROUP_DELETED);
     assertThat(only.leases()).extracting(ToAgent.LeaseInstruction::epoch).containsExactly(epoch);
     assertThat(only.leases().get(0).revokedRevision()).isPositive();
   }
@@ -140,7 +140,7 @@ final class AgentStreamRegistryTest {
   }
 
   private static FromAgent.Lapse lapse(long epoch) {
-    return new FromAgent.Lapse(0, epoch, Cause.LAPSED, "");
+    return new FromAgent.Lapse(0, epoch, ChangeCause.LAPSED, "");
   }
 
   @Test
@@ -307,7 +307,7 @@ final class AgentStreamRegistryTest {
     Agent agent = cluster.agent("m");
     cluster.run(5_200);
     assertThat(agent.stream.last(ToAgent.SessionGone.class).cause())
-        .isEqualTo(Cause.SESSION_EXPIRED);
+        .isEqualTo(ChangeCause.SESSION_EXPIRED);
     assertThat(agent.stream.closed()).isNotNull();
   }
 
@@ -406,7 +406,7 @@ final class AgentStreamRegistryTest {
         new FromAgent.Report(
             Cluster.GROUP,
             agent.joinRevision(),
-            Readiness.READY,
+            MemberReadiness.READY,
             "",
             List.of(new FromAgent.SlotEpoch(0, epoch)),
             List.of(),

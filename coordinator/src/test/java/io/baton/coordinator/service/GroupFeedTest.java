@@ -6,10 +6,10 @@ import io.baton.coordinator.service.GroupViewReader.View;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.PresentMember;
@@ -67,7 +67,7 @@ final class GroupFeedTest {
             new MemberLocation(host, "", 1, ""),
             true,
             true,
-            Readiness.READY,
+            MemberReadiness.READY,
             0));
     return session;
   }
@@ -97,7 +97,8 @@ final class GroupFeedTest {
     Lease lease = cluster.requireLease();
 
     cluster.accept(
-        new AgentCommand.Lapsed(session, Cluster.GROUP, 0, lease.epoch(), Cause.RESIGNED, ""));
+        new AgentCommand.Lapsed(
+            session, Cluster.GROUP, 0, lease.epoch(), ChangeCause.RESIGNED, ""));
     cluster.accept(new AgentCommand.Stopped(session, Cluster.GROUP, 0, lease.epoch()));
 
     assertThat(reader.latest()).isEqualTo(currentView());
@@ -130,7 +131,7 @@ final class GroupFeedTest {
     long joined = reader.latest().member("a").member().joinRevision();
     reader.capacity = 0;
     for (int i = 0; i < 600; i++) {
-      Readiness next = i % 2 == 0 ? Readiness.UNHEALTHY : Readiness.READY;
+      MemberReadiness next = i % 2 == 0 ? MemberReadiness.UNHEALTHY : MemberReadiness.READY;
       cluster.accept(
           new AgentCommand.SetReadiness(session, Cluster.GROUP, joined, next, "number " + i));
     }

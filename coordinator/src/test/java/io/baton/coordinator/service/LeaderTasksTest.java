@@ -6,7 +6,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -92,7 +92,7 @@ final class LeaderTasksTest {
     HandoverRecord record =
         Objects.requireNonNull(cluster.history(HistoryEvent.Type.LEASE_STARTED).get(1).handover());
     assertThat(record.from()).isEqualTo("m1");
-    assertThat(record.cause()).isEqualTo(Cause.SESSION_EXPIRED);
+    assertThat(record.cause()).isEqualTo(ChangeCause.SESSION_EXPIRED);
     assertThat(record.silentMillis()).isBetween(5_050L, 5_100L);
   }
 

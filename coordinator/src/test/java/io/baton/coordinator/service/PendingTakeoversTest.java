@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,7 +71,8 @@ final class PendingTakeoversTest {
     assertThat(joinResponses(successor)).as("1.9 s of silence").isEmpty();
     cluster.run(200, successor);
     assertJoined(successor);
-    assertThat(old.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
+    assertThat(old.stream.last(ToAgent.SessionGone.class).cause())
+        .isEqualTo(ChangeCause.SUPERSEDED);
   }
 
   /**
@@ -92,7 +93,8 @@ final class PendingTakeoversTest {
     old.keepAlive();
     cluster.run(500, successor);
     assertJoined(successor);
-    assertThat(passive.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
+    assertThat(passive.stream.last(ToAgent.SessionGone.class).cause())
+        .isEqualTo(ChangeCause.SUPERSEDED);
   }
 
   /** An agent that predates the keepalive setting in the spec still renews only once per second. */
@@ -139,7 +141,7 @@ final class PendingTakeoversTest {
     assertThat(cluster.requireLease().session()).isEqualTo(successor.session());
     assertThat(cluster.history(HistoryEvent.Type.SESSION_ENDED))
         .extracting(HistoryEvent::cause)
-        .containsExactly(Cause.PROVEN_DEAD);
+        .containsExactly(ChangeCause.PROVEN_DEAD);
   }
 
   @Test
@@ -187,7 +189,8 @@ final class PendingTakeoversTest {
     old.connect(first);
     cluster.commit();
     assertThat(old.stream.kinds(0)).containsExactly("SessionGone");
-    assertThat(old.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
+    assertThat(old.stream.last(ToAgent.SessionGone.class).cause())
+        .isEqualTo(ChangeCause.SUPERSEDED);
   }
 
   @Test
@@ -219,7 +222,7 @@ final class PendingTakeoversTest {
         new FromAgent.Report(
             Cluster.GROUP,
             old.joinRevision(),
-            Readiness.SYNCING,
+            MemberReadiness.SYNCING,
             "",
             List.of(),
             List.of(),

@@ -6,11 +6,11 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
@@ -62,13 +62,13 @@ final class ReleaseTimingTest {
         report(
             new FromAgent.Releases(
                 true,
-                List.of(new FromAgent.Lapse(0, epoch, Cause.LEFT, "")),
+                List.of(new FromAgent.Lapse(0, epoch, ChangeCause.LEFT, "")),
                 Map.of(new FromAgent.SlotEpoch(0, epoch), "killed"))));
     cluster.commit();
 
     assertThat(cluster.holder()).isEqualTo("n");
     assertThat(cluster.history(HistoryEvent.Type.LEASE_REVOKED).get(0).cause())
-        .isEqualTo(Cause.LAPSED);
+        .isEqualTo(ChangeCause.LAPSED);
     assertThat(cluster.leader().log.proposed.stream().flatMap(round -> round.requests().stream()))
         .allMatch(request -> request.command().neededLevel() == FeatureLevel.FIRST);
   }
@@ -83,7 +83,7 @@ final class ReleaseTimingTest {
     cluster.commit();
 
     assertThat(cluster.history(HistoryEvent.Type.LEASE_REVOKED).get(0).cause())
-        .isEqualTo(Cause.SERVICE_FAILED);
+        .isEqualTo(ChangeCause.SERVICE_FAILED);
     assertThat(cluster.history(HistoryEvent.Type.LEASE_ENDED).get(0).details())
         .containsEntry("stop", "forced")
         .containsEntry("stop_detail", "killed");
@@ -94,10 +94,10 @@ final class ReleaseTimingTest {
     return new FromAgent.Report(
         Cluster.GROUP,
         holder.joinRevision(),
-        Readiness.READY,
+        MemberReadiness.READY,
         "",
         List.of(),
-        List.of(new FromAgent.Lapse(0, epoch, Cause.SERVICE_FAILED, "")),
+        List.of(new FromAgent.Lapse(0, epoch, ChangeCause.SERVICE_FAILED, "")),
         List.of(new FromAgent.SlotEpoch(0, epoch)),
         0,
         0,
@@ -115,7 +115,7 @@ final class ReleaseTimingTest {
   @Test
   void theLeaseOutlastsManyTtlsAndMovesInTheRoundOfTheStop() {
     requestRelease(300_000);
-    assertThat(order().releaseCause()).isEqualTo(Cause.SWITCHOVER);
+    assertThat(order().releaseCause()).isEqualTo(ChangeCause.SWITCHOVER);
     cluster.run(60_000, holder, next);
     assertThat(order().revokedRevision()).isZero();
     assertThat(next.stream.last(ToAgent.GroupView.class).active()).isEmpty();

@@ -15,7 +15,7 @@ import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ final class RenewalTimesTest {
             MemberLocation.UNKNOWN,
             true,
             true,
-            Readiness.READY,
+            MemberReadiness.READY,
             0));
   }
 
@@ -102,7 +102,12 @@ final class RenewalTimesTest {
     apply(
         leaseNanos,
         new AgentCommand.Lapsed(
-            session, "g", 0, lease.epoch(), io.baton.coordinator.state.model.Cause.LAPSED, ""));
+            session,
+            "g",
+            0,
+            lease.epoch(),
+            io.baton.coordinator.state.model.ChangeCause.LAPSED,
+            ""));
     return lease.epoch();
   }
 

@@ -11,10 +11,10 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ReportedCommandsTest {
     apply(new AgentCommand.Started(first, GROUP, 0, lost.epoch()));
     long offered = Objects.requireNonNull(state.agreement(GROUP)).offered().revision();
     apply(new AgentCommand.AcknowledgePeers(first, GROUP, lost.epoch(), offered));
-    apply(new AgentCommand.Lapsed(first, GROUP, 0, lost.epoch(), Cause.LAPSED, ""));
+    apply(new AgentCommand.Lapsed(first, GROUP, 0, lost.epoch(), ChangeCause.LAPSED, ""));
     Lease.Revocation revocation = Objects.requireNonNull(lease().revocation());
     apply(
         new LeaderCommand.ForceFree(GROUP, 0, lost.epoch(), revocation.revision(), specRevision()));
@@ -59,7 +59,16 @@ final class ReportedCommandsTest {
   private List<Command> stopped(long session, long stoppedEpoch) {
     FromAgent.Report report =
         new FromAgent.Report(
-            GROUP, 1, Readiness.READY, "", List.of(), List.of(), List.of(), 0, stoppedEpoch, false);
+            GROUP,
+            1,
+            MemberReadiness.READY,
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            0,
+            stoppedEpoch,
+            false);
     return ReportedCommands.of(state, session, report).stream()
         .filter(AgentCommand.Stopped.class::isInstance)
         .toList();
@@ -81,7 +90,7 @@ final class ReportedCommandsTest {
             new MemberLocation("", "", 1, member + ":7100"),
             true,
             true,
-            Readiness.READY,
+            MemberReadiness.READY,
             0));
     return session;
   }

@@ -12,7 +12,7 @@ import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.GroupCheck;
@@ -38,7 +38,7 @@ final class RequestSizeTest {
         new GroupCommand.CreateGroup(NAME, specWithCheck(List.of(DETAIL))),
         new GroupCommand.UpdateGroup(NAME, specWithCheck(Collections.nCopies(500, "")), 1),
         new AgentCommand.Stopped(1, NAME, 0, 1, StopRecord.forcedBecause(DETAIL)),
-        new AgentCommand.Releasing(1, NAME, 0, 1, Cause.DRAINED, DETAIL),
+        new AgentCommand.Releasing(1, NAME, 0, 1, ChangeCause.DRAINED, DETAIL),
         new OperatorCommand.DrainHost(HOST, true),
         new OperatorCommand.ForceHandover(SELECTOR),
         new OperatorCommand.AbortHandover(SELECTOR),

@@ -13,7 +13,7 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -124,7 +124,7 @@ final class GroupsTest {
 
     assertThat(cluster.types())
         .containsExactly(GROUP_DELETED, LEASE_REVOKED, MEMBER_GONE, MEMBER_GONE);
-    assertThat(cluster.event(LEASE_REVOKED).cause()).isEqualTo(Cause.GROUP_DELETED);
+    assertThat(cluster.event(LEASE_REVOKED).cause()).isEqualTo(ChangeCause.GROUP_DELETED);
     assertThat(cluster.group("orders").members()).isEmpty();
     assertThat(cluster.session(session).memberships()).isEmpty();
     assertThat(cluster.session(session).slotsIn("orders")).containsExactly(0);

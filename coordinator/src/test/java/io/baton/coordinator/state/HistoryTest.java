@@ -11,13 +11,13 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -167,8 +167,8 @@ final class HistoryTest {
   private long restart(long session, String member, String incarnation) {
     long joined = cluster.membership(session, "shards").joinRevision();
     cluster.accept(new AgentCommand.Returns(session, "shards", joined));
-    cluster.ready(session, "shards", Readiness.SYNCING);
-    applyInOneRound(leases(session).map(lease -> StateFixture.lapsed(lease, Cause.LEFT)));
+    cluster.ready(session, "shards", MemberReadiness.SYNCING);
+    applyInOneRound(leases(session).map(lease -> StateFixture.lapsed(lease, ChangeCause.LEFT)));
     applyInOneRound(leases(session).map(StateFixture::stopped));
     cluster.accept(new AgentCommand.Leave(session, "shards", joined));
     long next = cluster.member("shards", member, incarnation, "");

@@ -2,7 +2,7 @@ package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
 import java.util.Map;
 
@@ -22,7 +22,7 @@ public final class JoinBuilder {
   private MemberLocation site = MemberLocation.UNKNOWN;
   private boolean supportsShards = true;
   private boolean runsChecks = true;
-  private Readiness readiness = Readiness.READY;
+  private MemberReadiness readiness = MemberReadiness.READY;
   private long stoppedEpoch;
   private boolean handlesReleaseRequests;
 
@@ -77,7 +77,7 @@ public final class JoinBuilder {
     return this;
   }
 
-  public JoinBuilder withReadiness(Readiness newReadiness) {
+  public JoinBuilder withReadiness(MemberReadiness newReadiness) {
     readiness = newReadiness;
     return this;
   }

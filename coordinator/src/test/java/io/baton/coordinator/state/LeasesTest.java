@@ -10,7 +10,7 @@ import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ final class LeasesTest {
   @Test
   void aFreeSlotIsGrantedInTheRoundOfTheJoin() {
     assertThat(cluster.events().get(cluster.events().size() - 1).type()).isEqualTo(LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(Cause.FREE_SLOT);
+    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(ChangeCause.FREE_SLOT);
     assertThat(cluster.event(LEASE_GRANTED).session()).isEqualTo(session);
     assertThat(lease.joinRevision()).isEqualTo(cluster.member("orders", "db-1").joinRevision());
     assertThat(cluster.last().views()).containsExactly("orders");
@@ -45,7 +45,7 @@ final class LeasesTest {
 
   @Test
   void startedAfterARevocationChangesNothing() {
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
 
     cluster.accept(StateFixture.started(lease));
 
@@ -80,9 +80,13 @@ final class LeasesTest {
     cluster.assertRejected(
         Code.NOT_FOUND, "epoch", new AgentCommand.Started(s + 1, "orders", 0, e));
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Lapsed(s, "orders", 0, e + 1, Cause.LAPSED, ""));
+        Code.NOT_FOUND,
+        "epoch",
+        new AgentCommand.Lapsed(s, "orders", 0, e + 1, ChangeCause.LAPSED, ""));
     cluster.assertRejected(
-        Code.NOT_FOUND, "epoch", new AgentCommand.Lapsed(s + 1, "orders", 0, e, Cause.LAPSED, ""));
+        Code.NOT_FOUND,
+        "epoch",
+        new AgentCommand.Lapsed(s + 1, "orders", 0, e, ChangeCause.LAPSED, ""));
   }
 
   @Test
@@ -96,10 +100,10 @@ final class LeasesTest {
   void aLapseRevokesTheLeaseAndDoesNotFreeIt() {
     cluster.member("db-2");
 
-    cluster.accept(StateFixture.lapsed(lease, Cause.PROMOTION_FAILED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.PROMOTION_FAILED));
 
     assertThat(cluster.types()).containsExactly(LEASE_REVOKED);
-    assertThat(cluster.event(LEASE_REVOKED).cause()).isEqualTo(Cause.PROMOTION_FAILED);
+    assertThat(cluster.event(LEASE_REVOKED).cause()).isEqualTo(ChangeCause.PROMOTION_FAILED);
     assertThat(cluster.event(LEASE_REVOKED).details()).containsEntry("detail", "disk on fire");
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
     assertThat(cluster.last().orders()).containsExactly(new MembershipRef(session, "orders"));
@@ -107,10 +111,10 @@ final class LeasesTest {
 
   @Test
   void aRepeatedLapseChangesNothing() {
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
     Lease revoked = cluster.lease("orders");
 
-    cluster.accept(StateFixture.lapsed(lease, Cause.PROMOTION_FAILED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.PROMOTION_FAILED));
 
     assertThat(cluster.events()).isEmpty();
     assertThat(cluster.lease("orders")).isEqualTo(revoked);
@@ -119,19 +123,19 @@ final class LeasesTest {
   @Test
   void afterALapseTheNextCandidateGetsTheSlotAndTheFailedOneComesLast() {
     cluster.member("db-2");
-    cluster.accept(StateFixture.lapsed(lease, Cause.PROMOTION_FAILED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.PROMOTION_FAILED));
 
     cluster.accept(StateFixture.stopped(lease));
 
     assertThat(cluster.types()).containsExactly(LEASE_ENDED, LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.STOPPED);
-    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(Cause.PROMOTION_FAILED);
+    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(ChangeCause.STOPPED);
+    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(ChangeCause.PROMOTION_FAILED);
     assertThat(cluster.holder("orders")).isEqualTo("db-2");
   }
 
   @Test
   void theOnlyCandidateGetsItsSlotAgainUnderANewEpoch() {
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
     cluster.accept(StateFixture.stopped(lease));
 
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
@@ -143,19 +147,19 @@ final class LeasesTest {
   @Test
   void aForcedMoveEndsARevokedLease() {
     cluster.member("db-2");
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
 
     cluster.accept(cluster.force(cluster.lease("orders")));
 
     assertThat(cluster.types()).containsExactly(LEASE_ENDED, LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.FORCED);
+    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(ChangeCause.FORCED);
     assertThat(cluster.holder("orders")).isEqualTo("db-2");
   }
 
   @Test
   void aForcedMoveMustMatchTheEpochAndTheRevocation() {
     cluster.assertRejected(Code.CONFLICT, "", cluster.force(lease));
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
     LeaderCommand.ForceFree valid = cluster.force(cluster.lease("orders"));
 
     cluster.assertRejected(Code.CONFLICT, "", forced("orders", 0, valid.epoch() + 1, valid));
@@ -178,7 +182,7 @@ final class LeasesTest {
 
   @Test
   void aForcedMoveIsVoidAfterAChangeOfSpec() {
-    cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
+    cluster.accept(StateFixture.lapsed(lease, ChangeCause.LAPSED));
     LeaderCommand.ForceFree force = cluster.force(cluster.lease("orders"));
     cluster.changeTtl("orders", 9_000);
 

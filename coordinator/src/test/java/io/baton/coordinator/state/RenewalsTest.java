@@ -13,7 +13,7 @@ import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,8 +90,8 @@ final class RenewalsTest {
     cluster.accept(cluster.expiry(silent, "orders"));
 
     assertThat(cluster.types()).containsExactly(LEASE_ENDED, MEMBER_GONE, LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.SESSION_EXPIRED);
-    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(Cause.SESSION_EXPIRED);
+    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(ChangeCause.SESSION_EXPIRED);
+    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(ChangeCause.SESSION_EXPIRED);
     assertThat(cluster.event(LEASE_GRANTED).details()).containsEntry("previous", "db-1");
     assertThat(cluster.holder("orders")).isEqualTo("db-2");
     assertThat(cluster.lease("orders").epoch()).isGreaterThan(oldEpoch);

@@ -14,9 +14,9 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.MembershipRef;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,8 +37,8 @@ final class RestartsTest {
 
     assertThat(cluster.types())
         .containsExactly(LEASE_ENDED, MEMBER_GONE, SESSION_ENDED, MEMBER_JOINED, LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.PROVEN_DEAD);
-    assertThat(cluster.event(SESSION_ENDED).cause()).isEqualTo(Cause.PROVEN_DEAD);
+    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(ChangeCause.PROVEN_DEAD);
+    assertThat(cluster.event(SESSION_ENDED).cause()).isEqualTo(ChangeCause.PROVEN_DEAD);
     assertThat(cluster.lease("orders").session()).isEqualTo(restarted);
     assertThat(cluster.lease("orders").epoch()).isGreaterThan(lease.epoch());
     assertThat(cluster.renew(old)).isZero();
@@ -157,7 +157,7 @@ final class RestartsTest {
     cluster.assertRejected(
         Code.NOT_FOUND,
         "join_revision",
-        new AgentCommand.SetReadiness(old, "orders", joined, Readiness.READY, ""));
+        new AgentCommand.SetReadiness(old, "orders", joined, MemberReadiness.READY, ""));
   }
 
   @Test
@@ -214,7 +214,7 @@ final class RestartsTest {
     cluster.accept(cluster.takeover(standby));
 
     assertThat(cluster.types()).containsExactly(MEMBER_GONE, SESSION_SUPERSEDED, SESSION_ENDED);
-    assertThat(cluster.event(SESSION_ENDED).cause()).isEqualTo(Cause.SUPERSEDED);
+    assertThat(cluster.event(SESSION_ENDED).cause()).isEqualTo(ChangeCause.SUPERSEDED);
     assertThat(cluster.state().session(standby)).isNull();
   }
 

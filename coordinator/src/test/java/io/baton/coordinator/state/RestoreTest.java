@@ -8,7 +8,7 @@ import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ final class RestoreTest {
 
   private static void joinAndLeave(StateFixture cluster, String member) {
     long session = cluster.open("agent-" + member);
-    cluster.join(JoinBuilder.of(session, "orders", member).withReadiness(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", member).withReadiness(MemberReadiness.SYNCING));
     cluster.accept(new AgentCommand.CloseSession(session));
   }
 }

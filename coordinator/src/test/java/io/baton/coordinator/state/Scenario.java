@@ -14,15 +14,15 @@ import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.model.WithheldFailovers;
@@ -236,7 +236,7 @@ final class Scenario {
               session,
               group,
               joinRevision(session, group),
-              Readiness.valueOf(words.word(3)),
+              MemberReadiness.valueOf(words.word(3)),
               words.option("detail", ""));
       case "started" -> new AgentCommand.Started(session, group, slot(words), epoch(words, group));
       case "stopped" ->
@@ -249,7 +249,7 @@ final class Scenario {
               group,
               slot(words),
               epoch(words, group),
-              Cause.valueOf(words.option("because", "HANDOVER_ABORTED")),
+              ChangeCause.valueOf(words.option("because", "HANDOVER_ABORTED")),
               "");
       case "peers" ->
           new AgentCommand.AcknowledgePeers(
@@ -270,7 +270,7 @@ final class Scenario {
               group,
               slot(words),
               epoch(words, group),
-              Cause.valueOf(words.option("because", "LAPSED")),
+              ChangeCause.valueOf(words.option("because", "LAPSED")),
               words.option("detail", ""));
       case "expire" ->
           new LeaderCommand.Expire(
@@ -345,7 +345,7 @@ final class Scenario {
     String member = words.word(3);
     String dead = words.option("dead", "");
     return JoinBuilder.of(session, group, member)
-        .withReadiness(Readiness.valueOf(words.word(4)))
+        .withReadiness(MemberReadiness.valueOf(words.word(4)))
         .as(words.option("incarnation", member + "-1"))
         .from(words.option("directory", ""))
         .on(

@@ -14,12 +14,12 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.UUID;
@@ -213,7 +213,7 @@ public final class StateFixture {
     return member("orders", member, member + "-1", "");
   }
 
-  public void ready(long session, String group, Readiness readiness) {
+  public void ready(long session, String group, MemberReadiness readiness) {
     long joinRevision = membership(session, group).joinRevision();
     accept(new AgentCommand.SetReadiness(session, group, joinRevision, readiness, ""));
   }
@@ -257,7 +257,7 @@ public final class StateFixture {
     return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
   }
 
-  public static AgentCommand.Lapsed lapsed(Lease lease, Cause cause) {
+  public static AgentCommand.Lapsed lapsed(Lease lease, ChangeCause cause) {
     return new AgentCommand.Lapsed(
         lease.session(), lease.group(), lease.slot(), lease.epoch(), cause, "disk on fire");
   }

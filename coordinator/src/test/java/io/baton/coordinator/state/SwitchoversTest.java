@@ -10,9 +10,9 @@ import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ final class SwitchoversTest {
             new Lease.Revocation(
                 revoked,
                 cluster.event(LEASE_REVOKED).atMillis(),
-                Cause.SWITCHOVER,
+                ChangeCause.SWITCHOVER,
                 "db-3",
                 "",
                 cluster.event(LEASE_REVOKED).atMillis(),
@@ -45,7 +45,7 @@ final class SwitchoversTest {
 
     cluster.accept(StateFixture.stopped(lease));
     assertThat(cluster.types()).containsExactly(LEASE_ENDED, LEASE_GRANTED);
-    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(Cause.SWITCHOVER);
+    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(ChangeCause.SWITCHOVER);
     assertThat(cluster.lease("orders").session()).isEqualTo(third);
   }
 
@@ -90,7 +90,7 @@ final class SwitchoversTest {
     cluster.accept(switchoverTo("db-3"));
     cluster.accept(cluster.expiry(first, "orders"));
 
-    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(Cause.SESSION_EXPIRED);
+    assertThat(cluster.event(LEASE_ENDED).cause()).isEqualTo(ChangeCause.SESSION_EXPIRED);
     assertThat(cluster.holder("orders")).isEqualTo("db-3");
   }
 
@@ -130,16 +130,16 @@ final class SwitchoversTest {
   void theTargetMustBeAnotherMemberThatIsReady() {
     cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-1"));
     cluster.assertRejected(Code.NOT_FOUND, "to", switchoverTo("db-9"));
-    cluster.ready(third, "orders", Readiness.SYNCING);
+    cluster.ready(third, "orders", MemberReadiness.SYNCING);
     cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-3"));
-    cluster.ready(third, "orders", Readiness.UNHEALTHY);
+    cluster.ready(third, "orders", MemberReadiness.UNHEALTHY);
     cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo("db-3"));
   }
 
   @Test
   void withoutATargetAnotherMemberMustBeReady() {
-    cluster.ready(second, "orders", Readiness.SYNCING);
-    cluster.ready(third, "orders", Readiness.UNHEALTHY);
+    cluster.ready(second, "orders", MemberReadiness.SYNCING);
+    cluster.ready(third, "orders", MemberReadiness.UNHEALTHY);
 
     cluster.assertRejected(Code.PRECONDITION, "to", switchoverTo(""));
   }

@@ -12,7 +12,7 @@ import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.http.RouteRequest;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class PageApiHandlerTest {
               new MemberLocation("", "", 1, ""),
               true,
               true,
-              Readiness.READY,
+              MemberReadiness.READY,
               0));
     }
   }

@@ -15,7 +15,7 @@ import io.baton.simulation.invariant.HealthyMembersKeepLeases;
 import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.IsolatedLeaderStepsDown;
-import io.baton.simulation.invariant.LocksAreHeldOnce;
+import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
 import io.baton.simulation.invariant.NewLeaderGivesGrace;
 import io.baton.simulation.invariant.NewestStreamWins;
@@ -33,7 +33,7 @@ import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SlotIsFilledInTime;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
-import io.baton.simulation.invariant.StoppingWorkIsLeftAlone;
+import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 
@@ -98,10 +98,11 @@ public enum CoverageCase {
   SWITCHED_WITHOUT_WAITING(HandoversWaitForTheHolder.class, "forced switchover revoked at once"),
   ENABLED_BY_RAISE(
       HandoversWaitForTheHolder.class, "requests enabled for a member that joined before level 3"),
-  TASK_IN_FLIGHT(StoppingWorkIsLeftAlone.class, "release waited for a task in flight"),
-  RESIGNED_SLOWLY(StoppingWorkIsLeftAlone.class, "resignation finished after more than 3 TTLs"),
-  CLOSED_SLOWLY(StoppingWorkIsLeftAlone.class, "close finished after more than 3 TTLs"),
-  RELEASE_INTERRUPTED(StoppingWorkIsLeftAlone.class, "work of a release interrupted"),
+  TASK_IN_FLIGHT(StoppingWorkIsNotInterrupted.class, "release waited for a task in flight"),
+  RESIGNED_SLOWLY(
+      StoppingWorkIsNotInterrupted.class, "resignation finished after more than 3 TTLs"),
+  CLOSED_SLOWLY(StoppingWorkIsNotInterrupted.class, "close finished after more than 3 TTLs"),
+  RELEASE_INTERRUPTED(StoppingWorkIsNotInterrupted.class, "work of a release interrupted"),
   EXPIRED_DURING_REQUEST(StoppingWorkIsCovered.class, "holder expired during a release"),
   RESUMED_AFTER_ABORT(AbortRestoresTheHolder.class, "holder resumed under the same epoch"),
   ABORTED_BY_OPERATOR(AbortRestoresTheHolder.class, "request aborted by an operator"),
@@ -203,10 +204,10 @@ public enum CoverageCase {
   LEFT_IN_TURN(
       HostsDrainSequentially.class, "lease moved off a drained host after another group's lease"),
 
-  LOCK_HELD(LocksAreHeldOnce.class, "lock held"),
-  LOCK_SHARED(LocksAreHeldOnce.class, "lock shared by several holders within its permits"),
-  LOCK_WAITED_FOR(LocksAreHeldOnce.class, "lock acquired after queueing"),
-  LOCK_LOST(LocksAreHeldOnce.class, "lock already lost when it was released"),
+  LOCK_HELD(LockHoldersFitPermits.class, "lock held"),
+  LOCK_SHARED(LockHoldersFitPermits.class, "lock shared by several holders within its permits"),
+  LOCK_WAITED_FOR(LockHoldersFitPermits.class, "lock acquired after queueing"),
+  LOCK_LOST(LockHoldersFitPermits.class, "lock already lost when it was released"),
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 
   private final Class<? extends Invariant> invariant;

@@ -14,7 +14,7 @@ import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.fault.RollingUpgrades;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.InvariantFailure;
-import io.baton.simulation.invariant.LocksAreHeldOnce;
+import io.baton.simulation.invariant.LockHoldersFitPermits;
 import io.baton.simulation.invariant.NewestStreamWins;
 import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
@@ -76,7 +76,7 @@ public final class SimulatedCluster {
   private final RevisionHasNoGaps revisions = new RevisionHasNoGaps();
   private final WatchesMatchHistory watches = new WatchesMatchHistory(history);
   private final NewestStreamWins newestStream = new NewestStreamWins();
-  private final LocksAreHeldOnce locks = new LocksAreHeldOnce();
+  private final LockHoldersFitPermits locks = new LockHoldersFitPermits();
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
   private final RollingUpgrades upgrades;

@@ -317,7 +317,7 @@ public final class SimulationObserver {
     }
     cluster.recordCase(
         CoverageCase.SELF_DEMOTION_REPORTED,
-        event.cause() == io.baton.coordinator.state.model.Cause.LAPSED);
+        event.cause() == io.baton.coordinator.state.model.ChangeCause.LAPSED);
   }
 
   private void onEnded(HistoryEvent event) {
@@ -325,7 +325,7 @@ public final class SimulationObserver {
     cluster.recordCase(
         CoverageCase.HANDOVER_OUTLIVED_LEADER,
         leaderAtRevocation != null && leaderAtRevocation != cluster.raft().leader());
-    io.baton.coordinator.state.model.Cause cause = event.cause();
+    io.baton.coordinator.state.model.ChangeCause cause = event.cause();
     if (cause != null) {
       switch (cause) {
         case SESSION_EXPIRED -> cluster.recordCase(CoverageCase.EXPIRED);

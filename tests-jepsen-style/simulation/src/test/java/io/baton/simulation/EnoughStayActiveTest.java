@@ -3,7 +3,7 @@ package io.baton.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -34,7 +34,7 @@ final class EnoughStayActiveTest {
     join(TWO_SLOTS, "c", "SYNCING");
     join(TWO_SLOTS, "d", "READY");
     applyEvent(TWO_SLOTS, HistoryEvent.Type.HOST_DRAINED, "", 0, null, Map.of("host", "host-of-d"));
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.DRAINED);
 
     assertThat(invariant.violation())
         .contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
@@ -47,7 +47,7 @@ final class EnoughStayActiveTest {
     join(TWO_SLOTS, "c", "SYNCING");
     applyEvent(
         TWO_SLOTS, HistoryEvent.Type.READINESS_CHANGED, "c", 0, null, Map.of("readiness", "READY"));
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.DRAINED);
 
     assertThat(invariant.violation()).isNull();
   }
@@ -56,7 +56,7 @@ final class EnoughStayActiveTest {
   void candidateNeededForAnotherSlotDoesNotCountAsASuccessor() {
     activate(TWO_SLOTS, "a", 0);
     join(TWO_SLOTS, "c", "READY");
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.UNHEALTHY);
 
     assertThat(invariant.violation())
         .contains("only 1 members remain active after 1 candidates take over and min_active is 2");
@@ -65,7 +65,7 @@ final class EnoughStayActiveTest {
   @Test
   void losingAnotherMemberBelowMinActiveIsAViolation() {
     activate(TWO_SLOTS, "a", 0);
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.FAILBACK);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.FAILBACK);
 
     assertThat(invariant.violation()).contains("only 0 members remain active");
   }
@@ -75,7 +75,7 @@ final class EnoughStayActiveTest {
     GroupSpec fewer = spec(GroupMode.N_ACTIVE, 1);
     activate(fewer, "a", 1);
     join(fewer, "c", "READY");
-    applyEvent(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, Cause.DRAINED);
+    applyEvent(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, ChangeCause.DRAINED);
 
     assertThat(invariant.violation()).contains("slot 1 was taken from a");
   }
@@ -83,7 +83,7 @@ final class EnoughStayActiveTest {
   @Test
   void revocationByAnOperatorIsNotChecked() {
     activate(TWO_SLOTS, "a", 0);
-    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REVOKED);
+    applyEvent(TWO_SLOTS, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.REVOKED);
 
     assertThat(invariant.violation()).isNull();
   }
@@ -94,8 +94,8 @@ final class EnoughStayActiveTest {
     activate(shared, "a", 0);
     activate(shared, "b", 1);
     activate(shared, "c", 2);
-    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
-    applyEvent(shared, HistoryEvent.Type.LEASE_ENDED, "a", 0, Cause.STOPPED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.UNHEALTHY);
+    applyEvent(shared, HistoryEvent.Type.LEASE_ENDED, "a", 0, ChangeCause.STOPPED);
     applyEvent(
         shared,
         HistoryEvent.Type.READINESS_CHANGED,
@@ -105,7 +105,7 @@ final class EnoughStayActiveTest {
         Map.of("readiness", "UNHEALTHY"));
     assertThat(invariant.violation()).isNull();
 
-    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.DRAINED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, ChangeCause.DRAINED);
 
     assertThat(invariant.violation())
         .contains("only 1 other members share the slots and min_active is 2");
@@ -116,17 +116,17 @@ final class EnoughStayActiveTest {
     GroupSpec shared = spec(GroupMode.SHARDED, 3, Map.of("a", new MemberPreference(-1, 0)));
     activate(shared, "a", 0);
     activate(shared, "b", 1);
-    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.REBALANCED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, ChangeCause.REBALANCED);
     assertThat(invariant.violation()).isNull();
 
-    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REBALANCED);
+    applyEvent(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, ChangeCause.REBALANCED);
 
     assertThat(invariant.violation()).contains("slot 0 was taken from a (REBALANCED)");
   }
 
   private void activate(GroupSpec spec, String member, int slot) {
     join(spec, member, "READY");
-    applyEvent(spec, HistoryEvent.Type.LEASE_GRANTED, member, slot, Cause.FREE_SLOT);
+    applyEvent(spec, HistoryEvent.Type.LEASE_GRANTED, member, slot, ChangeCause.FREE_SLOT);
     applyEvent(spec, HistoryEvent.Type.LEASE_STARTED, member, slot, null);
   }
 
@@ -136,12 +136,16 @@ final class EnoughStayActiveTest {
         HistoryEvent.Type.MEMBER_JOINED,
         member,
         0,
-        Cause.JOINED,
+        ChangeCause.JOINED,
         Map.of("readiness", readiness));
   }
 
   private void applyEvent(
-      GroupSpec spec, HistoryEvent.Type type, String member, int slot, @Nullable Cause cause) {
+      GroupSpec spec,
+      HistoryEvent.Type type,
+      String member,
+      int slot,
+      @Nullable ChangeCause cause) {
     applyEvent(spec, type, member, slot, cause, Map.of());
   }
 
@@ -150,7 +154,7 @@ final class EnoughStayActiveTest {
       HistoryEvent.Type type,
       String member,
       int slot,
-      @Nullable Cause cause,
+      @Nullable ChangeCause cause,
       Map<String, String> details) {
     HistoryEvent event =
         new HistoryEvent(

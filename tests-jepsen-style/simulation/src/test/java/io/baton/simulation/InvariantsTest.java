@@ -182,7 +182,7 @@ final class InvariantsTest {
             5,
             HistoryEvent.Type.MEMBER_GONE,
             "system",
-            io.baton.coordinator.state.model.Cause.SESSION_EXPIRED);
+            io.baton.coordinator.state.model.ChangeCause.SESSION_EXPIRED);
     HealthyMembersKeepLeases afterGrace = new HealthyMembersKeepLeases(true);
     HealthyMembersKeepLeases withinGrace = new HealthyMembersKeepLeases(true);
     afterGrace.onBlackout(10 * SimScheduler.SECOND);

@@ -6,7 +6,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -35,15 +35,15 @@ final class PolicyInvariantsTest {
   @Test
   void grantToADrainedMemberIsAViolation() {
     applyEvent(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
-    applyEvent(granted("m1", Cause.FREE_SLOT, ""));
+    applyEvent(granted("m1", ChangeCause.FREE_SLOT, ""));
     applyEvent(event(HistoryEvent.Type.MEMBER_UNDRAINED, "m2", null));
-    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED));
-    applyEvent(granted("m2", Cause.FREE_SLOT, ""));
+    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.STOPPED));
+    applyEvent(granted("m2", ChangeCause.FREE_SLOT, ""));
     assertThat(grantPolicy.violation()).isNull();
 
-    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED));
+    applyEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", ChangeCause.STOPPED));
     applyEvent(event(HistoryEvent.Type.MEMBER_DRAINED, "m2", null));
-    applyEvent(granted("m2", Cause.FREE_SLOT, ""));
+    applyEvent(granted("m2", ChangeCause.FREE_SLOT, ""));
 
     assertThat(grantPolicy.violation()).contains("granted to m2, which is drained");
   }
@@ -51,57 +51,77 @@ final class PolicyInvariantsTest {
   @Test
   void grantOnADrainedHostIsAViolation() {
     HistoryEvent drained =
-        event(1, 0, HistoryEvent.Type.HOST_DRAINED, "", Cause.REQUESTED, Map.of("host", "h1"));
+        event(
+            1, 0, HistoryEvent.Type.HOST_DRAINED, "", ChangeCause.REQUESTED, Map.of("host", "h1"));
     applyEvent(drained);
-    grantPolicy.onEvent(granted("m1", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h2", cluster);
+    grantPolicy.onEvent(granted("m1", ChangeCause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h2", cluster);
     assertThat(grantPolicy.violation()).isNull();
 
-    grantPolicy.onEvent(granted("m2", Cause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h1", cluster);
+    grantPolicy.onEvent(granted("m2", ChangeCause.FREE_SLOT, ""), GroupSpec.DEFAULT, "h1", cluster);
 
     assertThat(grantPolicy.violation()).contains("m2, which is drained");
   }
 
   @Test
   void twoGroupsLeavingAHostAtOnceIsAViolation() {
-    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h2", cluster);
-    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.FORCED), "h1", cluster);
+        event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.DRAINED), "h1", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h2",
+        cluster);
     hostDrains.onEvent(
-        eventInGroup("group-3", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
-    hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
+        event(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.FORCED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_ENDED, ChangeCause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(granted("m2", ChangeCause.DRAINED, "m1"), "h3", cluster);
     hostDrains.onEvent(
         eventInGroup("group-3", HistoryEvent.Type.MEMBER_DRAINED, null), "h1", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
     hostDrains.onEvent(eventInGroup("group-3", HistoryEvent.Type.GROUP_REMOVED, null), "", cluster);
     assertThat(hostDrains.violation()).isNull();
 
     hostDrains.onEvent(
-        eventInGroup("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+        eventInGroup("group-4", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
 
     assertThat(hostDrains.violation()).contains("group-4", "was moved off h1 while", "group-1");
   }
 
   @Test
   void moveOffAHostEndsWhenTheSuccessorStartsOrFails() {
-    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.DRAINED), "h1", cluster);
-    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), "h1", cluster);
-    hostDrains.onEvent(granted("m2", Cause.DRAINED, "m1"), "h3", cluster);
-    hostDrains.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.STOPPED), "h3", cluster);
-    hostDrains.onEvent(granted("m3", Cause.PROMOTION_FAILED, "m2"), "h3", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+        event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.DRAINED), "h1", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-2", HistoryEvent.Type.LEASE_ENDED, Cause.STOPPED), "h1", cluster);
+        event(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(granted("m2", ChangeCause.DRAINED, "m1"), "h3", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-2", HistoryEvent.Type.LEASE_GRANTED, Cause.DRAINED), "h3", cluster);
+        event(HistoryEvent.Type.LEASE_ENDED, "m2", ChangeCause.STOPPED), "h3", cluster);
+    hostDrains.onEvent(granted("m3", ChangeCause.PROMOTION_FAILED, "m2"), "h3", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_ENDED, ChangeCause.STOPPED), "h1", cluster);
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_GRANTED, ChangeCause.DRAINED),
+        "h3",
+        cluster);
     hostDrains.onEvent(
         eventInGroup("group-2", HistoryEvent.Type.LEASE_STARTED, null), "h3", cluster);
     hostDrains.onEvent(
-        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", cluster);
+        eventInGroup("group-3", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
 
     assertThat(hostDrains.violation()).isNull();
   }
@@ -109,13 +129,13 @@ final class PolicyInvariantsTest {
   @Test
   void automaticFailoverInAPausedGroupIsAViolation() {
     applyEvent(event(HistoryEvent.Type.GROUP_PAUSED, "", null));
-    applyEvent(granted("m1", Cause.SESSION_EXPIRED, "m1"));
-    applyEvent(granted("m2", Cause.SWITCHOVER, "m1"));
-    applyEvent(granted("m3", Cause.PROMOTION_FAILED, "m2"));
+    applyEvent(granted("m1", ChangeCause.SESSION_EXPIRED, "m1"));
+    applyEvent(granted("m2", ChangeCause.SWITCHOVER, "m1"));
+    applyEvent(granted("m3", ChangeCause.PROMOTION_FAILED, "m2"));
     applyEvent(event(HistoryEvent.Type.LEASE_STARTED, "m3", null));
     assertThat(grantPolicy.violation()).isNull();
 
-    applyEvent(granted("m4", Cause.SESSION_EXPIRED, "m3"));
+    applyEvent(granted("m4", ChangeCause.SESSION_EXPIRED, "m3"));
 
     assertThat(grantPolicy.violation())
         .contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
@@ -124,13 +144,16 @@ final class PolicyInvariantsTest {
   @Test
   void unapprovedFailoverUnderTheManualPolicyIsAViolation() {
     grantPolicy.onEvent(event(HistoryEvent.Type.FAILOVER_APPROVED, "", null), MANUAL, "", cluster);
-    grantPolicy.onEvent(granted("m2", Cause.SESSION_EXPIRED, "m1"), MANUAL, "", cluster);
+    grantPolicy.onEvent(granted("m2", ChangeCause.SESSION_EXPIRED, "m1"), MANUAL, "", cluster);
     grantPolicy.onEvent(event(HistoryEvent.Type.LEASE_STARTED, "m2", null), MANUAL, "", cluster);
     assertThat(grantPolicy.violation()).isNull();
 
     grantPolicy.onEvent(
-        event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), MANUAL, "", cluster);
-    grantPolicy.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), MANUAL, "", cluster);
+        event(HistoryEvent.Type.LEASE_ENDED, "m2", ChangeCause.SESSION_EXPIRED),
+        MANUAL,
+        "",
+        cluster);
+    grantPolicy.onEvent(granted("m3", ChangeCause.SESSION_EXPIRED, "m2"), MANUAL, "", cluster);
 
     assertThat(grantPolicy.violation())
         .contains("m3 automatically")
@@ -141,11 +164,11 @@ final class PolicyInvariantsTest {
   void failoverInAFlappingGroupIsAViolation() {
     applyEvent(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
     applyEvent(event(HistoryEvent.Type.GROUP_ACKNOWLEDGED, "", null));
-    applyEvent(granted("m2", Cause.LAPSED, "m1"));
+    applyEvent(granted("m2", ChangeCause.LAPSED, "m1"));
     assertThat(grantPolicy.violation()).isNull();
 
     applyEvent(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
-    applyEvent(granted("m3", Cause.LAPSED, "m2"));
+    applyEvent(granted("m3", ChangeCause.LAPSED, "m2"));
 
     assertThat(grantPolicy.violation())
         .contains("m3 automatically (LAPSED), although the group is flapping");
@@ -154,12 +177,12 @@ final class PolicyInvariantsTest {
   @Test
   void secondSlotIsAViolationUnlessTheGroupIsSharded() {
     GroupSpec sharded = GroupSpec.of(GroupMode.SHARDED, 2);
-    grantPolicy.onEvent(granted("m1", Cause.FREE_SLOT, ""), sharded, "", cluster);
-    grantPolicy.onEvent(forSlot(1, granted("m1", Cause.FREE_SLOT, "")), sharded, "", cluster);
+    grantPolicy.onEvent(granted("m1", ChangeCause.FREE_SLOT, ""), sharded, "", cluster);
+    grantPolicy.onEvent(forSlot(1, granted("m1", ChangeCause.FREE_SLOT, "")), sharded, "", cluster);
     assertThat(grantPolicy.violation()).isNull();
 
     grantPolicy.onEvent(
-        forSlot(1, granted("m1", Cause.FREE_SLOT, "")),
+        forSlot(1, granted("m1", ChangeCause.FREE_SLOT, "")),
         GroupSpec.of(GroupMode.N_ACTIVE, 2),
         "",
         cluster);
@@ -170,13 +193,13 @@ final class PolicyInvariantsTest {
   @Test
   void grantDuringTheLockDelayIsAViolation() {
     GroupSpec spec = specWithDelays(2_000, 0);
-    delays.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", Cause.STOPPED), spec, cluster);
-    delays.onEvent(granted("m2", Cause.SWITCHOVER, "m1"), spec, cluster);
+    delays.onEvent(event(HistoryEvent.Type.LEASE_ENDED, "m1", ChangeCause.STOPPED), spec, cluster);
+    delays.onEvent(granted("m2", ChangeCause.SWITCHOVER, "m1"), spec, cluster);
     assertThat(delays.violation()).isNull();
 
     delays.onEvent(
-        event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, cluster);
-    delays.onEvent(granted("m3", Cause.SESSION_EXPIRED, "m2"), spec, cluster);
+        event(HistoryEvent.Type.LEASE_ENDED, "m2", ChangeCause.SESSION_EXPIRED), spec, cluster);
+    delays.onEvent(granted("m3", ChangeCause.SESSION_EXPIRED, "m2"), spec, cluster);
 
     assertThat(delays.violation())
         .contains("slot 0 was granted 1980 ms before the end of its lock delay");
@@ -185,13 +208,16 @@ final class PolicyInvariantsTest {
   @Test
   void optionalMoveDuringTheCoolDownIsAViolation() {
     GroupSpec spec = specWithDelays(0, 5_000);
-    delays.onEvent(granted("m1", Cause.FREE_SLOT, ""), spec, cluster);
-    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m1", Cause.FAILBACK), spec, cluster);
-    delays.onEvent(granted("m2", Cause.SESSION_EXPIRED, "m1"), spec, cluster);
-    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.DRAINED), spec, cluster);
+    delays.onEvent(granted("m1", ChangeCause.FREE_SLOT, ""), spec, cluster);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.FAILBACK), spec, cluster);
+    delays.onEvent(granted("m2", ChangeCause.SESSION_EXPIRED, "m1"), spec, cluster);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m2", ChangeCause.DRAINED), spec, cluster);
     assertThat(delays.violation()).isNull();
 
-    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), spec, cluster);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m2", ChangeCause.REBALANCED), spec, cluster);
 
     assertThat(delays.violation()).contains("m2 was moved (REBALANCED) 4950 ms before");
   }
@@ -204,16 +230,19 @@ final class PolicyInvariantsTest {
   void failureDuringAHandoverIsAttributedToTheOriginalHolder() {
     GroupSpec spec = specWithDelays(0, 5_000);
     for (int slot = 0; slot < 2; slot++) {
-      delays.onEvent(forSlot(slot, lost("m1", 5 + slot, Cause.STOPPED)), spec, cluster);
-      delays.onEvent(forSlot(slot, granted(10 + slot, "m2", Cause.RESIGNED, "m1")), spec, cluster);
-      delays.onEvent(forSlot(slot, lost("m2", 10 + slot, Cause.SESSION_EXPIRED)), spec, cluster);
+      delays.onEvent(forSlot(slot, lost("m1", 5 + slot, ChangeCause.STOPPED)), spec, cluster);
+      delays.onEvent(
+          forSlot(slot, granted(10 + slot, "m2", ChangeCause.RESIGNED, "m1")), spec, cluster);
+      delays.onEvent(
+          forSlot(slot, lost("m2", 10 + slot, ChangeCause.SESSION_EXPIRED)), spec, cluster);
     }
-    delays.onEvent(forSlot(0, granted(14, "m4", Cause.SESSION_EXPIRED, "m2")), spec, cluster);
+    delays.onEvent(forSlot(0, granted(14, "m4", ChangeCause.SESSION_EXPIRED, "m2")), spec, cluster);
     cluster.scheduler().runUntil(4 * SimScheduler.SECOND);
-    delays.onEvent(forSlot(1, granted(15, "m4", Cause.SESSION_EXPIRED, "m2")), spec, cluster);
+    delays.onEvent(forSlot(1, granted(15, "m4", ChangeCause.SESSION_EXPIRED, "m2")), spec, cluster);
     cluster.scheduler().runUntil(5 * SimScheduler.SECOND);
 
-    delays.onEvent(event(HistoryEvent.Type.LEASE_REVOKED, "m4", Cause.REBALANCED), spec, cluster);
+    delays.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m4", ChangeCause.REBALANCED), spec, cluster);
 
     assertThat(delays.violation()).isNull();
   }
@@ -226,22 +255,22 @@ final class PolicyInvariantsTest {
   void laterFailoverMayHaveAShorterCoolDown() {
     for (int slot = 0; slot < 2; slot++) {
       delays.onEvent(
-          forSlot(slot, lost("m1", 5 + slot, Cause.SESSION_EXPIRED)),
+          forSlot(slot, lost("m1", 5 + slot, ChangeCause.SESSION_EXPIRED)),
           specWithDelays(0, 9_000),
           cluster);
     }
     delays.onEvent(
-        forSlot(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")),
+        forSlot(0, granted(10, "m2", ChangeCause.SESSION_EXPIRED, "m1")),
         specWithDelays(0, 9_000),
         cluster);
     delays.onEvent(
-        forSlot(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")),
+        forSlot(1, granted(11, "m2", ChangeCause.SESSION_EXPIRED, "m1")),
         specWithDelays(0, 1_000),
         cluster);
     cluster.scheduler().runUntil(SimScheduler.SECOND);
 
     delays.onEvent(
-        event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED),
+        event(HistoryEvent.Type.LEASE_REVOKED, "m2", ChangeCause.REBALANCED),
         specWithDelays(0, 1_000),
         cluster);
 
@@ -299,20 +328,22 @@ final class PolicyInvariantsTest {
             FailoverPolicy.CoordinatorLoss.STOP));
   }
 
-  private static HistoryEvent granted(String member, Cause cause, String previous) {
+  private static HistoryEvent granted(String member, ChangeCause cause, String previous) {
     return granted(7, member, cause, previous);
   }
 
-  private static HistoryEvent granted(long epoch, String member, Cause cause, String previous) {
+  private static HistoryEvent granted(
+      long epoch, String member, ChangeCause cause, String previous) {
     Map<String, String> details = previous.isEmpty() ? Map.of() : Map.of("previous", previous);
     return event(epoch, epoch, HistoryEvent.Type.LEASE_GRANTED, member, cause, details);
   }
 
-  private static HistoryEvent lost(String member, long epoch, Cause cause) {
+  private static HistoryEvent lost(String member, long epoch, ChangeCause cause) {
     return event(1, epoch, HistoryEvent.Type.LEASE_ENDED, member, cause, Map.of());
   }
 
-  private static HistoryEvent event(HistoryEvent.Type type, String member, @Nullable Cause cause) {
+  private static HistoryEvent event(
+      HistoryEvent.Type type, String member, @Nullable ChangeCause cause) {
     return event(1, 7, type, member, cause, Map.of());
   }
 
@@ -321,7 +352,7 @@ final class PolicyInvariantsTest {
   }
 
   private static HistoryEvent eventInGroup(
-      String group, HistoryEvent.Type type, @Nullable Cause cause) {
+      String group, HistoryEvent.Type type, @Nullable ChangeCause cause) {
     return forSlot(group, 0, event(type, "m1", cause));
   }
 
@@ -347,7 +378,7 @@ final class PolicyInvariantsTest {
       long epoch,
       HistoryEvent.Type type,
       String member,
-      @Nullable Cause cause,
+      @Nullable ChangeCause cause,
       Map<String, String> details) {
     long session = member.hashCode();
     return new HistoryEvent(

@@ -99,14 +99,17 @@ final class TimingCheck {
     OptionalLong sufficientTtl =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
             .filter(
-                ttl -> checkMargin.stream().allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
+                ttl ->
+                    checkMargin.stream()
+                        .allMatch(group -> renewalWindowMillis(group, ttl) >= needed))
             .findFirst();
     return Optional.of(
         Finding.warning(
             "ttl-tight",
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay"
-                .formatted(MeasurementFormat.micros(renewalMicros), describe(checkMargin), RENEWALS),
+                .formatted(
+                    MeasurementFormat.micros(renewalMicros), describe(checkMargin), RENEWALS),
             sufficientTtl.isPresent()
                 ? setTtlAdvice(checkMargin, sufficientTtl.getAsLong()) + "; or " + latencyAdvice
                 : latencyAdvice));

@@ -49,7 +49,8 @@ public final class TrainingRun {
    */
   public static void main(String[] arguments) {
     FutureTask<Object> training = inBackground(() -> train(arguments[0]));
-    // Halt instead of exiting, because the coordinators' shutdown hooks would replace the exit code.
+    // Halt instead of exiting, because the coordinators' shutdown hooks would replace the exit
+    // code.
     try {
       training.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       Runtime.getRuntime().halt(0);

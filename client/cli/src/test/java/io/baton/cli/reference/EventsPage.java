@@ -2,7 +2,7 @@ package io.baton.cli.reference;
 
 import static io.baton.cli.reference.Markdown.code;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ final class EventsPage {
 
   static String render() {
     JavaSource types = JavaSource.parse(Repository.source("coordinator", HistoryEvent.class));
-    JavaSource causes = JavaSource.parse(Repository.source("coordinator", Cause.class));
+    JavaSource causes = JavaSource.parse(Repository.source("coordinator", ChangeCause.class));
     return Markdown.page(
             "Events and causes",
             INTRODUCTION,
@@ -42,7 +42,7 @@ final class EventsPage {
         .paragraph(CAUSES)
         .table(
             List.of("Cause", "Failover", "Meaning"),
-            Arrays.stream(Cause.values())
+            Arrays.stream(ChangeCause.values())
                 .map(
                     cause ->
                         List.of(

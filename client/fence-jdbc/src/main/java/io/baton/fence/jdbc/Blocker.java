@@ -12,11 +12,11 @@ import java.util.OptionalLong;
  * @param details the session's user and state, for logs and errors
  */
 record Blocker(long session, String evidence, OptionalLong epoch, String details) {
-  boolean isEarlierThan(Token token) {
+  boolean isEarlierThan(FenceToken token) {
     return epoch.isPresent() && epoch.getAsLong() < token.epoch();
   }
 
-  boolean isLaterThan(Token token) {
+  boolean isLaterThan(FenceToken token) {
     return epoch.isPresent() && epoch.getAsLong() > token.epoch();
   }
 

@@ -93,7 +93,7 @@ interface Dialect {
    * @return empty if the lock is not available yet; the transaction remains usable
    * @throws SQLException with SQLSTATE 40001 if the row has changed since the snapshot
    */
-  Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+  Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException;
 
   /**
@@ -103,7 +103,7 @@ interface Dialect {
    * @param brief whether the transaction ends right after this call
    * @return false if another session has changed the row in the meantime
    */
-  boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException;
+  boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief) throws SQLException;
 
   /**
    * Finds the sessions that block the token, without changing any data.
@@ -111,14 +111,14 @@ interface Dialect {
    * @param committed the row as it was last read
    * @param dirtyReads whether the transaction runs at {@code READ UNCOMMITTED}
    */
-  List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+  List<Blocker> blockers(Sql sql, FenceToken token, FenceRow committed, boolean dirtyReads)
       throws SQLException;
 
   /**
    * Terminates the session if its {@link Blocker#evidence} is still valid, and returns whether it
    * did.
    */
-  boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException;
+  boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException;
 
   /**
    * Returns instructions for an administrator that allow this user to find and terminate other
@@ -127,8 +127,8 @@ interface Dialect {
   String terminationRemedy();
 
   /** Lets a successor that runs release 0.2.0 find this session, until {@link #unmark}. */
-  default void mark(Connection connection, Token token) throws SQLException {}
+  default void mark(Connection connection, FenceToken token) throws SQLException {}
 
   /** Undoes {@link #mark}. */
-  default void unmark(Connection connection, Token token) throws SQLException {}
+  default void unmark(Connection connection, FenceToken token) throws SQLException {}
 }

@@ -56,7 +56,7 @@ public final class Fence {
   private final Duration gracePeriod;
   private final Duration timeout;
   private final FenceTable table = new FenceTable();
-  private final EpochMemory memory = new EpochMemory();
+  private final EpochCache memory = new EpochCache();
 
   /** Creates a fence with the default {@link #GRACE_PERIOD} and {@link #TIMEOUT}. */
   public Fence(DataSource database, String resource, String holder) {
@@ -123,9 +123,9 @@ public final class Fence {
    * @throws java.sql.SQLTimeoutException if a session that cannot be terminated blocks the claim
    */
   public void claim(long epoch) throws SQLException {
-    Token token = token(epoch);
-    Deadline deadline = new Deadline(gracePeriod, timeout);
-    Admission admission = new Admission(token, deadline, memory);
+    FenceToken token = token(epoch);
+    FenceDeadline deadline = new FenceDeadline(gracePeriod, timeout);
+    EpochClaimer admission = new EpochClaimer(token, deadline, memory);
     while (true) {
       try {
         Transaction.use(database.getConnection(), connection -> claimOn(connection, admission));
@@ -136,7 +136,7 @@ public final class Fence {
           throw FenceTable.withRemedy(e);
         }
       }
-      Deadline.pause(RECONNECT_PAUSE_MILLIS);
+      FenceDeadline.pause(RECONNECT_PAUSE_MILLIS);
     }
   }
 
@@ -151,7 +151,7 @@ public final class Fence {
    */
   public <T, E extends Exception> T inTransaction(long epoch, FencedWork<T, E> work)
       throws SQLException, E {
-    Token token = token(epoch);
+    FenceToken token = token(epoch);
     try {
       return Transaction.<T, E>borrow(database, connection -> runFenced(connection, token, work));
     } catch (SQLException | RuntimeException e) {
@@ -179,8 +179,9 @@ public final class Fence {
       throw new IllegalStateException(
           "the fence needs a transaction: turn the connection's auto-commit off first");
     }
-    Token token = token(epoch);
-    Admission admission = new Admission(token, new Deadline(gracePeriod, timeout), memory);
+    FenceToken token = token(epoch);
+    EpochClaimer admission =
+        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory);
     try {
       Dialect dialect = table.detect(connection);
       if (!memory.wasClaimed(token)
@@ -192,7 +193,7 @@ public final class Fence {
       boolean claimDue = !memory.wasClaimed(token);
       boolean restartable =
           dialect.isRestartable(connection, claimDue) && (!claimDue || canRestart(connection));
-      admission.enter(new Steps(connection, table.dialect(connection), restartable));
+      admission.enter(new ClaimStepRunner(connection, table.dialect(connection), restartable));
     } catch (SQLException e) {
       if (SqlErrors.isSerializationFailure(e)) {
         throwIfSuperseded(e, epoch);
@@ -216,27 +217,28 @@ public final class Fence {
     if (failure instanceof FencedException fenced) {
       return Optional.of(fenced);
     }
-    return new Diagnosis(database, table, memory)
-        .explain(failure, new Token(resource, epoch, holder));
+    return new SupersessionDetector(database, table, memory)
+        .explain(failure, new FenceToken(resource, epoch, holder));
   }
 
-  private Token token(long epoch) {
-    Token token = new Token(resource, epoch, holder);
+  private FenceToken token(long epoch) {
+    FenceToken token = new FenceToken(resource, epoch, holder);
     memory.requireNotSuperseded(token);
     return token;
   }
 
   private <T, E extends Exception> T runFenced(
-      Connection connection, Token token, FencedWork<T, E> work) throws SQLException, E {
+      Connection connection, FenceToken token, FencedWork<T, E> work) throws SQLException, E {
     Dialect dialect = table.dialect(connection);
-    Admission admission = new Admission(token, new Deadline(gracePeriod, timeout), memory);
+    EpochClaimer admission =
+        new EpochClaimer(token, new FenceDeadline(gracePeriod, timeout), memory);
     dialect.mark(connection, token);
     try {
       return Transaction.<T, E>run(
           connection,
           c -> {
             try {
-              admission.enter(new Steps(c, dialect, true));
+              admission.enter(new ClaimStepRunner(c, dialect, true));
             } catch (SQLException e) {
               throw FenceTable.withRemedy(e);
             }
@@ -252,18 +254,18 @@ public final class Fence {
     }
   }
 
-  private void claimOn(Connection connection, Admission admission) throws SQLException {
+  private void claimOn(Connection connection, EpochClaimer admission) throws SQLException {
     Dialect dialect = table.dialect(connection);
     dialect.requireSafeServer(connection);
     connection.commit();
-    admission.claim(new Steps(connection, dialect, true));
+    admission.claim(new ClaimStepRunner(connection, dialect, true));
   }
 
   /**
    * Tries to claim the epoch on a second connection. A separately committed claim survives the
    * caller's rollback, and delays no other caller.
    */
-  private void claimOnSpareConnection(Admission admission) throws SQLException {
+  private void claimOnSpareConnection(EpochClaimer admission) throws SQLException {
     Optional<Connection> spare = SpareConnection.tryAcquire(database, SPARE_CONNECTION_MILLIS);
     if (spare.isPresent()) {
       Transaction.use(spare.get(), connection -> claimOn(connection, admission));

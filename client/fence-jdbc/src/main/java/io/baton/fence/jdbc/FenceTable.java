@@ -65,7 +65,7 @@ final class FenceTable {
           throw e;
         }
       }
-      Deadline.pause(CREATE_PAUSE_MILLIS);
+      FenceDeadline.pause(CREATE_PAUSE_MILLIS);
     }
   }
 

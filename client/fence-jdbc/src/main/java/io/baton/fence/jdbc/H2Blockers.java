@@ -29,7 +29,7 @@ final class H2Blockers {
 
   private H2Blockers() {}
 
-  static List<Blocker> find(Sql sql, Token token, boolean dirtyReads) throws SQLException {
+  static List<Blocker> find(Sql sql, FenceToken token, boolean dirtyReads) throws SQLException {
     String resource = token.resource();
     List<Session> sessions = sessions(sql);
     long latest = sql.row(resource, "").epoch();

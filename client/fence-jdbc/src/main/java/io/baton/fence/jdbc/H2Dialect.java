@@ -76,10 +76,10 @@ final class H2Dialect implements Dialect {
   }
 
   @Override
-  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+  public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException {
     Sql sql = new Sql(connection);
-    long endMillis = deadline.elapsedMillis() + Deadline.LOCK_WAIT_MILLIS;
+    long endMillis = deadline.elapsedMillis() + FenceDeadline.LOCK_WAIT_MILLIS;
     do {
       FenceRow locked = markers.lock(sql, token);
       FenceRow row = locked.equals(FenceRow.MISSING) ? sql.row(token.resource(), "") : locked;
@@ -87,19 +87,20 @@ final class H2Dialect implements Dialect {
       if (row.equals(locked) || !row.equals(token.row())) {
         return Optional.of(new Observation(row, false));
       }
-      Deadline.pause(1);
+      FenceDeadline.pause(1);
     } while (deadline.elapsedMillis() < endMillis);
     return Optional.empty();
   }
 
   @Override
-  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
+      throws SQLException {
     if (from.equals(FenceRow.MISSING)) {
       markers.mark(sql, token);
       return sql.insertRow(token);
     }
     Duration limit = Duration.ofMillis(Long.parseLong(sql.text("SELECT LOCK_TIMEOUT()")));
-    Deadline deadline = new Deadline(Duration.ZERO, limit);
+    FenceDeadline deadline = new FenceDeadline(Duration.ZERO, limit);
     do {
       Savepoint unmarked = sql.connection().setSavepoint();
       markers.mark(sql, token);
@@ -110,19 +111,19 @@ final class H2Dialect implements Dialect {
       if (!sql.row(token.resource(), "").equals(from)) {
         return false;
       }
-      Deadline.pause(1);
+      FenceDeadline.pause(1);
     } while (deadline.remainingMillis() > 0);
     throw new SQLTimeoutException("the fence's row is locked");
   }
 
   @Override
-  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+  public List<Blocker> blockers(Sql sql, FenceToken token, FenceRow committed, boolean dirtyReads)
       throws SQLException {
     return H2Blockers.find(sql, token, dirtyReads);
   }
 
   @Override
-  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+  public boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException {
     return H2Blockers.find(sql, token, blocker.evidence().isEmpty()).stream()
             .anyMatch(now -> now.session() == blocker.session() && now.isEarlierThan(token))
         && sql.test("SELECT ABORT_SESSION(CAST(? AS INT))", blocker.session());

@@ -60,7 +60,7 @@ final class MarkerRows {
    * that freezes never holds one without the other. A superseded caller is marked with the row's
    * epoch, because the next claim does not search for older epochs.
    */
-  FenceRow lock(Sql sql, Token token) throws SQLException {
+  FenceRow lock(Sql sql, FenceToken token) throws SQLException {
     String resource = token.resource();
     if (!isPermitted(sql)) {
       return sql.row(resource, locking);
@@ -79,7 +79,7 @@ final class MarkerRows {
   }
 
   /** Marks a claim's transaction with its epoch, before it locks the row. */
-  void mark(Sql sql, Token token) throws SQLException {
+  void mark(Sql sql, FenceToken token) throws SQLException {
     if (isPermitted(sql)) {
       String name = prefix(token.resource()) + token.epoch() + ":";
       sql.execute(INSERT + "VALUES (CONCAT(?, " + sessionId + "), -1, '')", name);

@@ -40,7 +40,7 @@ final class MysqlBlockers {
     return LEGACY_PREFIX + MarkerRows.sha1(resource).substring(0, 16) + ":" + epoch + ":";
   }
 
-  List<Blocker> find(Sql sql, Token token, FenceRow committed) throws SQLException {
+  List<Blocker> find(Sql sql, FenceToken token, FenceRow committed) throws SQLException {
     // With dirty reads this is the epoch of a claim that is not committed yet, if there is one.
     FenceRow latest = sql.row(token.resource(), "");
     Set<Long> epochs = new LinkedHashSet<>(List.of(latest.epoch(), token.epoch()));
@@ -67,7 +67,8 @@ final class MysqlBlockers {
    * transaction accounts for the row's lock. A waiting claim of that release holds the same user
    * lock, and is left alone.
    */
-  private static List<Blocker> oldWriters(Sql sql, Token token, long epoch) throws SQLException {
+  private static List<Blocker> oldWriters(Sql sql, FenceToken token, long epoch)
+      throws SQLException {
     String prefix = legacyLockPrefix(token.resource(), epoch);
     String filter =
         " AND IS_USED_LOCK(CONCAT(?, id)) = id AND COALESCE(info, '') NOT LIKE 'UPDATE"

@@ -122,14 +122,15 @@ final class MysqlDialect implements Dialect {
   }
 
   @Override
-  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+  public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException {
     try {
-      return Optional.of(bounded(connection, Deadline.LOCK_WAIT_MILLIS, sql -> lock(sql, token)));
+      return Optional.of(
+          bounded(connection, FenceDeadline.LOCK_WAIT_MILLIS, sql -> lock(sql, token)));
     } catch (SQLException e) {
       if (e.getErrorCode() == LOCK_WAIT_TIMEOUT
           && new Sql(connection).test("SELECT @@innodb_rollback_on_timeout")) {
-        throw Steps.rolledBack(e);
+        throw ClaimStepRunner.rolledBack(e);
       }
       if (SqlErrors.isTimeout(e)) {
         return Optional.empty();
@@ -138,7 +139,7 @@ final class MysqlDialect implements Dialect {
     }
   }
 
-  private Observation lock(Sql sql, Token token) throws SQLException {
+  private Observation lock(Sql sql, FenceToken token) throws SQLException {
     // Not every driver passes the JDBC flag on, so rely only on the server's response.
     if (!sql.connection().isReadOnly() || !isReadOnly(sql.connection())) {
       try {
@@ -153,19 +154,20 @@ final class MysqlDialect implements Dialect {
   }
 
   @Override
-  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
+      throws SQLException {
     markers.mark(sql, token);
     return from.equals(FenceRow.MISSING) ? sql.insertRow(token) : sql.advanceRow(token);
   }
 
   @Override
-  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+  public List<Blocker> blockers(Sql sql, FenceToken token, FenceRow committed, boolean dirtyReads)
       throws SQLException {
     return blockers.find(sql, token, committed);
   }
 
   @Override
-  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+  public boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException {
     return blockers.kill(sql, blocker);
   }
 
@@ -177,16 +179,16 @@ final class MysqlDialect implements Dialect {
   }
 
   @Override
-  public void mark(Connection connection, Token token) throws SQLException {
+  public void mark(Connection connection, FenceToken token) throws SQLException {
     new Sql(connection).execute("DO GET_LOCK(CONCAT(?, CONNECTION_ID()), 0)", legacyLock(token));
   }
 
   @Override
-  public void unmark(Connection connection, Token token) throws SQLException {
+  public void unmark(Connection connection, FenceToken token) throws SQLException {
     new Sql(connection).execute("DO RELEASE_LOCK(CONCAT(?, CONNECTION_ID()))", legacyLock(token));
   }
 
-  private static String legacyLock(Token token) {
+  private static String legacyLock(FenceToken token) {
     return MysqlBlockers.legacyLockPrefix(token.resource(), token.epoch());
   }
 }

@@ -73,7 +73,7 @@ final class PostgresBlockers {
 
   private PostgresBlockers() {}
 
-  static List<Blocker> find(Sql sql, Token token) throws SQLException {
+  static List<Blocker> find(Sql sql, FenceToken token) throws SQLException {
     List<Session> sessions =
         sql.list(SESSIONS, PostgresBlockers::session, token.resource(), token.epoch());
     // SQL cannot determine whether xmax is a transaction id or a multixact id. If both

@@ -75,20 +75,20 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+  public Optional<Observation> lock(Connection connection, FenceToken token, FenceDeadline deadline)
       throws SQLException {
     // The query timeout only matters if the whole table is locked.
     Sql sql = new Sql(connection, "", Sql.seconds(deadline.remainingMillis()));
-    long endMillis = deadline.elapsedMillis() + Deadline.LOCK_WAIT_MILLIS;
+    long endMillis = deadline.elapsedMillis() + FenceDeadline.LOCK_WAIT_MILLIS;
     Optional<Observation> found = tryLock(sql, token);
     while (found.isEmpty() && deadline.elapsedMillis() < endMillis) {
-      Deadline.pause(POLL_MILLIS);
+      FenceDeadline.pause(POLL_MILLIS);
       found = tryLock(sql, token);
     }
     return found;
   }
 
-  private static Optional<Observation> tryLock(Sql sql, Token token) throws SQLException {
+  private static Optional<Observation> tryLock(Sql sql, FenceToken token) throws SQLException {
     String resource = token.resource();
     boolean readCommitted;
     FenceRow row;
@@ -124,7 +124,7 @@ final class PostgresDialect implements Dialect {
    * the snapshot, takes no row lock, and fails with SQLSTATE 40001 if the conflicting row is a
    * version that the snapshot cannot see.
    */
-  private static void requireUnchangedSinceSnapshot(Sql sql, Token token) throws SQLException {
+  private static void requireUnchangedSinceSnapshot(Sql sql, FenceToken token) throws SQLException {
     if (insert(sql, token)) {
       throw new SQLException(
           "the fence's row was deleted after this transaction's snapshot; retry the transaction",
@@ -133,7 +133,8 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+  public boolean claim(Sql sql, FenceToken token, FenceRow from, boolean brief)
+      throws SQLException {
     if (!brief && !from.equals(FenceRow.MISSING)) {
       // With an outdated snapshot the claim would fail anyway, after blocking all other sessions.
       requireUnchangedSinceSnapshot(sql, token);
@@ -148,7 +149,7 @@ final class PostgresDialect implements Dialect {
     return sql.advanceRow(token);
   }
 
-  private static boolean insert(Sql sql, Token token) throws SQLException {
+  private static boolean insert(Sql sql, FenceToken token) throws SQLException {
     return sql.update(INSERT, token.resource(), token.epoch(), token.holder());
   }
 
@@ -158,7 +159,7 @@ final class PostgresDialect implements Dialect {
    * advisory lock. Fences in other schemas share the advisory lock, so the claim waits for it only
    * briefly, and then continues without it.
    */
-  private static void queueBeforeOldWriters(Sql sql, Token token) throws SQLException {
+  private static void queueBeforeOldWriters(Sql sql, FenceToken token) throws SQLException {
     String before = sql.text("SHOW lock_timeout");
     Savepoint savepoint = sql.connection().setSavepoint();
     try {
@@ -174,7 +175,7 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+  public List<Blocker> blockers(Sql sql, FenceToken token, FenceRow committed, boolean dirtyReads)
       throws SQLException {
     return PostgresBlockers.find(sql, token);
   }
@@ -184,7 +185,7 @@ final class PostgresDialect implements Dialect {
    * transaction of the session is not affected.
    */
   @Override
-  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+  public boolean terminate(Sql sql, FenceToken token, Blocker blocker) throws SQLException {
     return sql.test(
         "SELECT pg_terminate_backend(pid) FROM pg_locks"
             + " WHERE pid = ? AND virtualxid = ? AND mode = 'ExclusiveLock' AND granted",

@@ -46,13 +46,13 @@ final class PostgresLocks {
 
   private PostgresLocks() {}
 
-  static void lockExclusively(Sql sql, Token token) throws SQLException {
+  static void lockExclusively(Sql sql, FenceToken token) throws SQLException {
     sql.execute("SELECT " + PUBLISH_EPOCH + " FROM " + KEYS, token.resource(), token.epoch());
     sql.execute(
         "SELECT pg_advisory_xact_lock(k.fence) FROM " + KEYS, token.resource(), token.epoch());
   }
 
-  static void lockLegacyKeyExclusively(Sql sql, Token token) throws SQLException {
+  static void lockLegacyKeyExclusively(Sql sql, FenceToken token) throws SQLException {
     sql.execute(
         "SELECT pg_advisory_xact_lock(k.legacy) FROM " + KEYS, token.resource(), token.epoch());
   }

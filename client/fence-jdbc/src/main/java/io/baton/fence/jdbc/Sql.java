@@ -79,7 +79,7 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
    * Moves an existing row to the token's epoch. Returns false if the row does not have an earlier
    * epoch.
    */
-  boolean advanceRow(Token token) throws SQLException {
+  boolean advanceRow(FenceToken token) throws SQLException {
     return update(
         "UPDATE baton_fence SET epoch = ?, holder = ? WHERE resource = ? AND epoch < ?",
         token.epoch(),
@@ -89,7 +89,7 @@ record Sql(Connection connection, String prefix, int timeoutSeconds) {
   }
 
   /** Inserts the token's row. Returns false if the resource has a row already. */
-  boolean insertRow(Token token) throws SQLException {
+  boolean insertRow(FenceToken token) throws SQLException {
     try {
       return update(INSERT_ROW, token.resource(), token.epoch(), token.holder());
     } catch (SQLException e) {

@@ -289,7 +289,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private AdminServiceBlockingStub stub(HostPort endpoint, Kind kind, Deadline deadline) {
-    Duration limit = kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(ATTEMPT_TIMEOUT);
+    Duration limit =
+        kind == Kind.ONCE ? deadline.remaining() : deadline.remainingAtMost(ATTEMPT_TIMEOUT);
     return AdminServiceGrpc.newBlockingStub(channels.channelTo(endpoint))
         .withDeadlineAfter(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
   }

@@ -112,8 +112,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   }
 
   /**
-   * Handles the result of a connection attempt. No data is forwarded to a member that was requested to
-   * stop during the attempt.
+   * Handles the result of a connection attempt. No data is forwarded to a member that was requested
+   * to stop during the attempt.
    */
   private void onConnectResult(ChannelFuture outcome, ActiveBackend target, int attemptNumber) {
     if (attemptNumber != attempt) {

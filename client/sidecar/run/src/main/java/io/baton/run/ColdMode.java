@@ -24,7 +24,7 @@ final class ColdMode implements CommandMode {
   }
 
   @Override
-  public void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline) {
+  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
     command.stop(deadline);
   }
 

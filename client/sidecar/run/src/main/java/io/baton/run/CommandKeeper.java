@@ -30,7 +30,7 @@ final class CommandKeeper {
    * The end of the backoff period after the member has given up, during which it is not a
    * candidate.
    */
-  private Deadline retryAt = Deadline.after(Duration.ZERO);
+  private MonotonicDeadline retryAt = MonotonicDeadline.after(Duration.ZERO);
 
   private @Nullable Thread thread;
   private boolean closed;
@@ -111,7 +111,7 @@ final class CommandKeeper {
 
   private void watchActive(LeaseEnvironment environment) throws InterruptedException {
     // A member that gave up may still be promoted if no better candidate exists.
-    retryAt = Deadline.after(Duration.ZERO);
+    retryAt = MonotonicDeadline.after(Duration.ZERO);
     status.ready();
     while (true) {
       ProgramExit exit = command.awaitExit();
@@ -183,7 +183,7 @@ final class CommandKeeper {
 
   private void giveUp(String reason) {
     Duration absence = Duration.ofNanos(restarts.backoffNanos(System.nanoTime()));
-    retryAt = Deadline.after(absence);
+    retryAt = MonotonicDeadline.after(absence);
     metrics.handovers.incrementAndGet();
     status.failed(reason, absence);
   }

@@ -22,7 +22,7 @@ interface CommandMode {
    *
    * @throws io.baton.agent.ForcedStopException if it had to be killed
    */
-  void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline);
+  void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline);
 
   /**
    * Prepares the command for a promotion, and reports the member READY.

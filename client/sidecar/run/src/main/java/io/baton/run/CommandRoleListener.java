@@ -95,7 +95,7 @@ final class CommandRoleListener implements RoleListener {
     leaseDeadline.begin(granted, mode.cleanup(environment));
     try {
       if (settings.epochFile() != null) {
-        new EpochFile(settings.epochFile()).write(environment.variables());
+        new EpochFileWriter(settings.epochFile()).write(environment.variables());
       }
       status.log("active under epoch " + granted.epoch());
       mode.activate(environment);
@@ -116,7 +116,7 @@ final class CommandRoleListener implements RoleListener {
         killForLostLease();
       } else {
         keeper.pause();
-        Deadline deadline = stopDeadline(ending, cause);
+        MonotonicDeadline deadline = stopDeadline(ending, cause);
         if (command.isRunning()) {
           String step =
               settings.warm() == null
@@ -175,19 +175,21 @@ final class CommandRoleListener implements RoleListener {
    * the cluster requested has no local deadline: the coordinators apply the demote deadline, and
    * the agent interrupts this thread if they force the handover.
    */
-  private Deadline stopDeadline(Lease ending, Cause cause) {
+  private MonotonicDeadline stopDeadline(Lease ending, Cause cause) {
     Duration grace = settings.stop().grace();
     if (grace != null) {
-      return Deadline.after(grace);
+      return MonotonicDeadline.after(grace);
     }
-    return cause == Cause.CLOSING ? Deadline.after(ending.demoteDeadline()) : Deadline.NONE;
+    return cause == Cause.CLOSING
+        ? MonotonicDeadline.after(ending.demoteDeadline())
+        : MonotonicDeadline.NONE;
   }
 
   /**
    * Keeps the command running briefly before it is stopped. Load balancers learn of the handover at
    * the same time as this member, and may still send a few requests.
    */
-  private void linger(Deadline deadline) {
+  private void linger(MonotonicDeadline deadline) {
     try {
       if (command.isRunning()) {
         var unused = command.awaitExit(deadline.atMost(settings.stop().linger()));
@@ -201,7 +203,7 @@ final class CommandRoleListener implements RoleListener {
     Path file = settings.epochFile();
     try {
       if (file != null) {
-        new EpochFile(file).delete();
+        new EpochFileWriter(file).delete();
       }
     } catch (IOException e) {
       status.log("cannot delete the epoch file " + file + ": " + e.getMessage());
@@ -212,7 +214,7 @@ final class CommandRoleListener implements RoleListener {
   void close() {
     keeper.close();
     try {
-      command.stop(Deadline.after(shutdownGrace));
+      command.stop(MonotonicDeadline.after(shutdownGrace));
     } catch (ForcedStopException e) {
       status.log("forced stop: " + e.getMessage());
     }

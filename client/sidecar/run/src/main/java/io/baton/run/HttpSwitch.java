@@ -21,7 +21,7 @@ final class HttpSwitch implements RoleSwitch {
   }
 
   @Override
-  public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
+  public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
       throws IOException, InterruptedException {
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     // Send the request on a separate thread, because it cannot be interrupted.

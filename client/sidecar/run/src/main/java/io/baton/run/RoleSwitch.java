@@ -42,7 +42,7 @@ interface RoleSwitch {
    * @return false if the command cannot take the switch yet, and nothing was delivered
    * @throws IOException if the switch failed or timed out
    */
-  boolean tryApply(LeaseEnvironment environment, Deadline deadline)
+  boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
       throws IOException, InterruptedException;
 
   /**

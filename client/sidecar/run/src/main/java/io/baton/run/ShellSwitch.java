@@ -18,7 +18,7 @@ final class ShellSwitch implements RoleSwitch {
   }
 
   @Override
-  public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
+  public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
       throws IOException, InterruptedException {
     ProgramExit exit;
     try {

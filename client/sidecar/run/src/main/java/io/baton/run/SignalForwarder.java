@@ -1,6 +1,6 @@
 package io.baton.run;
 
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import io.baton.run.os.SignalQueue;
 import java.io.IOException;
@@ -19,7 +19,7 @@ final class SignalForwarder {
   private SignalForwarder() {}
 
   /** Starts a thread that handles signals until the process exits. */
-  static void start(Inheritance inheritance, Consumer<Signal> forward, Runnable shutDown)
+  static void start(InheritedEnvironment inheritance, Consumer<Signal> forward, Runnable shutDown)
       throws IOException {
     // A shell script's background jobs ignore SIGINT, and must keep doing so.
     SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));

@@ -17,7 +17,7 @@ final class SignalSwitch implements RoleSwitch {
   }
 
   @Override
-  public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
+  public boolean tryApply(LeaseEnvironment environment, MonotonicDeadline deadline)
       throws InterruptedException {
     return guard.signalIfHandled(signal);
   }

@@ -30,7 +30,7 @@ final class SignalWait {
    */
   void afterStart() throws InterruptedException {
     Duration wait = stop.grace() != null ? stop.grace() : DEFAULT_AFTER_START;
-    var unused = command.awaitExit(Deadline.after(wait).atMost(LONGEST_AFTER_START));
+    var unused = command.awaitExit(MonotonicDeadline.after(wait).atMost(LONGEST_AFTER_START));
   }
 
   /**
@@ -42,7 +42,7 @@ final class SignalWait {
     Duration wait = stop.grace() != null ? stop.grace() : lease.remainingToStop();
     Duration beforeForce =
         lease.demoteDeadline().multipliedBy(9).dividedBy(10).minus(stop.linger());
-    Deadline end = Deadline.after(wait).atMost(beforeForce);
+    MonotonicDeadline end = MonotonicDeadline.after(wait).atMost(beforeForce);
     while (!end.hasPassed()
         && command.isRunning()
         && lease.remainingToStop().compareTo(LEASE_HEADROOM) > 0) {

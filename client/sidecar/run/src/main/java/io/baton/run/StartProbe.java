@@ -3,7 +3,7 @@ package io.baton.run;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Spawner;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,11 +18,11 @@ final class StartProbe {
   private static final Program NO_OP = Program.shell(":", Map.of());
 
   private final String program;
-  private final Inheritance inheritance;
+  private final InheritedEnvironment inheritance;
   private final GuardClient guard;
-  private Deadline nextProbe = Deadline.after(Duration.ZERO);
+  private MonotonicDeadline nextProbe = MonotonicDeadline.after(Duration.ZERO);
 
-  StartProbe(String program, Inheritance inheritance, GuardClient guard) {
+  StartProbe(String program, InheritedEnvironment inheritance, GuardClient guard) {
     this.program = program;
     this.inheritance = inheritance;
     this.guard = guard;
@@ -38,7 +38,7 @@ final class StartProbe {
     if (guard.isRunning() && !nextProbe.hasPassed()) {
       return "";
     }
-    nextProbe = Deadline.after(Duration.ZERO);
+    nextProbe = MonotonicDeadline.after(Duration.ZERO);
     try {
       // This call also replaces a guard that has died.
       ProgramExit exit = guard.runCheck(NO_OP);
@@ -48,7 +48,7 @@ final class StartProbe {
     } catch (IOException e) {
       return "cannot start processes: " + e.getMessage();
     }
-    nextProbe = Deadline.after(INTERVAL);
+    nextProbe = MonotonicDeadline.after(INTERVAL);
     return "";
   }
 }

@@ -54,11 +54,11 @@ final class SupervisedCommand {
 
   /** Waits until the latest instance has exited. */
   ProgramExit awaitExit() throws InterruptedException {
-    return awaitExit(Deadline.NONE).orElseThrow();
+    return awaitExit(MonotonicDeadline.NONE).orElseThrow();
   }
 
   /** Waits until the latest instance has exited, and returns empty after the deadline. */
-  Optional<ProgramExit> awaitExit(Deadline deadline) throws InterruptedException {
+  Optional<ProgramExit> awaitExit(MonotonicDeadline deadline) throws InterruptedException {
     CompletableFuture<ProgramExit> latest = exit;
     if (latest == null) {
       throw new IllegalStateException("the command was never started");
@@ -79,7 +79,7 @@ final class SupervisedCommand {
    *     had to be killed. They are killed at the deadline, when the lease expires, and when this
    *     thread is interrupted.
    */
-  void stop(Deadline deadline) {
+  void stop(MonotonicDeadline deadline) {
     if (!isRunning()) {
       return;
     }

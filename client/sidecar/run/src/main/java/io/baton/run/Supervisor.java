@@ -9,7 +9,7 @@ import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.GuardMonitor;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,8 +58,8 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     this.log = log;
     // The supervisor notifies systemd itself, so the command must not do so.
-    Inheritance inheritance =
-        Inheritance.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
+    InheritedEnvironment inheritance =
+        InheritedEnvironment.fromLauncher().without(List.of(SystemdNotifier.SOCKET_VARIABLE));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
@@ -69,7 +69,9 @@ public final class Supervisor implements AutoCloseable {
     try {
       listener = new CommandRoleListener(settings, guard, status, metrics);
       if (marker != null) {
-        agentBuilder.stateDirectory(marker.directory()).detectDeadPredecessors(marker.haveEarlierCommandsExited());
+        agentBuilder
+            .stateDirectory(marker.directory())
+            .detectDeadPredecessors(marker.haveEarlierCommandsExited());
       }
       agent = configure(agentBuilder, settings).start();
       started = true;
@@ -89,7 +91,7 @@ public final class Supervisor implements AutoCloseable {
                 metrics.register(
                     meters.child("group", settings.group(), "member", settings.member()),
                     listener::isCommandRunning));
-    if (Inheritance.wasSavedByLauncher()) {
+    if (InheritedEnvironment.wasSavedByLauncher()) {
       SignalForwarder.start(inheritance, listener::forward, finished::countDown);
     }
   }
@@ -113,7 +115,7 @@ public final class Supervisor implements AutoCloseable {
       throw new IOException("baton run needs Linux");
     }
     if (settings.epochFile() != null) {
-      new EpochFile(settings.epochFile()).requireWritable();
+      new EpochFileWriter(settings.epochFile()).requireWritable();
     }
     Supervisor supervisor = new Supervisor(settings, agentBuilder, stateDirectory, log);
     supervisor.begin(settings.containment());
@@ -121,7 +123,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private GuardClient startGuard(
-      Containment containment, Inheritance inheritance, @Nullable SupervisorMarker marker)
+      Containment containment, InheritedEnvironment inheritance, @Nullable SupervisorMarker marker)
       throws IOException, InterruptedException {
     try {
       return new GuardClient(

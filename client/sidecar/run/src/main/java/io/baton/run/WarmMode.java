@@ -54,7 +54,7 @@ final class WarmMode implements CommandMode {
   private final RoleSwitch onActive;
   private final RoleSwitch onPassive;
   private Role role = Role.UNKNOWN;
-  private Deadline exitWindow = Deadline.after(Duration.ZERO);
+  private MonotonicDeadline exitWindow = MonotonicDeadline.after(Duration.ZERO);
 
   WarmMode(
       RunSettings settings,
@@ -80,7 +80,7 @@ final class WarmMode implements CommandMode {
       status.syncing("starting the command");
       command.start(environment);
     }
-    Deadline deadline = Deadline.after(ACTIVATION_TIMEOUT);
+    MonotonicDeadline deadline = MonotonicDeadline.after(ACTIVATION_TIMEOUT);
     try {
       if (!apply(onActive, environment, deadline, restart ? startTimeout : Duration.ZERO)) {
         throw new IOException(command.awaitExit().describe("the command"));
@@ -96,7 +96,7 @@ final class WarmMode implements CommandMode {
   }
 
   @Override
-  public void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline) {
+  public void deactivate(Lease lease, LeaseEnvironment environment, MonotonicDeadline deadline) {
     boolean wasActive = role == Role.ACTIVE;
     role = Role.UNKNOWN;
     try {
@@ -111,7 +111,7 @@ final class WarmMode implements CommandMode {
         }
         killJobsOfEarlierHooks(onPassive, environment);
         role = Role.DEMOTED;
-        exitWindow = Deadline.after(EXIT_WINDOW);
+        exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
       } else if (cleanup(environment) != null) {
         // The command is gone, but the hook may also have external changes to undo.
         boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
@@ -177,7 +177,7 @@ final class WarmMode implements CommandMode {
     LeaseEnvironment environment = LeaseEnvironment.passive(settings);
     command.start(environment);
     try {
-      if (apply(onPassive, environment, Deadline.NONE, startTimeout)) {
+      if (apply(onPassive, environment, MonotonicDeadline.NONE, startTimeout)) {
         if (onPassive.signal().isPresent()) {
           signalWait.afterStart();
         }
@@ -189,13 +189,13 @@ final class WarmMode implements CommandMode {
         return false;
       }
     }
-    exitWindow = Deadline.after(EXIT_WINDOW);
+    exitWindow = MonotonicDeadline.after(EXIT_WINDOW);
     return true;
   }
 
   private void stopAfterFailedSwitch() throws InterruptedException {
     command.sendStopSignal();
-    if (command.awaitExit(Deadline.after(settings.stop().graceOrDefault())).isEmpty()) {
+    if (command.awaitExit(MonotonicDeadline.after(settings.stop().graceOrDefault())).isEmpty()) {
       command.kill();
     }
   }
@@ -219,17 +219,20 @@ final class WarmMode implements CommandMode {
    * @return false if the command exited before the switch could be applied
    */
   private boolean apply(
-      RoleSwitch roleSwitch, LeaseEnvironment environment, Deadline deadline, Duration retryFor)
+      RoleSwitch roleSwitch,
+      LeaseEnvironment environment,
+      MonotonicDeadline deadline,
+      Duration retryFor)
       throws IOException, InterruptedException {
-    Deadline retryUntil = null;
-    Deadline warnAt = Deadline.after(startTimeout);
+    MonotonicDeadline retryUntil = null;
+    MonotonicDeadline warnAt = MonotonicDeadline.after(startTimeout);
     while (command.isRunning()) {
       Duration pause = POLL_INTERVAL;
-      Deadline attempt =
-          deadline.equals(Deadline.NONE) && !retryFor.isZero()
-              ? Deadline.after(retryFor)
+      MonotonicDeadline attempt =
+          deadline.equals(MonotonicDeadline.NONE) && !retryFor.isZero()
+              ? MonotonicDeadline.after(retryFor)
               : deadline;
-      Deadline retryUntilIfFirst = Deadline.after(retryFor);
+      MonotonicDeadline retryUntilIfFirst = MonotonicDeadline.after(retryFor);
       try {
         if (roleSwitch.tryApply(environment, attempt)) {
           return true;
@@ -247,13 +250,13 @@ final class WarmMode implements CommandMode {
         pause = RETRY_INTERVAL;
       }
       if (retryUntil == null && warnAt.hasPassed()) {
-        warnAt = Deadline.NONE;
+        warnAt = MonotonicDeadline.NONE;
         status.log("warning: still waiting for the command to accept " + roleSwitch);
       }
       if (deadline.hasPassed()) {
         throw new IOException("timed out waiting for the command to accept " + roleSwitch);
       }
-      var unused = command.awaitExit(Deadline.after(pause));
+      var unused = command.awaitExit(MonotonicDeadline.after(pause));
     }
     return false;
   }

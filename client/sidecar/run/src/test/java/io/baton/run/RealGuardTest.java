@@ -3,7 +3,7 @@ package io.baton.run;
 import io.baton.run.guard.Containment;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.ScriptDirectory;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +23,8 @@ abstract class RealGuardTest {
 
   @BeforeAll
   static void startGuard() throws Exception {
-    guard = new GuardClient(Inheritance.fromLauncher(), Containment.SUBREAPER, "", line -> {});
+    guard =
+        new GuardClient(InheritedEnvironment.fromLauncher(), Containment.SUBREAPER, "", line -> {});
   }
 
   @BeforeEach

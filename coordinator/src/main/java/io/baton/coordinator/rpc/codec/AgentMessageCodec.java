@@ -2,7 +2,7 @@ package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.OpenRequest;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.ReplicationProgress;
@@ -167,7 +167,8 @@ public final class AgentMessageCodec {
       releasing.add(release);
     }
     for (FromAgent.SlotEpoch entry : slots("report.demoting", message.getDemotingList())) {
-      releasing.add(new FromAgent.Lapse(entry.slot(), entry.epoch(), Cause.HANDOVER_ABORTED, ""));
+      releasing.add(
+          new FromAgent.Lapse(entry.slot(), entry.epoch(), ChangeCause.HANDOVER_ABORTED, ""));
     }
     Map<FromAgent.SlotEpoch, String> forced = new HashMap<>();
     for (ForcedStop stop : bounded("report.forced", message.getForcedList())) {
@@ -199,12 +200,12 @@ public final class AgentMessageCodec {
   }
 
   private static FromAgent.Lapse lapse(String field, Lapse lapse) {
-    Cause cause = WireEnums.cause(field + ".cause", lapse.getCause());
+    ChangeCause cause = WireEnums.cause(field + ".cause", lapse.getCause());
     boolean failed = lapse.getServiceFailed();
     return new FromAgent.Lapse(
         FieldValidation.number(field + ".slot", lapse.getSlot()),
         FieldValidation.number(field + ".epoch", lapse.getEpoch()),
-        failed ? Cause.SERVICE_FAILED : cause,
+        failed ? ChangeCause.SERVICE_FAILED : cause,
         truncate(
             lapse.getDetail().isEmpty() && !failed
                 ? defaultDetail(lapse.getCause())
@@ -213,7 +214,7 @@ public final class AgentMessageCodec {
 
   /**
    * Returns the default detail text for a lapse. It preserves distinctions that the state machine's
-   * {@link Cause} does not make.
+   * {@link ChangeCause} does not make.
    */
   private static String defaultDetail(LapseCause cause) {
     return switch (cause) {

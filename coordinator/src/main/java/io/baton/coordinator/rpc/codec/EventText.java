@@ -1,6 +1,6 @@
 package io.baton.coordinator.rpc.codec;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class EventText {
           "Session "
               + event.session()
               + " ended"
-              + (event.cause() == Cause.LEFT
+              + (event.cause() == ChangeCause.LEFT
                   ? " because its agent closed it"
                   : causeClause(event.cause()))
               + ".";
@@ -227,11 +227,11 @@ public final class EventText {
     return event.details().getOrDefault(name, "?");
   }
 
-  static String causeClause(@Nullable Cause cause) {
+  static String causeClause(@Nullable ChangeCause cause) {
     return cause == null ? "" : describeCause(cause);
   }
 
-  private static String describeCause(Cause cause) {
+  private static String describeCause(ChangeCause cause) {
     return switch (cause) {
       case REQUESTED -> " on request";
       case SWITCHOVER -> " because of a switchover";

@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.StopRecord;
 import java.util.Locale;
@@ -30,7 +30,7 @@ final class HandoverText {
     if (record.isFailover()) {
       return "Failover";
     }
-    return record.cause() == Cause.SWITCHOVER ? "Switchover" : "Handover";
+    return record.cause() == ChangeCause.SWITCHOVER ? "Switchover" : "Handover";
   }
 
   private static String describeContext(HandoverRecord record) {
@@ -48,7 +48,7 @@ final class HandoverText {
       describeContext.add(
           "requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
     }
-    if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
+    if (record.ended() != record.cause() && record.ended() != ChangeCause.STOPPED) {
       describeContext.add("lease ended: " + causeName(record.ended()));
     }
     StopRecord stop = record.stop();
@@ -61,7 +61,7 @@ final class HandoverText {
     return describeContext.toString();
   }
 
-  private static String causeName(Cause cause) {
+  private static String causeName(ChangeCause cause) {
     return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 

@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
 import io.baton.coordinator.state.model.AbortReason;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Locale;
@@ -12,9 +12,9 @@ final class ReleaseText {
   private ReleaseText() {}
 
   static String begun(HistoryEvent event) {
-    Cause cause = Objects.requireNonNull(event.cause());
+    ChangeCause cause = Objects.requireNonNull(event.cause());
     String slot = EventText.slot(event);
-    if (cause == Cause.HANDOVER_ABORTED) {
+    if (cause == ChangeCause.HANDOVER_ABORTED) {
       return event.member()
           + " had already begun to stop its work on "
           + slot
@@ -24,7 +24,7 @@ final class ReleaseText {
         ? event.member()
             + " is finishing its work on "
             + slot
-            + (cause == Cause.LEFT ? " before it leaves the group." : " before it resigns.")
+            + (cause == ChangeCause.LEFT ? " before it leaves the group." : " before it resigns.")
         : event.member()
             + " was asked to finish its work and release "
             + slot
@@ -53,9 +53,9 @@ final class ReleaseText {
 
   /** Describes a revocation that ends a graceful release. */
   static String revoked(HistoryEvent event) {
-    Cause trigger = Cause.valueOf(detail(event, "trigger"));
+    ChangeCause trigger = ChangeCause.valueOf(detail(event, "trigger"));
     String slot = EventText.slot(event);
-    if (trigger == Cause.STOPPED) {
+    if (trigger == ChangeCause.STOPPED) {
       return event.member() + " released " + slot + EventText.causeClause(event.cause()) + ".";
     }
     String why =

@@ -7,10 +7,10 @@ import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.proto.v1.HeldBack;
@@ -110,7 +110,9 @@ public final class StateCodec {
 
   private static int countReady(Group group) {
     return (int)
-        group.members().values().stream().filter(m -> m.readiness() == Readiness.READY).count();
+        group.members().values().stream()
+            .filter(m -> m.readiness() == MemberReadiness.READY)
+            .count();
   }
 
   private int countCandidates(Group group) {

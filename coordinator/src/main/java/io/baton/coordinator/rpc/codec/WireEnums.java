@@ -1,7 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
-import io.baton.coordinator.state.model.Cause;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class WireEnums {
   private WireEnums() {}
 
-  static io.baton.proto.v1.Cause cause(@Nullable Cause cause) {
+  static io.baton.proto.v1.Cause cause(@Nullable ChangeCause cause) {
     return cause == null ? io.baton.proto.v1.Cause.CAUSE_UNSPECIFIED : encodeCause(cause);
   }
 
-  private static io.baton.proto.v1.Cause encodeCause(Cause cause) {
+  private static io.baton.proto.v1.Cause encodeCause(ChangeCause cause) {
     return switch (cause) {
       case REQUESTED -> io.baton.proto.v1.Cause.CAUSE_REQUESTED;
       case SWITCHOVER -> io.baton.proto.v1.Cause.CAUSE_SWITCHOVER;
@@ -55,18 +55,19 @@ final class WireEnums {
     };
   }
 
-  static Cause cause(String field, LapseCause cause) {
+  static ChangeCause cause(String field, LapseCause cause) {
     return switch (cause) {
-      case LAPSE_CAUSE_DEADLINE, LAPSE_CAUSE_LOST -> Cause.LAPSED;
-      case LAPSE_CAUSE_PROMOTION_FAILED, LAPSE_CAUSE_PROMOTION_TIMEOUT -> Cause.PROMOTION_FAILED;
-      case LAPSE_CAUSE_RESIGNED -> Cause.RESIGNED;
-      case LAPSE_CAUSE_CLOSING -> Cause.LEFT;
+      case LAPSE_CAUSE_DEADLINE, LAPSE_CAUSE_LOST -> ChangeCause.LAPSED;
+      case LAPSE_CAUSE_PROMOTION_FAILED, LAPSE_CAUSE_PROMOTION_TIMEOUT ->
+          ChangeCause.PROMOTION_FAILED;
+      case LAPSE_CAUSE_RESIGNED -> ChangeCause.RESIGNED;
+      case LAPSE_CAUSE_CLOSING -> ChangeCause.LEFT;
       case LAPSE_CAUSE_UNSPECIFIED -> throw InvalidRequestException.field(field, "is missing");
       case UNRECOGNIZED -> throw unknown(field);
     };
   }
 
-  static io.baton.proto.v1.Readiness readiness(Readiness readiness) {
+  static io.baton.proto.v1.Readiness readiness(MemberReadiness readiness) {
     return switch (readiness) {
       case SYNCING -> io.baton.proto.v1.Readiness.READINESS_SYNCING;
       case READY -> io.baton.proto.v1.Readiness.READINESS_READY;
@@ -74,11 +75,11 @@ final class WireEnums {
     };
   }
 
-  static Readiness readiness(String field, io.baton.proto.v1.Readiness readiness) {
+  static MemberReadiness readiness(String field, io.baton.proto.v1.Readiness readiness) {
     return switch (readiness) {
-      case READINESS_SYNCING -> Readiness.SYNCING;
-      case READINESS_READY -> Readiness.READY;
-      case READINESS_UNHEALTHY -> Readiness.UNHEALTHY;
+      case READINESS_SYNCING -> MemberReadiness.SYNCING;
+      case READINESS_READY -> MemberReadiness.READY;
+      case READINESS_UNHEALTHY -> MemberReadiness.UNHEALTHY;
       case READINESS_UNSPECIFIED -> throw InvalidRequestException.field(field, "is missing");
       case UNRECOGNIZED -> throw unknown(field);
     };

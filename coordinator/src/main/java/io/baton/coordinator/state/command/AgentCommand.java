@@ -1,9 +1,9 @@
 package io.baton.coordinator.state.command;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
@@ -61,7 +61,7 @@ public sealed interface AgentCommand extends Command {
       MemberLocation site,
       boolean sharesOut,
       boolean runsChecks,
-      Readiness readiness,
+      MemberReadiness readiness,
       long stoppedEpoch,
       boolean handlesReleaseRequests)
       implements AgentCommand {
@@ -83,7 +83,7 @@ public sealed interface AgentCommand extends Command {
         MemberLocation site,
         boolean sharesOut,
         boolean runsChecks,
-        Readiness readiness,
+        MemberReadiness readiness,
         long stoppedEpoch) {
       this(
           session,
@@ -145,7 +145,7 @@ public sealed interface AgentCommand extends Command {
    * @param detail a human-readable reason if the member is not ready
    */
   record SetReadiness(
-      long session, String group, long joinRevision, Readiness readiness, String detail)
+      long session, String group, long joinRevision, MemberReadiness readiness, String detail)
       implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -178,11 +178,11 @@ public sealed interface AgentCommand extends Command {
    * Reports a lapse, which means that the holder stopped being active on its own, or failed to
    * start. The agent repeats the report until the lease is revoked (protocol rule 14).
    */
-  record Lapsed(long session, String group, int slot, long epoch, Cause cause, String detail)
+  record Lapsed(long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand {
     @Override
     public int neededLevel() {
-      return cause == Cause.SERVICE_FAILED ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+      return cause == ChangeCause.SERVICE_FAILED ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 
     @Override
@@ -247,7 +247,8 @@ public sealed interface AgentCommand extends Command {
    * @param cause {@code LEFT}, {@code RESIGNED}, or {@code HANDOVER_ABORTED} if it had begun to
    *     stop before a request was withdrawn
    */
-  record Releasing(long session, String group, int slot, long epoch, Cause cause, String detail)
+  record Releasing(
+      long session, String group, int slot, long epoch, ChangeCause cause, String detail)
       implements AgentCommand {
     @Override
     public int neededLevel() {

@@ -11,12 +11,12 @@ import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.InputValidation;
@@ -62,7 +62,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
           "session " + command.session() + " still holds or waits for a lock");
     }
     return Decision.accept(
-        Outcome.Done.DONE, LeaseTerminations.endSession(state, session, Cause.LEFT));
+        Outcome.Done.DONE, LeaseTerminations.endSession(state, session, ChangeCause.LEFT));
   }
 
   /**
@@ -104,7 +104,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         return alreadyExists(command);
       }
       old.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, old, name)));
-      events.addAll(LeaseTerminations.endSession(state, old, Cause.PROVEN_DEAD));
+      events.addAll(LeaseTerminations.endSession(state, old, ChangeCause.PROVEN_DEAD));
     }
     events.addAll(agreements.joined(command));
     events.add(
@@ -126,13 +126,13 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
    * Returns the initial readiness. A member that has to run the group's health checks starts as
    * {@code SYNCING}, because it learns of the checks only by joining.
    */
-  private static Readiness readiness(AgentCommand.Join command, Group group) {
-    return waitsForChecks(command, group) ? Readiness.SYNCING : command.readiness();
+  private static MemberReadiness readiness(AgentCommand.Join command, Group group) {
+    return waitsForChecks(command, group) ? MemberReadiness.SYNCING : command.readiness();
   }
 
   private static boolean waitsForChecks(AgentCommand.Join command, Group group) {
     return command.runsChecks()
-        && command.readiness() == Readiness.READY
+        && command.readiness() == MemberReadiness.READY
         && !group.info().spec().checks().isEmpty();
   }
 
@@ -199,7 +199,8 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
           "group",
           "the member still holds or waits for a lock in group " + command.group());
     }
-    return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
+    return Decision.accept(
+        new MemberEvent.MemberGone(command.group(), member.id(), ChangeCause.LEFT));
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.AgentCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Peer;
@@ -104,7 +104,7 @@ final class AgreementDecisions {
     List<Event> events = new ArrayList<>();
     Group group = state.requireGroup(join.group());
     if (agreement.mayBeRunningWithoutLease(group)) {
-      Cause cause = endCause(agreement, join);
+      ChangeCause cause = endCause(agreement, join);
       if (cause != null) {
         return List.of(
             new AgreementEvent.AgreementEnded(join.group(), agreement.holder().member(), cause));
@@ -137,7 +137,7 @@ final class AgreementDecisions {
     String id = session.memberships().get(command.group());
     Member member = id == null ? null : group.member(id);
     return member != null && agreement.belongsTo(member)
-        ? new AgreementEvent.AgreementEnded(command.group(), member.id(), Cause.STOPPED)
+        ? new AgreementEvent.AgreementEnded(command.group(), member.id(), ChangeCause.STOPPED)
         : null;
   }
 
@@ -146,14 +146,16 @@ final class AgreementDecisions {
    * rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an
    * earlier join carries an earlier epoch, and so does not end the agreement.
    */
-  private static @Nullable Cause endCause(PeerAgreement agreement, AgentCommand.Join join) {
+  private static @Nullable ChangeCause endCause(PeerAgreement agreement, AgentCommand.Join join) {
     Peer holder = agreement.holder();
     if (!holder.member().equals(join.member())) {
       return null;
     }
     if (holder.incarnation().equals(join.incarnation())) {
-      return join.stoppedEpoch() >= agreement.epoch() ? Cause.STOPPED : null;
+      return join.stoppedEpoch() >= agreement.epoch() ? ChangeCause.STOPPED : null;
     }
-    return join.provesDeathOf(holder.directory(), holder.incarnation()) ? Cause.PROVEN_DEAD : null;
+    return join.provesDeathOf(holder.directory(), holder.incarnation())
+        ? ChangeCause.PROVEN_DEAD
+        : null;
   }
 }

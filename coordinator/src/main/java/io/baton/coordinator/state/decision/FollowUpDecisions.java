@@ -7,7 +7,7 @@ import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.MemberEvent;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateRestorer;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.HostDrainOrder;
@@ -114,7 +114,7 @@ public final class FollowUpDecisions {
   public List<Event> of(long sessionId) {
     Session session = state.session(sessionId);
     return session != null && session.superseded() && session.holdsNothing()
-        ? List.of(new MemberEvent.SessionEnded(sessionId, Cause.SUPERSEDED))
+        ? List.of(new MemberEvent.SessionEnded(sessionId, ChangeCause.SUPERSEDED))
         : List.of();
   }
 }

@@ -8,7 +8,7 @@ import io.baton.coordinator.state.MemberEvent;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.InputValidation;
@@ -95,11 +95,11 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     for (Slot slot : group.slots().values()) {
       Lease lease = slot.lease();
       if (lease != null && !lease.isRevoked()) {
-        events.add(LeaseTerminations.revoke(lease, Cause.GROUP_DELETED, "", ""));
+        events.add(LeaseTerminations.revoke(lease, ChangeCause.GROUP_DELETED, "", ""));
       }
     }
     for (String member : group.members().keySet()) {
-      events.add(new MemberEvent.MemberGone(command.group(), member, Cause.GROUP_DELETED));
+      events.add(new MemberEvent.MemberGone(command.group(), member, ChangeCause.GROUP_DELETED));
     }
     return Decision.accept(Outcome.Done.DONE, events);
   }

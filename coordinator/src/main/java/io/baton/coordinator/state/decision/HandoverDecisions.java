@@ -9,7 +9,7 @@ import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.AbortReason;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -44,7 +44,7 @@ final class HandoverDecisions {
     for (Lease lease : leases(selector)) {
       GracefulRelease release = lease.pendingRelease();
       if (release != null) {
-        events.add(LeaseTerminations.revokeReleasing(lease, release, Cause.REQUESTED));
+        events.add(LeaseTerminations.revokeReleasing(lease, release, ChangeCause.REQUESTED));
       }
     }
     return Decision.accept(new Outcome.HandoversChanged(events.size()), events);
@@ -70,7 +70,7 @@ final class HandoverDecisions {
       } else if (planned != null && selector instanceof HandoverSelector.OfSlot) {
         events.add(
             new LeaseEvent.SwitchoverDropped(
-                lease.group(), lease.slot(), planned.to(), Cause.REQUESTED));
+                lease.group(), lease.slot(), planned.to(), ChangeCause.REQUESTED));
       } else if (isQueuedByDrain(group, lease)) {
         queued.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.OPERATOR));
       }

@@ -10,7 +10,7 @@ import io.baton.coordinator.state.MemberEvent;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -58,7 +58,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         command.group(),
         command.renewalNumber(),
         command.specRevision(),
-        Cause.SESSION_EXPIRED,
+        ChangeCause.SESSION_EXPIRED,
         command.silentMillis());
   }
 
@@ -77,7 +77,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         command.group(),
         command.renewalNumber(),
         command.specRevision(),
-        Cause.DISCONNECTED,
+        ChangeCause.DISCONNECTED,
         command.silentMillis());
   }
 
@@ -86,7 +86,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
       String groupName,
       long renewalNumber,
       long specRevision,
-      Cause cause,
+      ChangeCause cause,
       long silentMillis) {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
@@ -114,7 +114,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     if (!session.memberships().isEmpty() || !session.holdsNothing()) {
       return Decision.obsolete("the session still has a membership, a lease or a lock");
     }
-    return Decision.accept(new MemberEvent.SessionEnded(session.id(), Cause.SESSION_EXPIRED));
+    return Decision.accept(new MemberEvent.SessionEnded(session.id(), ChangeCause.SESSION_EXPIRED));
   }
 
   /**
@@ -133,14 +133,15 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     for (String name : session.groups()) {
       for (Lease lease : LeaseTerminations.leasesOf(session, state.requireGroup(name))) {
         if (!lease.isRevoked()) {
-          events.add(LeaseTerminations.revokeLost(lease, Cause.SUPERSEDED, ""));
+          events.add(LeaseTerminations.revokeLost(lease, ChangeCause.SUPERSEDED, ""));
         }
       }
     }
     session
         .memberships()
         .forEach(
-            (group, id) -> events.add(new MemberEvent.MemberGone(group, id, Cause.SUPERSEDED)));
+            (group, id) ->
+                events.add(new MemberEvent.MemberGone(group, id, ChangeCause.SUPERSEDED)));
     events.add(new MemberEvent.SessionSuperseded(session.id()));
     return Decision.accept(Outcome.Done.DONE, events);
   }
@@ -163,7 +164,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
       return Decision.obsolete("the lease has moved or the spec has changed");
     }
     return Decision.accept(
-        Outcome.Done.DONE, LeaseTerminations.endWithoutReport(state, lease, Cause.FORCED, 0));
+        Outcome.Done.DONE, LeaseTerminations.endWithoutReport(state, lease, ChangeCause.FORCED, 0));
   }
 
   /**
@@ -204,12 +205,12 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
       case PAUSE ->
           List.of(
               delay.group().isEmpty()
-                  ? new ClusterEvent.ClusterResumed(Cause.DEADLINE_PASSED)
-                  : new GroupEvent.GroupResumed(delay.group(), Cause.DEADLINE_PASSED));
+                  ? new ClusterEvent.ClusterResumed(ChangeCause.DEADLINE_PASSED)
+                  : new GroupEvent.GroupResumed(delay.group(), ChangeCause.DEADLINE_PASSED));
       case SWITCHOVER ->
           List.of(
               new LeaseEvent.SwitchoverDropped(
-                  delay.group(), (int) delay.number(), target(delay), Cause.DEADLINE_PASSED));
+                  delay.group(), (int) delay.number(), target(delay), ChangeCause.DEADLINE_PASSED));
     };
   }
 

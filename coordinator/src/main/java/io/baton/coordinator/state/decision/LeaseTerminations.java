@@ -7,7 +7,7 @@ import io.baton.coordinator.state.LeaseEvent;
 import io.baton.coordinator.state.MemberEvent;
 import io.baton.coordinator.state.ReleaseEvent;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
@@ -25,18 +25,18 @@ public final class LeaseTerminations {
   private LeaseTerminations() {}
 
   public static LeaseEvent.LeaseRevoked revoke(
-      Lease lease, Cause cause, String target, String detail) {
+      Lease lease, ChangeCause cause, String target, String detail) {
     return revoke(lease, cause, target, detail, null);
   }
 
   private static LeaseEvent.LeaseRevoked revoke(
-      Lease lease, Cause cause, String target, String detail, @Nullable Cause trigger) {
+      Lease lease, ChangeCause cause, String target, String detail, @Nullable ChangeCause trigger) {
     return new LeaseEvent.LeaseRevoked(
         lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail, trigger);
   }
 
   /** Begins a planned move: with a release request if the holder can obey one, else by revoking. */
-  public static Event move(Group group, Lease lease, Cause cause, String target) {
+  public static Event move(Group group, Lease lease, ChangeCause cause, String target) {
     Member holder = group.holder(lease);
     return holder != null && holder.handlesReleaseRequests() && lease.started()
         ? new ReleaseEvent.ReleaseBegun(lease, cause, target, "")
@@ -49,27 +49,28 @@ public final class LeaseTerminations {
    */
   public static List<Event> switchover(Group group, Lease lease, Member target, boolean force) {
     if (force && lease.release() != null) {
-      return List.of(revoke(lease, Cause.SWITCHOVER, target.id(), ""));
+      return List.of(revoke(lease, ChangeCause.SWITCHOVER, target.id(), ""));
     }
-    Event move = move(group, lease, Cause.SWITCHOVER, target.id());
+    Event move = move(group, lease, ChangeCause.SWITCHOVER, target.id());
     return force && move instanceof ReleaseEvent.ReleaseBegun
-        ? List.of(move, revoke(lease, Cause.SWITCHOVER, target.id(), "", Cause.REQUESTED))
+        ? List.of(
+            move, revoke(lease, ChangeCause.SWITCHOVER, target.id(), "", ChangeCause.REQUESTED))
         : List.of(move);
   }
 
   /** Stops waiting for a graceful release. The move keeps its cause and its target. */
   static LeaseEvent.LeaseRevoked revokeReleasing(
-      Lease lease, GracefulRelease release, Cause trigger) {
+      Lease lease, GracefulRelease release, ChangeCause trigger) {
     return revokeContinuingRelease(lease, release, trigger, release.detail());
   }
 
   private static LeaseEvent.LeaseRevoked revokeContinuingRelease(
-      Lease lease, GracefulRelease release, Cause trigger, String detail) {
+      Lease lease, GracefulRelease release, ChangeCause trigger, String detail) {
     return revoke(lease, release.cause(), release.target(), detail, trigger);
   }
 
   /** Revokes a lease that its holder has lost. A planned move that was under way continues. */
-  static LeaseEvent.LeaseRevoked revokeLost(Lease lease, Cause cause, String detail) {
+  static LeaseEvent.LeaseRevoked revokeLost(Lease lease, ChangeCause cause, String detail) {
     GracefulRelease move = pendingMove(lease);
     return move == null
         ? revoke(lease, cause, "", detail)
@@ -81,7 +82,7 @@ public final class LeaseTerminations {
    * first, because clients of earlier versions follow a planned move by its revocation event.
    */
   static List<Event> endWithoutReport(
-      ClusterState state, Lease lease, Cause cause, long silentMillis) {
+      ClusterState state, Lease lease, ChangeCause cause, long silentMillis) {
     GracefulRelease move = pendingMove(lease);
     Event ended =
         ended(lease, cause, silentMillis, StopClassifier.unreported(state.cluster(), lease, cause));
@@ -89,7 +90,7 @@ public final class LeaseTerminations {
   }
 
   static LeaseEvent.LeaseEnded ended(
-      Lease lease, Cause cause, long silentMillis, @Nullable StopRecord stop) {
+      Lease lease, ChangeCause cause, long silentMillis, @Nullable StopRecord stop) {
     return new LeaseEvent.LeaseEnded(
         lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, silentMillis, stop);
   }
@@ -101,7 +102,7 @@ public final class LeaseTerminations {
   }
 
   /** Returns the events that immediately end a session and all of its leases and memberships. */
-  static List<Event> endSession(ClusterState state, Session session, Cause cause) {
+  static List<Event> endSession(ClusterState state, Session session, ChangeCause cause) {
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {
       events.addAll(endLeases(state, session, state.requireGroup(name), cause, 0));
@@ -114,7 +115,7 @@ public final class LeaseTerminations {
   }
 
   static List<Event> endLeases(
-      ClusterState state, Session session, Group group, Cause cause, long silentMillis) {
+      ClusterState state, Session session, Group group, ChangeCause cause, long silentMillis) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : leasesOf(session, group)) {
       events.addAll(endWithoutReport(state, lease, cause, silentMillis));

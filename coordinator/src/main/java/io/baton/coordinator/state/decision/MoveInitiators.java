@@ -3,7 +3,7 @@ package io.baton.coordinator.state.decision;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Actor;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.DrainRecord;
 import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.Lease;
@@ -21,10 +21,10 @@ public final class MoveInitiators {
    * @param current the actor of the command that is being applied
    */
   public static @Nullable Actor of(
-      ClusterState state, Lease lease, Cause cause, String target, Actor current) {
+      ClusterState state, Lease lease, ChangeCause cause, String target, Actor current) {
     Actor earlier =
         earlierInitiator(state, state.requireGroup(lease.group()), lease, cause, target);
-    return earlier == null && (cause.isOperatorCommand() || cause == Cause.GROUP_DELETED)
+    return earlier == null && (cause.isOperatorCommand() || cause == ChangeCause.GROUP_DELETED)
         ? current
         : earlier;
   }
@@ -34,13 +34,13 @@ public final class MoveInitiators {
    * out, or null if there is none.
    */
   public static @Nullable Actor earlierInitiator(
-      ClusterState state, Group group, Lease lease, Cause cause, String target) {
-    if (cause == Cause.DRAINED) {
+      ClusterState state, Group group, Lease lease, ChangeCause cause, String target) {
+    if (cause == ChangeCause.DRAINED) {
       return drainedBy(state, group, lease.member());
     }
     Slot slot = group.slots().get(lease.slot());
     Slot.Planned planned = slot == null ? null : slot.planned();
-    return cause == Cause.SWITCHOVER && planned != null && planned.isFor(target)
+    return cause == ChangeCause.SWITCHOVER && planned != null && planned.isFor(target)
         ? planned.actor()
         : null;
   }

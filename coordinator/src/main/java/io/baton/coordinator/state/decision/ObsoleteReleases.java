@@ -3,7 +3,7 @@ package io.baton.coordinator.state.decision;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.ReleaseEvent;
 import io.baton.coordinator.state.model.AbortReason;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.policy.GroupRules;
@@ -24,11 +24,11 @@ public final class ObsoleteReleases {
     List<Event> events = new ArrayList<>();
     for (Lease lease : rules.releasingLeases()) {
       Member holder = rules.group().holder(lease);
-      Cause cause = lease.leavingCause();
-      if (holder != null && cause == Cause.DRAINED && !rules.members().isDrained(holder)) {
+      ChangeCause cause = lease.leavingCause();
+      if (holder != null && cause == ChangeCause.DRAINED && !rules.members().isDrained(holder)) {
         events.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.UNDRAINED));
       } else if (holder != null
-          && cause == Cause.SPEC_CHANGED
+          && cause == ChangeCause.SPEC_CHANGED
           && !rules.isSurplus(lease.slot())
           && rules.preference().priority(holder) >= 0) {
         events.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.SPEC_CHANGED));
@@ -48,7 +48,9 @@ public final class ObsoleteReleases {
   }
 
   private static boolean needsSuccessor(Lease lease) {
-    Cause cause = lease.leavingCause();
-    return cause == Cause.DRAINED || cause == Cause.SPEC_CHANGED || cause == Cause.REBALANCED;
+    ChangeCause cause = lease.leavingCause();
+    return cause == ChangeCause.DRAINED
+        || cause == ChangeCause.SPEC_CHANGED
+        || cause == ChangeCause.REBALANCED;
   }
 }

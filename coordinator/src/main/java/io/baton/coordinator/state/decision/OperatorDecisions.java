@@ -12,13 +12,13 @@ import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Outcome.Code;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.GroupRules;
 import io.baton.coordinator.state.policy.Placement;
@@ -89,7 +89,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         return handover(
             lease,
             release.target(),
-            LeaseTerminations.revokeReleasing(lease, release, Cause.REQUESTED));
+            LeaseTerminations.revokeReleasing(lease, release, ChangeCause.REQUESTED));
       }
     }
     GroupRules rules = new GroupRules(state, group);
@@ -122,7 +122,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (planned != null) {
       events.add(
           new LeaseEvent.SwitchoverDropped(
-              lease.group(), lease.slot(), planned.to(), Cause.SWITCHOVER));
+              lease.group(), lease.slot(), planned.to(), ChangeCause.SWITCHOVER));
     }
     events.addAll(LeaseTerminations.switchover(group, lease, target, command.force()));
     return handover(lease, target.id(), events);
@@ -229,7 +229,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.accept(Outcome.Done.DONE, events);
     }
     Member holder = group.member(lease.member());
-    if (holder != null && holder.readiness() != Readiness.UNHEALTHY) {
+    if (holder != null && holder.readiness() != MemberReadiness.UNHEALTHY) {
       return precondition(
           "group",
           lease.member()
@@ -247,7 +247,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
             command.to(),
             LeaseTerminations.revoke(
                 lease,
-                Cause.FAILOVER,
+                ChangeCause.FAILOVER,
                 command.to(),
                 holder == null ? "" : holder.readinessDetail()));
   }
@@ -267,7 +267,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return command.holderIsDead() && agreement != null && open
         ? List.of(
             new AgreementEvent.AgreementEnded(
-                command.group(), agreement.holder().member(), Cause.FAILOVER))
+                command.group(), agreement.holder().member(), ChangeCause.FAILOVER))
         : List.of();
   }
 
@@ -311,7 +311,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     Decision wrongHolder = wrongHolder(lease, command.from());
     return wrongHolder != null
         ? wrongHolder
-        : handover(lease, "", LeaseTerminations.revoke(lease, Cause.REVOKED, "", ""));
+        : handover(lease, "", LeaseTerminations.revoke(lease, ChangeCause.REVOKED, "", ""));
   }
 
   private Decision handover(Lease lease, String to, Event event) {
@@ -428,7 +428,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (command.group().isEmpty()) {
       return state.cluster().pause() == null
           ? Decision.noChange()
-          : Decision.accept(new ClusterEvent.ClusterResumed(Cause.REQUESTED));
+          : Decision.accept(new ClusterEvent.ClusterResumed(ChangeCause.REQUESTED));
     }
     Decision noGroup = noGroup(command.group());
     if (noGroup != null) {
@@ -436,7 +436,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     return state.requireGroup(command.group()).info().operating().pause() == null
         ? Decision.noChange()
-        : Decision.accept(new GroupEvent.GroupResumed(command.group(), Cause.REQUESTED));
+        : Decision.accept(new GroupEvent.GroupResumed(command.group(), ChangeCause.REQUESTED));
   }
 
   @Override

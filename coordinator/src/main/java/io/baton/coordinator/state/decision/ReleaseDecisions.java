@@ -11,13 +11,13 @@ import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.AbortReason;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class ReleaseDecisions {
    */
   Decision releasing(Lease lease, AgentCommand.Releasing command) {
     if (!GracefulRelease.isVoluntary(command.cause())
-        && command.cause() != Cause.HANDOVER_ABORTED) {
+        && command.cause() != ChangeCause.HANDOVER_ABORTED) {
       return Decision.reject(
           Outcome.Code.INVALID,
           "cause",
@@ -64,7 +64,7 @@ final class ReleaseDecisions {
     GracefulRelease release = lease.pendingRelease();
     boolean unannounced = lease.withdrawn() && !lease.isLeaving();
     if (release != null) {
-      events.add(LeaseTerminations.revokeReleasing(lease, release, Cause.STOPPED));
+      events.add(LeaseTerminations.revokeReleasing(lease, release, ChangeCause.STOPPED));
     } else if (unannounced) {
       events.add(
           new LeaseEvent.LeaseRevoked(
@@ -72,14 +72,15 @@ final class ReleaseDecisions {
               lease.slot(),
               lease.member(),
               lease.epoch(),
-              Cause.HANDOVER_ABORTED,
+              ChangeCause.HANDOVER_ABORTED,
               "",
               "",
-              Cause.STOPPED));
+              ChangeCause.STOPPED));
     }
     events.add(
-        LeaseTerminations.ended(lease, Cause.STOPPED, 0, StopClassifier.reported(lease, report)));
-    if (unannounced || lease.leavingCause() == Cause.HANDOVER_ABORTED) {
+        LeaseTerminations.ended(
+            lease, ChangeCause.STOPPED, 0, StopClassifier.reported(lease, report)));
+    if (unannounced || lease.leavingCause() == ChangeCause.HANDOVER_ABORTED) {
       regain(lease).ifPresent(events::add);
     }
     return events;
@@ -93,7 +94,7 @@ final class ReleaseDecisions {
   private Optional<Event> regain(Lease lease) {
     Member holder = state.requireGroup(lease.group()).holder(lease);
     if (holder == null
-        || holder.readiness() == Readiness.SYNCING
+        || holder.readiness() == MemberReadiness.SYNCING
         || StateRestorer.blockingRule(state, lease.group()) != null) {
       return Optional.empty();
     }
@@ -106,7 +107,7 @@ final class ReleaseDecisions {
             lease.slot(),
             holder.id(),
             holder.id(),
-            Cause.HANDOVER_ABORTED,
+            ChangeCause.HANDOVER_ABORTED,
             chosen,
             0,
             lease));
@@ -130,6 +131,6 @@ final class ReleaseDecisions {
     return Decision.accept(
         release.isRequest() && OnDemoteDeadline.of(group.info().spec()) == OnDemoteDeadline.ABORT
             ? new ReleaseEvent.ReleaseAborted(lease, AbortReason.DEADLINE)
-            : LeaseTerminations.revokeReleasing(lease, release, Cause.DEADLINE_PASSED));
+            : LeaseTerminations.revokeReleasing(lease, release, ChangeCause.DEADLINE_PASSED));
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.coordinator.state.decision;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.ClusterInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.StopRecord;
@@ -20,7 +20,7 @@ final class StopClassifier {
     if (report == null || report.forced() || revocation == null) {
       return report;
     }
-    Cause trigger = revocation.trigger();
+    ChangeCause trigger = revocation.trigger();
     if (trigger != null && trigger.isFailure()) {
       return StopRecord.forcedBecause(failedWhileStopping(trigger));
     }
@@ -31,13 +31,13 @@ final class StopClassifier {
    * Classifies a lease that ends without a report. This is a forced stop if the holder was expected
    * to stop.
    */
-  static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, Cause ending) {
-    Cause leaving = lease.leavingCause();
+  static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, ChangeCause ending) {
+    ChangeCause leaving = lease.leavingCause();
     if (!cluster.supportsGracefulReleases() || leaving == null || isLoss(leaving)) {
       return null;
     }
     return StopRecord.forcedBecause(
-        ending == Cause.FORCED
+        ending == ChangeCause.FORCED
             ? "the holder did not report a stop within one TTL of the revocation"
             : failedWhileStopping(ending));
   }
@@ -46,11 +46,11 @@ final class StopClassifier {
    * Returns whether the cause means that the holder's work has already ended. That is true of every
    * failure except {@code UNHEALTHY}, where the holder is still running and is instructed to stop.
    */
-  private static boolean isLoss(Cause cause) {
-    return cause.isFailure() && cause != Cause.UNHEALTHY;
+  private static boolean isLoss(ChangeCause cause) {
+    return cause.isFailure() && cause != ChangeCause.UNHEALTHY;
   }
 
-  private static String failedWhileStopping(Cause cause) {
+  private static String failedWhileStopping(ChangeCause cause) {
     return "the holder failed before it had finished stopping: "
         + cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

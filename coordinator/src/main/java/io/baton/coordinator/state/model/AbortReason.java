@@ -5,23 +5,23 @@ import java.util.Locale;
 /** Why a release request was withdrawn. */
 public enum AbortReason {
   /** {@code demote-deadline} passed, and the group's policy is to abort. */
-  DEADLINE(Cause.DEADLINE_PASSED),
+  DEADLINE(ChangeCause.DEADLINE_PASSED),
   /** An operator aborted the handover. */
-  OPERATOR(Cause.REQUESTED),
+  OPERATOR(ChangeCause.REQUESTED),
   /** The holder is no longer drained. */
-  UNDRAINED(Cause.REQUESTED),
+  UNDRAINED(ChangeCause.REQUESTED),
   /** The change of the spec that required the move was reverted. */
-  SPEC_CHANGED(Cause.SPEC_CHANGED),
+  SPEC_CHANGED(ChangeCause.SPEC_CHANGED),
   /** No member is left to take over, and the group would have too few active members. */
-  NO_SUCCESSOR(Cause.HANDOVER_ABORTED);
+  NO_SUCCESSOR(ChangeCause.HANDOVER_ABORTED);
 
-  private final Cause cause;
+  private final ChangeCause cause;
 
-  AbortReason(Cause cause) {
+  AbortReason(ChangeCause cause) {
     this.cause = cause;
   }
 
-  public Cause cause() {
+  public ChangeCause cause() {
     return cause;
   }
 

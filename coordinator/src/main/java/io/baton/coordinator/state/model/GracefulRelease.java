@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record GracefulRelease(
     long revision,
     long atMillis,
-    Cause cause,
+    ChangeCause cause,
     String target,
     String detail,
     @Nullable Actor orderedBy) {
@@ -32,14 +32,14 @@ public record GracefulRelease(
    * was aborted.
    */
   public boolean followsAbort() {
-    return cause == Cause.HANDOVER_ABORTED;
+    return cause == ChangeCause.HANDOVER_ABORTED;
   }
 
   /**
    * Returns whether a release with this cause is the holder's own initiative, and so has no
    * deadline.
    */
-  public static boolean isVoluntary(Cause cause) {
-    return cause == Cause.LEFT || cause == Cause.RESIGNED;
+  public static boolean isVoluntary(ChangeCause cause) {
+    return cause == ChangeCause.LEFT || cause == ChangeCause.RESIGNED;
   }
 }

@@ -75,18 +75,18 @@ public record Lease(
   public record Revocation(
       long revision,
       long atMillis,
-      Cause cause,
+      ChangeCause cause,
       String target,
       String detail,
       long detectedMillis,
       @Nullable Actor orderedBy,
-      @Nullable Cause trigger) {
+      @Nullable ChangeCause trigger) {
 
     /** Creates a revocation that does not follow a graceful release. */
     public Revocation(
         long revision,
         long atMillis,
-        Cause cause,
+        ChangeCause cause,
         String target,
         String detail,
         long detectedMillis,
@@ -110,7 +110,7 @@ public record Lease(
    * stops only to start again.
    */
   public boolean needsNewHolder() {
-    return isLeaving() && leavingCause() != Cause.HANDOVER_ABORTED;
+    return isLeaving() && leavingCause() != ChangeCause.HANDOVER_ABORTED;
   }
 
   /**
@@ -130,15 +130,15 @@ public record Lease(
   }
 
   /** Returns whether a report that the holder is stopping for this cause would change the lease. */
-  public boolean acceptsRelease(Cause cause) {
-    if (cause == Cause.HANDOVER_ABORTED) {
+  public boolean acceptsRelease(ChangeCause cause) {
+    if (cause == ChangeCause.HANDOVER_ABORTED) {
       return withdrawn && !isLeaving();
     }
     return revocation == null && (release == null || release.followsAbort());
   }
 
   /** Returns why the holder is giving up the lease, or null if it is not. */
-  public @Nullable Cause leavingCause() {
+  public @Nullable ChangeCause leavingCause() {
     return revocation != null ? revocation.cause() : release != null ? release.cause() : null;
   }
 

@@ -29,7 +29,7 @@ public record Member(
     String address,
     Map<String, String> metadata,
     MemberLocation site,
-    Readiness readiness,
+    MemberReadiness readiness,
     String readinessDetail,
     long readinessMillis,
     long yieldedRevision,
@@ -52,7 +52,7 @@ public record Member(
       String address,
       Map<String, String> metadata,
       MemberLocation site,
-      Readiness readiness,
+      MemberReadiness readiness,
       String readinessDetail,
       long readinessMillis,
       long yieldedRevision,
@@ -78,7 +78,7 @@ public record Member(
   }
 
   /** Records when and why a membership ended. */
-  public record Gone(long revision, long atMillis, Cause cause) {}
+  public record Gone(long revision, long atMillis, ChangeCause cause) {}
 
   @Override
   public Key key() {
@@ -99,7 +99,7 @@ public record Member(
         readiness, readinessDetail, readinessMillis, yieldedRevision, startFailed, departure);
   }
 
-  public Member withReadiness(Readiness next, String detail, long atMillis) {
+  public Member withReadiness(MemberReadiness next, String detail, long atMillis) {
     long since = next == readiness ? readinessMillis : atMillis;
     return copy(next, detail, since, yieldedRevision, startFailed, gone);
   }
@@ -138,7 +138,7 @@ public record Member(
   }
 
   private Member copy(
-      Readiness nextReadiness,
+      MemberReadiness nextReadiness,
       String nextDetail,
       long nextMillis,
       long nextYielded,

@@ -39,7 +39,7 @@ public record Slot(
       String from,
       long session,
       long epoch,
-      Cause cause,
+      ChangeCause cause,
       String target,
       long position,
       boolean approved,
@@ -124,11 +124,11 @@ public record Slot(
    * Returns null otherwise.
    */
   public @Nullable String drainedFrom() {
-    if (lease != null && lease.leavingCause() == Cause.DRAINED) {
+    if (lease != null && lease.leavingCause() == ChangeCause.DRAINED) {
       return lease.member();
     }
     boolean ongoing = lease == null || !lease.started();
-    return ongoing && handover != null && handover.cause() == Cause.DRAINED
+    return ongoing && handover != null && handover.cause() == ChangeCause.DRAINED
         ? handover.from()
         : null;
   }

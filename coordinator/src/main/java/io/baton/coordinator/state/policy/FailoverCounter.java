@@ -5,9 +5,9 @@ import io.baton.coordinator.state.RoundChanges;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 
@@ -70,7 +70,9 @@ public final class FailoverCounter {
     Lease lease = slot.lease();
     Member holder = lease == null ? null : group.member(lease.member());
     boolean unhealthy =
-        holder != null && holder.session() == session && holder.readiness() == Readiness.UNHEALTHY;
+        holder != null
+            && holder.session() == session
+            && holder.readiness() == MemberReadiness.UNHEALTHY;
     return (handover != null && handover.session() == session)
         || (lease != null && lease.session() == session && (lease.isRevoked() || unhealthy));
   }

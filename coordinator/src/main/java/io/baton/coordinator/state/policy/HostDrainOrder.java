@@ -4,8 +4,8 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import java.util.Collections;
 import java.util.Map;
@@ -113,7 +113,7 @@ public final class HostDrainOrder {
   static boolean leavesInTurn(ClusterState state, Group group, Member holder) {
     return MemberRules.isDrained(state, group, holder)
         && !MemberRules.isDrainedIndividually(group, holder)
-        && holder.readiness() != Readiness.UNHEALTHY;
+        && holder.readiness() != MemberReadiness.UNHEALTHY;
   }
 
   /** Returns the holder of the lease if a drain could take the lease, and null otherwise. */

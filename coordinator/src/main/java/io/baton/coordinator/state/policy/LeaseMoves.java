@@ -4,10 +4,10 @@ import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.decision.LeaseTerminations;
 import io.baton.coordinator.state.decision.ObsoleteReleases;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -90,12 +90,12 @@ public final class LeaseMoves {
       return moveIfUnhealthy(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {
-      return mayGiveUp(slot) ? evict(lease, holder, Cause.DRAINED) : null;
+      return mayGiveUp(slot) ? evict(lease, holder, ChangeCause.DRAINED) : null;
     }
     if (rules.preference().priority(holder) < 0) {
-      return mayGiveUp(slot) ? evict(lease, holder, Cause.SPEC_CHANGED) : null;
+      return mayGiveUp(slot) ? evict(lease, holder, ChangeCause.SPEC_CHANGED) : null;
     }
-    if (holder.readiness() == Readiness.UNHEALTHY) {
+    if (holder.readiness() == MemberReadiness.UNHEALTHY) {
       return moveUnhealthy(slot, lease, holder);
     }
     return failback(slot, lease, holder);
@@ -103,7 +103,7 @@ public final class LeaseMoves {
 
   private @Nullable Event moveIfUnhealthy(Slot slot, Lease lease) {
     Member holder = rules.group().holder(lease);
-    return holder != null && holder.readiness() == Readiness.UNHEALTHY
+    return holder != null && holder.readiness() == MemberReadiness.UNHEALTHY
         ? moveUnhealthy(slot, lease, holder)
         : null;
   }
@@ -112,8 +112,8 @@ public final class LeaseMoves {
    * Begins to move a lease away from its holder. If the holder would lose the lease anyway for
    * being unhealthy, the lease is revoked without waiting for a graceful release.
    */
-  private Event evict(Lease lease, Member holder, Cause cause) {
-    return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveUnhealthy(lease)
+  private Event evict(Lease lease, Member holder, ChangeCause cause) {
+    return holder.readiness() == MemberReadiness.UNHEALTHY && rules.mayMoveUnhealthy(lease)
         ? LeaseTerminations.revoke(lease, cause, "", "")
         : LeaseTerminations.move(rules.group(), lease, cause, "");
   }
@@ -126,7 +126,7 @@ public final class LeaseMoves {
     return isSurplus(slot)
             && !lease.isPinned()
             && ((!lease.started() && !rules.isRecovering(lease)) || areEnoughOthersActive())
-        ? LeaseTerminations.move(rules.group(), lease, Cause.SPEC_CHANGED, "")
+        ? LeaseTerminations.move(rules.group(), lease, ChangeCause.SPEC_CHANGED, "")
         : null;
   }
 
@@ -180,7 +180,7 @@ public final class LeaseMoves {
       return null;
     }
     if (rules.mayMoveUnhealthy(lease)) {
-      return LeaseTerminations.revoke(lease, Cause.UNHEALTHY, "", holder.readinessDetail());
+      return LeaseTerminations.revoke(lease, ChangeCause.UNHEALTHY, "", holder.readinessDetail());
     }
     if (rules.isBlockedByFlapBudget(lease)) {
       return new GroupEvent.GroupFlapping(lease.group());
@@ -188,7 +188,7 @@ public final class LeaseMoves {
     boolean observed = rules.spec().failover().kind() == FailoverPolicy.Kind.OBSERVE;
     return observed && !rules.isPaused() && slot.withheldRevision() == 0
         ? SlotGrant.withheld(
-            slot, lease.member(), Cause.UNHEALTHY, placement.chooseIgnoringBlocks(slot))
+            slot, lease.member(), ChangeCause.UNHEALTHY, placement.chooseIgnoringBlocks(slot))
         : null;
   }
 
@@ -202,7 +202,7 @@ public final class LeaseMoves {
     }
     Member preferred = placement.mostPreferred(slot.index());
     return preferred != null && placement.comparePreference(preferred, holder) < 0
-        ? LeaseTerminations.move(rules.group(), lease, Cause.FAILBACK, preferred.id())
+        ? LeaseTerminations.move(rules.group(), lease, ChangeCause.FAILBACK, preferred.id())
         : null;
   }
 }

@@ -5,8 +5,8 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -48,7 +48,7 @@ public final class MemberRules {
     if (hard != null) {
       return hard;
     }
-    if (member.readiness() == Readiness.UNHEALTHY) {
+    if (member.readiness() == MemberReadiness.UNHEALTHY) {
       return FailoverRule.UNHEALTHY;
     }
     return lags(member) ? FailoverRule.LAGS : null;
@@ -59,7 +59,7 @@ public final class MemberRules {
    * none.
    */
   public @Nullable FailoverRule hardExclusionRule(Member member) {
-    if (member.readiness() == Readiness.SYNCING) {
+    if (member.readiness() == MemberReadiness.SYNCING) {
       return FailoverRule.SYNCING;
     }
     if (isDrained(member)) {
@@ -104,7 +104,7 @@ public final class MemberRules {
     return group.members().values().stream()
         .anyMatch(
             m ->
-                m.readiness() != Readiness.UNHEALTHY
+                m.readiness() != MemberReadiness.UNHEALTHY
                     && !isDrained(m)
                     && isAllowedByAgreement(m)
                     && spec.preference().priority(m) >= 0);

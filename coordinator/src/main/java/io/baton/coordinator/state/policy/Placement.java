@@ -1,7 +1,7 @@
 package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
@@ -164,10 +164,10 @@ public final class Placement {
    */
   private boolean hasJustGivenUp(Member member, Slot.Handover handover) {
     return member.id().equals(handover.from())
-        && (handover.cause() == Cause.REVOKED
-            || handover.cause() == Cause.SWITCHOVER
-            || ((handover.cause() == Cause.PROMOTION_FAILED
-                    || handover.cause() == Cause.SERVICE_FAILED)
+        && (handover.cause() == ChangeCause.REVOKED
+            || handover.cause() == ChangeCause.SWITCHOVER
+            || ((handover.cause() == ChangeCause.PROMOTION_FAILED
+                    || handover.cause() == ChangeCause.SERVICE_FAILED)
                 && rules.members().isLevel2OrHigher()
                 && member.hasYieldedSinceJoin()));
   }

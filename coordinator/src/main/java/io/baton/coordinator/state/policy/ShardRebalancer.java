@@ -3,7 +3,7 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.decision.ObsoleteReleases;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
@@ -106,7 +106,7 @@ public final class ShardRebalancer {
       Lease lease = slots.get(i).lease();
       if (lease != null && releases.shouldRecordWithheld(slots.get(i))) {
         Placement.Choice choice = placement.shardChoice(slots.get(i), members.get(plan[i]));
-        events.add(SlotGrant.withheld(slots.get(i), lease.member(), Cause.UNHEALTHY, choice));
+        events.add(SlotGrant.withheld(slots.get(i), lease.member(), ChangeCause.UNHEALTHY, choice));
         placement = new Placement(rules, 1);
       }
     }
@@ -216,8 +216,10 @@ public final class ShardRebalancer {
     if (handover == null || !rules.members().isLevel2OrHigher()) {
       return "";
     }
-    Cause cause = handover.cause();
-    return cause == Cause.PROVEN_DEAD || cause == Cause.SUPERSEDED ? handover.from() : "";
+    ChangeCause cause = handover.cause();
+    return cause == ChangeCause.PROVEN_DEAD || cause == ChangeCause.SUPERSEDED
+        ? handover.from()
+        : "";
   }
 
   private int memberIndex(String member) {

@@ -3,7 +3,7 @@ package io.baton.coordinator.state.policy;
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.GroupEvent;
 import io.baton.coordinator.state.LeaseEvent;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
@@ -32,7 +32,7 @@ public final class SlotGrant {
         slot.index(),
         member.id(),
         handover == null ? "" : handover.from(),
-        handover == null ? Cause.FREE_SLOT : handover.cause(),
+        handover == null ? ChangeCause.FREE_SLOT : handover.cause(),
         choice.candidates(),
         choice.omitted(),
         null);
@@ -58,7 +58,7 @@ public final class SlotGrant {
 
   /** Returns the event that records a withheld failover. */
   static LeaseEvent.FailoverWithheld withheld(
-      Slot slot, String from, Cause cause, Placement.Choice choice) {
+      Slot slot, String from, ChangeCause cause, Placement.Choice choice) {
     return new LeaseEvent.FailoverWithheld(
         slot.group(), slot.index(), from, cause, choice.candidates(), choice.omitted());
   }

@@ -2,11 +2,11 @@ package io.baton.coordinator.state.policy;
 
 import io.baton.coordinator.state.Event;
 import io.baton.coordinator.state.decision.LeaseTerminations;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class SlotReleases {
   boolean isUrgent(Lease lease) {
     Member holder = holder(lease);
     return holder != null
-        && holder.readiness() == Readiness.UNHEALTHY
+        && holder.readiness() == MemberReadiness.UNHEALTHY
         && rules.mayMoveUnhealthy(lease)
         && !(isTakenByDrain(holder, lease) && releasingSessions.contains(holder.session()));
   }
@@ -59,7 +59,7 @@ final class SlotReleases {
    * stay with its holder.
    */
   @Nullable Event release(Lease lease, String target) {
-    Cause cause = cause(lease);
+    ChangeCause cause = cause(lease);
     Member holder = holder(lease);
     if (cause == null || holder == null) {
       return null;
@@ -67,24 +67,24 @@ final class SlotReleases {
     if (!isUrgent(lease)) {
       return LeaseTerminations.move(rules.group(), lease, cause, target);
     }
-    String detail = cause == Cause.UNHEALTHY ? holder.readinessDetail() : "";
+    String detail = cause == ChangeCause.UNHEALTHY ? holder.readinessDetail() : "";
     return LeaseTerminations.revoke(lease, cause, target, detail);
   }
 
-  private @Nullable Cause cause(Lease lease) {
+  private @Nullable ChangeCause cause(Lease lease) {
     Member holder = holder(lease);
     if (holder == null) {
       return null;
     }
     boolean leaves = leavingMembers.contains(holder.id());
     if (isTakenByDrain(holder, lease)) {
-      return leaves ? Cause.DRAINED : null;
+      return leaves ? ChangeCause.DRAINED : null;
     }
-    if (holder.readiness() == Readiness.UNHEALTHY) {
-      return leaves && rules.mayMoveUnhealthy(lease) ? Cause.UNHEALTHY : null;
+    if (holder.readiness() == MemberReadiness.UNHEALTHY) {
+      return leaves && rules.mayMoveUnhealthy(lease) ? ChangeCause.UNHEALTHY : null;
     }
     return !lease.isPinned() && mayBeMoved(holder) && (leaves || !hasNegativePriority(holder))
-        ? Cause.REBALANCED
+        ? ChangeCause.REBALANCED
         : null;
   }
 
@@ -98,7 +98,7 @@ final class SlotReleases {
    */
   private boolean waitsForDrain(Member member) {
     boolean failsOver =
-        member.readiness() == Readiness.UNHEALTHY
+        member.readiness() == MemberReadiness.UNHEALTHY
             && !releasingSessions.isEmpty()
             && !releasingSessions.contains(member.session());
     return !failsOver && rules.members().mayBeTakenByDrain(member);
@@ -117,7 +117,7 @@ final class SlotReleases {
    * keeps those that it holds.
    */
   private boolean mayBeMoved(Member holder) {
-    return holder.readiness() == Readiness.READY
+    return holder.readiness() == MemberReadiness.READY
         && rules.members().exclusionRule(holder) != FailoverRule.LAGS
         && !rules.members().isDrained(holder)
         && rules.mayMoveAutomatically();
@@ -155,7 +155,7 @@ final class SlotReleases {
   private boolean isUnhealthyAndLeaving(Lease lease) {
     Member holder = lease.isLeaving() || rules.isRecovering(lease) ? null : holder(lease);
     return holder != null
-        && holder.readiness() == Readiness.UNHEALTHY
+        && holder.readiness() == MemberReadiness.UNHEALTHY
         && leavingMembers.contains(holder.id())
         && !isTakenByDrain(holder, lease);
   }
@@ -222,7 +222,7 @@ final class SlotReleases {
    */
   private boolean mayLeave(
       Member member, Lease keptLease, boolean hasCandidate, boolean isMovable) {
-    if (member.readiness() == Readiness.UNHEALTHY) {
+    if (member.readiness() == MemberReadiness.UNHEALTHY) {
       return hasCandidate
           && (rules.mayMoveUnhealthy(keptLease)
               || rules.isBlockedByFlapBudget(keptLease)

@@ -13,13 +13,13 @@ import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerList;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -146,10 +146,10 @@ class CodecTest {
 
   @Test
   void enumsKeepTheirNames() {
-    for (Cause cause : Cause.values()) {
+    for (ChangeCause cause : ChangeCause.values()) {
       assertThat(WireEnums.cause(cause).name()).isEqualTo("CAUSE_" + cause.name());
     }
-    for (Readiness readiness : Readiness.values()) {
+    for (MemberReadiness readiness : MemberReadiness.values()) {
       assertThat(WireEnums.readiness(readiness).name()).isEqualTo("READINESS_" + readiness.name());
       assertThat(WireEnums.readiness("f", WireEnums.readiness(readiness))).isEqualTo(readiness);
     }
@@ -170,7 +170,7 @@ class CodecTest {
   @Test
   void everyMessageToAnAgentCanBeEncoded() {
     ToAgent.Coverage coverage = new ToAgent.Coverage("g", 3, 5_000);
-    ToAgent.LeaseInstruction order = new ToAgent.LeaseInstruction(0, 4, 5, Cause.SWITCHOVER);
+    ToAgent.LeaseInstruction order = new ToAgent.LeaseInstruction(0, 4, 5, ChangeCause.SWITCHOVER);
     ToAgent.Assignment assignment =
         new ToAgent.Assignment(
             7,
@@ -185,7 +185,7 @@ class CodecTest {
             new ToAgent.PeerLists(
                 PeerList.NONE, new PeerList(6, List.of(new Peer("n", "i", "", "h:1"))), true),
             List.of(order),
-            Cause.LEFT,
+            ChangeCause.LEFT,
             List.of());
     Outcome.Rejected rejected = new Outcome.Rejected(Outcome.Code.INVALID, "member", "no");
     List<ToAgent> messages =
@@ -197,7 +197,7 @@ class CodecTest {
             new ToAgent.JoinAnswer(7, 8, 9, "g", null, rejected),
             new ToAgent.GroupView(
                 7, 8, "g", 1, List.of(new ToAgent.Active(0, 4, "m", "a", Map.of("k", "v"), true))),
-            new ToAgent.SessionGone(7, 8, Cause.SUPERSEDED),
+            new ToAgent.SessionGone(7, 8, ChangeCause.SUPERSEDED),
             new ToAgent.ClaimState(new ClaimRef(7, "g", 1), null, rejected),
             new ToAgent.Leader(HINT));
 
@@ -242,14 +242,14 @@ class CodecTest {
   @Test
   void everyEventHasAWellFormedText() {
     for (HistoryEvent.Type type : HistoryEvent.Type.values()) {
-      for (Cause cause : Cause.values()) {
+      for (ChangeCause cause : ChangeCause.values()) {
         String text = EventText.of(event(type, cause));
         assertThat(text).matches("[A-Z0-9a-z].*\\.").doesNotContain("  ").doesNotContain("?");
       }
     }
-    assertThat(EventText.of(event(HistoryEvent.Type.LEASE_REVOKED, Cause.SWITCHOVER)))
+    assertThat(EventText.of(event(HistoryEvent.Type.LEASE_REVOKED, ChangeCause.SWITCHOVER)))
         .isEqualTo("db-1 was ordered to give up group orders slot 0 because of a switchover.");
-    assertThat(EventText.of(event(HistoryEvent.Type.LEASE_GRANTED, Cause.SESSION_EXPIRED)))
+    assertThat(EventText.of(event(HistoryEvent.Type.LEASE_GRANTED, ChangeCause.SESSION_EXPIRED)))
         .isEqualTo(
             "db-1 was granted the lease on group orders slot 0 (epoch 6) after db-0 lost the slot"
                 + " because the session was not renewed within the TTL.");
@@ -257,7 +257,7 @@ class CodecTest {
 
   @Test
   void encodesTheFieldsOfAnEvent() {
-    Event event = EventCodec.encode(event(HistoryEvent.Type.LEASE_GRANTED, Cause.FREE_SLOT));
+    Event event = EventCodec.encode(event(HistoryEvent.Type.LEASE_GRANTED, ChangeCause.FREE_SLOT));
 
     assertThat(event.getType()).isEqualTo("LEASE_GRANTED");
     assertThat(event.getCandidatesList()).hasSize(FailoverRule.values().length);
@@ -274,14 +274,14 @@ class CodecTest {
             "db-0",
             4,
             5,
-            Cause.SESSION_EXPIRED,
+            ChangeCause.SESSION_EXPIRED,
             "",
             null,
             7,
             5_060,
             1_000,
             1_000,
-            Cause.SESSION_EXPIRED,
+            ChangeCause.SESSION_EXPIRED,
             1_000,
             0,
             1_012,
@@ -291,14 +291,14 @@ class CodecTest {
             "db-0",
             4,
             5,
-            Cause.FAILOVER,
+            ChangeCause.FAILOVER,
             "disk: 12 MB free",
             new Actor("ann@ops", "upgrade"),
             0,
             0,
             1_000,
             61_000,
-            Cause.FORCED,
+            ChangeCause.FORCED,
             66_000,
             2,
             65_999,
@@ -354,7 +354,7 @@ class CodecTest {
         record);
   }
 
-  private static HistoryEvent event(HistoryEvent.Type type, Cause cause) {
+  private static HistoryEvent event(HistoryEvent.Type type, ChangeCause cause) {
     Map<String, String> details =
         Stream.of("coordinator", "lost", "renewed", "agent", "readiness", "host", "target", "wait")
             .collect(Collectors.toMap(name -> name, name -> "x"));

@@ -11,7 +11,7 @@ import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 import io.baton.coordinator.state.model.MemberLocation;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.ApplyGroupsRequest;
@@ -62,7 +62,7 @@ final class MemberWarningsTest extends AdminTest {
                 location,
                 true,
                 true,
-                Readiness.READY,
+                MemberReadiness.READY,
                 0,
                 isCurrentAgent)));
     return session;

@@ -11,17 +11,17 @@ import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Account;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -161,7 +161,7 @@ final class LikelyCommand {
         site(id),
         !dice.oneIn(10),
         true,
-        dice.pick(Readiness.READY, Readiness.READY, Readiness.SYNCING),
+        dice.pick(MemberReadiness.READY, MemberReadiness.READY, MemberReadiness.SYNCING),
         0,
         state.cluster().supportsGracefulReleases() && !dice.oneIn(4));
   }
@@ -213,7 +213,7 @@ final class LikelyCommand {
         site(peer.member()),
         true,
         true,
-        dice.pick(Readiness.READY, Readiness.READY, Readiness.SYNCING),
+        dice.pick(MemberReadiness.READY, MemberReadiness.READY, MemberReadiness.SYNCING),
         dice.oneIn(3) ? 0 : dice.maybeOffByOne(agreement.epoch()));
   }
 
@@ -227,7 +227,7 @@ final class LikelyCommand {
     long joined = dice.maybeOffByOne(member.joinRevision());
     return dice.pick(
         new AgentCommand.SetReadiness(
-            member.session(), member.group(), joined, dice.pick(Readiness.values()), "disk"),
+            member.session(), member.group(), joined, dice.pick(MemberReadiness.values()), "disk"),
         new AgentCommand.Leave(member.session(), member.group(), joined),
         new AgentCommand.Returns(member.session(), member.group(), joined),
         expiry(member.session(), member.group()),
@@ -272,7 +272,7 @@ final class LikelyCommand {
             lease.group(),
             lease.slot(),
             epoch,
-            dice.pick(Cause.LAPSED, Cause.PROMOTION_FAILED, Cause.RESIGNED),
+            dice.pick(ChangeCause.LAPSED, ChangeCause.PROMOTION_FAILED, ChangeCause.RESIGNED),
             ""),
         new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch),
         new LeaderCommand.ForceFree(
@@ -371,7 +371,7 @@ final class LikelyCommand {
                 site(id),
                 true,
                 true,
-                Readiness.READY,
+                MemberReadiness.READY,
                 0,
                 !dice.oneIn(6)));
       }

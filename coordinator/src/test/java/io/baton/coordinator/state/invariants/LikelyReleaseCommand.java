@@ -7,10 +7,10 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.HandoverSelector;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import java.util.Objects;
@@ -59,8 +59,8 @@ final class LikelyReleaseCommand {
             slot,
             epoch,
             dice.oneIn(4)
-                ? dice.pick(Cause.LEFT, Cause.RESIGNED, Cause.LAPSED)
-                : Cause.HANDOVER_ABORTED,
+                ? dice.pick(ChangeCause.LEFT, ChangeCause.RESIGNED, ChangeCause.LAPSED)
+                : ChangeCause.HANDOVER_ABORTED,
             ""),
         new AgentCommand.Stopped(
             session,
@@ -72,10 +72,10 @@ final class LikelyReleaseCommand {
             session,
             name,
             lease.joinRevision(),
-            dice.pick(Readiness.READY, Readiness.UNHEALTHY),
+            dice.pick(MemberReadiness.READY, MemberReadiness.UNHEALTHY),
             ""),
         dice.oneIn(4)
-            ? new AgentCommand.Lapsed(session, name, slot, epoch, Cause.SERVICE_FAILED, "")
+            ? new AgentCommand.Lapsed(session, name, slot, epoch, ChangeCause.SERVICE_FAILED, "")
             : new AgentCommand.EnableReleaseRequests(session, name, lease.joinRevision()));
   }
 }

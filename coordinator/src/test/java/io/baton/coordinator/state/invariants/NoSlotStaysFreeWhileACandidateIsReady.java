@@ -6,8 +6,8 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.policy.PlacementExplanation;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -59,7 +59,7 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
         .forEach(holders::add);
     boolean sharded = group.info().spec().mode() == GroupMode.SHARDED;
     assertThat(group.members().values())
-        .filteredOn(m -> m.readiness() == Readiness.READY)
+        .filteredOn(m -> m.readiness() == MemberReadiness.READY)
         .filteredOn(m -> !PlacementExplanation.isDrained(state, group, m))
         .filteredOn(m -> group.info().spec().preference().priority(m) >= 0)
         .filteredOn(m -> group.info().spec().preference().maxLag() == Preference.ANY_LAG)

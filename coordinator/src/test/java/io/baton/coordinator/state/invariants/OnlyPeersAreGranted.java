@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +47,7 @@ final class OnlyPeersAreGranted implements Invariant {
       case LEASE_ENDED -> {
         if (lists.epoch == event.epoch()) {
           lists.holderMayBeRunning =
-              event.cause() != Cause.STOPPED && event.cause() != Cause.PROVEN_DEAD;
+              event.cause() != ChangeCause.STOPPED && event.cause() != ChangeCause.PROVEN_DEAD;
         }
       }
       case LEASE_STARTED, AGREEMENT_ENDED -> {

@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.EnumSet;
@@ -18,10 +18,14 @@ import java.util.Set;
  * move starts until an operator has acted, even if the former holder gets a new epoch.
  */
 final class ReleasesAreNotCutShort implements Invariant {
-  private static final Set<Cause> AUTOMATIC =
-      EnumSet.of(Cause.DRAINED, Cause.FAILBACK, Cause.REBALANCED, Cause.SPEC_CHANGED);
+  private static final Set<ChangeCause> AUTOMATIC =
+      EnumSet.of(
+          ChangeCause.DRAINED,
+          ChangeCause.FAILBACK,
+          ChangeCause.REBALANCED,
+          ChangeCause.SPEC_CHANGED);
 
-  private final Map<Long, Cause> releasing = new HashMap<>();
+  private final Map<Long, ChangeCause> releasing = new HashMap<>();
   private final Set<String> abortedSlots = new HashSet<>();
 
   @Override
@@ -44,16 +48,16 @@ final class ReleasesAreNotCutShort implements Invariant {
       }
       case LEASE_REVOKED -> {
         if (releasing.remove(event.epoch()) != null) {
-          assertThat(event.cause()).as("%s", event).isNotEqualTo(Cause.UNHEALTHY);
+          assertThat(event.cause()).as("%s", event).isNotEqualTo(ChangeCause.UNHEALTHY);
         }
         onMove(slot, event);
       }
       case LEASE_ENDED ->
           assertThat(releasing.remove(event.epoch()))
               .as("%s", event)
-              .isIn(null, Cause.HANDOVER_ABORTED);
+              .isIn(null, ChangeCause.HANDOVER_ABORTED);
       case LEASE_GRANTED -> {
-        if (event.cause() != Cause.HANDOVER_ABORTED
+        if (event.cause() != ChangeCause.HANDOVER_ABORTED
             || event.candidates().get(0).rule() != FailoverRule.FORMER_HOLDER) {
           abortedSlots.remove(slot);
         }
@@ -66,7 +70,7 @@ final class ReleasesAreNotCutShort implements Invariant {
   }
 
   private void onMove(String slot, HistoryEvent event) {
-    if (event.cause() == Cause.SWITCHOVER) {
+    if (event.cause() == ChangeCause.SWITCHOVER) {
       abortedSlots.remove(slot);
     } else if (AUTOMATIC.contains(event.cause())) {
       assertThat(abortedSlots).as("%s", event).doesNotContain(slot);

@@ -76,10 +76,11 @@ final class MembershipsTest {
   @Test
   void aRepeatedJoinUpdatesTheReadiness() {
     long session = cluster.open("agent-1");
-    JoinBuilder join = JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING);
+    JoinBuilder join =
+        JoinBuilder.of(session, "orders", "db-1").withReadiness(MemberReadiness.SYNCING);
     long joined = cluster.join(join);
 
-    assertThat(cluster.join(join.withReadiness(Readiness.READY))).isEqualTo(joined);
+    assertThat(cluster.join(join.withReadiness(MemberReadiness.READY))).isEqualTo(joined);
     assertThat(cluster.types()).containsExactly(READINESS_CHANGED, LEASE_GRANTED);
   }
 
@@ -115,10 +116,10 @@ final class MembershipsTest {
   @Test
   void aSyncingMemberIsNotACandidate() {
     long session = cluster.open("agent-1");
-    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(MemberReadiness.SYNCING));
     assertThat(cluster.holder("orders")).isEmpty();
 
-    cluster.ready(session, "orders", Readiness.READY);
+    cluster.ready(session, "orders", MemberReadiness.READY);
 
     assertThat(cluster.types()).containsExactly(READINESS_CHANGED, LEASE_GRANTED);
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
@@ -142,9 +143,9 @@ final class MembershipsTest {
   @Test
   void anUnhealthyMemberBecomesActiveAsALastResort() {
     long session = cluster.open("agent-1");
-    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(Readiness.SYNCING));
+    cluster.join(JoinBuilder.of(session, "orders", "db-1").withReadiness(MemberReadiness.SYNCING));
 
-    cluster.ready(session, "orders", Readiness.UNHEALTHY);
+    cluster.ready(session, "orders", MemberReadiness.UNHEALTHY);
 
     assertThat(cluster.types()).containsExactly(READINESS_CHANGED, LEASE_GRANTED);
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
@@ -154,7 +155,7 @@ final class MembershipsTest {
   void unchangedReadinessProducesNoEvent() {
     long session = cluster.member("db-1");
 
-    cluster.ready(session, "orders", Readiness.READY);
+    cluster.ready(session, "orders", MemberReadiness.READY);
 
     assertThat(cluster.events()).isEmpty();
   }
@@ -168,7 +169,7 @@ final class MembershipsTest {
       cluster.assertRejected(
           Code.NOT_FOUND,
           "join_revision",
-          new AgentCommand.SetReadiness(session, "orders", wrong, Readiness.UNHEALTHY, ""));
+          new AgentCommand.SetReadiness(session, "orders", wrong, MemberReadiness.UNHEALTHY, ""));
       cluster.assertRejected(
           Code.NOT_FOUND, "join_revision", new AgentCommand.Leave(session, "orders", wrong));
     }
@@ -196,7 +197,7 @@ final class MembershipsTest {
     cluster.accept(new AgentCommand.Leave(session, "orders", joined));
 
     assertThat(cluster.types()).containsExactly(MEMBER_GONE);
-    assertThat(cluster.event(MEMBER_GONE).cause()).isEqualTo(Cause.LEFT);
+    assertThat(cluster.event(MEMBER_GONE).cause()).isEqualTo(ChangeCause.LEFT);
     assertThat(cluster.group("orders").formerMembers())
         .singleElement()
         .satisfies(m -> assertThat(m.id()).isEqualTo("db-2"))
@@ -219,7 +220,8 @@ final class MembershipsTest {
   void aGroupKeepsItsLast100GoneMembers() {
     for (int i = 0; i < StateLimits.FORMER_MEMBERS_KEPT + 1; i++) {
       long session = cluster.open("agent-" + i);
-      cluster.join(JoinBuilder.of(session, "orders", "m" + i).withReadiness(Readiness.SYNCING));
+      cluster.join(
+          JoinBuilder.of(session, "orders", "m" + i).withReadiness(MemberReadiness.SYNCING));
       cluster.accept(new AgentCommand.CloseSession(session));
     }
 

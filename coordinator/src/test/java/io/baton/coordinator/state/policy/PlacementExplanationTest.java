@@ -8,7 +8,7 @@ import io.baton.coordinator.state.SpecWords;
 import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
@@ -63,7 +63,7 @@ final class PlacementExplanationTest {
   private void assertPredictionHolds(PlacementExplanation predicted) {
     Lease lease = cluster.lease("orders", predicted.slot());
     if (!lease.isRevoked()) {
-      cluster.accept(StateFixture.lapsed(lease, Cause.RESIGNED));
+      cluster.accept(StateFixture.lapsed(lease, ChangeCause.RESIGNED));
     }
     cluster.accept(StateFixture.stopped(lease));
 

@@ -7,10 +7,10 @@ import io.baton.coordinator.state.JoinBuilder;
 import io.baton.coordinator.state.StateFixture;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.model.Candidate;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.FailoverRule;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.MemberReadiness;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -20,9 +20,9 @@ final class PlacementTest {
 
   @Test
   void aSingleCandidateIsRecordedAsTheOnlyCandidate() {
-    join("db-2", Readiness.SYNCING);
-    join("db-3", Readiness.UNHEALTHY);
-    join("db-1", Readiness.READY);
+    join("db-2", MemberReadiness.SYNCING);
+    join("db-3", MemberReadiness.UNHEALTHY);
+    join("db-1", MemberReadiness.READY);
 
     assertExplained(
         candidate("db-1", FailoverRule.ONLY_CANDIDATE),
@@ -104,9 +104,9 @@ final class PlacementTest {
   @Test
   void anEventNamesAtMost32CandidatesAndCountsTheRest() {
     for (int i = 0; i < 40; i++) {
-      join("m" + i, Readiness.SYNCING);
+      join("m" + i, MemberReadiness.SYNCING);
     }
-    join("z", Readiness.READY);
+    join("z", MemberReadiness.READY);
 
     HistoryEvent grant = cluster.event(LEASE_GRANTED);
     assertThat(grant.candidates())
@@ -123,17 +123,17 @@ final class PlacementTest {
 
     cluster.member("db-2");
 
-    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(Cause.SESSION_EXPIRED);
+    assertThat(cluster.event(LEASE_GRANTED).cause()).isEqualTo(ChangeCause.SESSION_EXPIRED);
     assertThat(cluster.event(LEASE_GRANTED).details()).containsEntry("previous", "db-1");
   }
 
-  private void join(String member, Readiness readiness) {
+  private void join(String member, MemberReadiness readiness) {
     long session = cluster.open("agent-" + member);
     cluster.join(JoinBuilder.of(session, "orders", member).withReadiness(readiness));
   }
 
   private void resignHolder() {
-    cluster.accept(StateFixture.lapsed(cluster.lease("orders"), Cause.RESIGNED));
+    cluster.accept(StateFixture.lapsed(cluster.lease("orders"), ChangeCause.RESIGNED));
     cluster.accept(StateFixture.stopped(cluster.lease("orders")));
   }
 

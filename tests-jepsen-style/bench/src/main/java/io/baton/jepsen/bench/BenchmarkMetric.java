@@ -7,8 +7,7 @@ public enum BenchmarkMetric {
   PAUSE_KILLED("longest write pause, leader killed", "s", PreferredDirection.LESS),
   PAUSE_FROZEN("longest write pause, leader frozen", "s", PreferredDirection.LESS),
   LOST("sessions lost in the two leader tests, of 200", "", PreferredDirection.LESS),
-  RESTART(
-      "time to first write after kill -9 of all nodes", "s", PreferredDirection.LESS),
+  RESTART("time to first write after kill -9 of all nodes", "s", PreferredDirection.LESS),
   RESTART_LONG(
       "time to first write after kill -9 of all nodes, after a million writes",
       "s",
@@ -26,8 +25,7 @@ public enum BenchmarkMetric {
   READS_COLD("linearizable reads, 256 in flight, cold", "/s", PreferredDirection.MORE),
   READS("linearizable reads, 256 in flight, warm", "/s", PreferredDirection.MORE),
   JOINS("joins, 200 members", "/s", PreferredDirection.MORE),
-  KEEPALIVES(
-      "keepalives, 5,000 sessions with one in flight each", "/s", PreferredDirection.MORE),
+  KEEPALIVES("keepalives, 5,000 sessions with one in flight each", "/s", PreferredDirection.MORE),
   IDLE_CPU("idle CPU time per 10 s, no clients", "s", PreferredDirection.LESS),
   IDLE_CPU_200("idle CPU time per 10 s, 200 members", "s", PreferredDirection.LESS),
   IDLE_CPU_5000("idle CPU time per 10 s, 5,000 sessions", "s", PreferredDirection.LESS),

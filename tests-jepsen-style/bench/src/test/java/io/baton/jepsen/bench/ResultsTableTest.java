@@ -40,8 +40,7 @@ class ResultsTableTest {
     results.add(BenchmarkMetric.EXPIRY, "etcd", -0.5);
     results.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
 
-    assertThat(row("time beyond the TTL to expire 5,000 sessions"))
-        .endsWith("| 2.20 | – |");
+    assertThat(row("time beyond the TTL to expire 5,000 sessions")).endsWith("| 2.20 | – |");
   }
 
   @Test
@@ -51,7 +50,8 @@ class ResultsTableTest {
 
     String table = new ResultsTable(results, List.of("Baton", "Baton 5fbe061")).toString();
 
-    assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | × best peer | × Baton 5fbe061 |");
+    assertThat(table)
+        .startsWith("| workload | Baton | Baton 5fbe061 | × best peer | × Baton 5fbe061 |");
     assertThat(table).contains("| 18,000 | 12,000 | – | 1.50 |");
   }
 
@@ -59,8 +59,7 @@ class ResultsTableTest {
   void omitsTheRatioWithoutMeasurementsToCompareWith() {
     results.add(BenchmarkMetric.READS, "Baton", 18_000);
 
-    assertThat(row("linearizable reads, 256 in flight, warm"))
-        .endsWith("| 18,000 | – | – | – |");
+    assertThat(row("linearizable reads, 256 in flight, warm")).endsWith("| 18,000 | – | – | – |");
   }
 
   private String row(String title) {

@@ -7,7 +7,7 @@ import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessLocation;
 import io.baton.jepsen.cluster.TemporaryDirectories;
-import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class RoutingCluster implements AutoCloseable {
   private final Path directory = TemporaryDirectories.create("baton-addresses.");
   private final ClusterPlan plan = ClusterPlan.of(3);
   private final LocalCluster cluster;
-  private final GroupAdmin group;
+  private final GroupOperator group;
   private final Map<String, SupervisorProcess> nodes = new LinkedHashMap<>();
   private final Map<String, Integer> servicePorts = new LinkedHashMap<>();
   private final Map<String, Integer> rolePorts = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class RoutingCluster implements AutoCloseable {
 
   private RoutingCluster(IntFunction<List<String>> service) throws InterruptedException {
     cluster = LocalCluster.started(plan, directory);
-    group = GroupAdmin.create(cluster, GROUP, GroupSpec.getDefaultInstance());
+    group = GroupOperator.create(cluster, GROUP, GroupSpec.getDefaultInstance());
     List<Integer> ports = FreePorts.free(2 * MEMBERS.size());
     for (int i = 0; i < MEMBERS.size(); i++) {
       servicePorts.put(MEMBERS.get(i), ports.get(2 * i));

@@ -8,7 +8,7 @@ import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.net.ProxyNetwork;
-import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.operator.internal.Pagination;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.GroupSpec;
@@ -76,7 +76,7 @@ public final class LockCluster implements AutoCloseable {
   public void createGroup(Duration ttl) {
     GroupSpec spec =
         GroupSpec.newBuilder().setMode(Mode.MODE_ALL_ACTIVE).setTtlMillis(ttl.toMillis()).build();
-    var unused = GroupAdmin.create(cluster, GROUP, spec);
+    var unused = GroupOperator.create(cluster, GROUP, spec);
   }
 
   /** Returns the number of lock claims in the cluster. Blocks until a leader responds. */

@@ -64,9 +64,16 @@ public final class SchedulerDemoMain {
         try (JobClients clients = new JobClients(port)) {
           runEvent(out, clients, "none", () -> {});
           runEvent(out, clients, "switchover", cluster::switchover);
-          runEvent(out, clients, "kill -9 of the scheduler", () -> cluster.kill(cluster.awaitActiveAndStandby()));
           runEvent(
-              out, clients, "the active node is frozen", () -> cluster.freeze(cluster.awaitActiveAndStandby()));
+              out,
+              clients,
+              "kill -9 of the scheduler",
+              () -> cluster.kill(cluster.awaitActiveAndStandby()));
+          runEvent(
+              out,
+              clients,
+              "the active node is frozen",
+              () -> cluster.freeze(cluster.awaitActiveAndStandby()));
           runEvent(out, clients, "PostgreSQL is restarted", database::restart);
           accepted = clients.accepted();
         }

@@ -23,16 +23,18 @@ final class BillingDatabase implements AutoCloseable {
   private final Connection connection;
   private long stepMarker;
 
-  BillingDatabase(Variant variant) throws SQLException, IOException {
+  BillingDatabase(ExampleVariant variant) throws SQLException, IOException {
     name = variant.label().replace('-', '_');
-    String server = Settings.variable("POSTGRES_URL");
+    String server = SpringTrialSettings.variable("POSTGRES_URL");
     try (Connection admin = DriverManager.getConnection(server);
         Statement statement = admin.createStatement()) {
       statement.execute("create database " + name);
     }
     url = server.replace("/postgres?", "/" + name + "?");
     connection = DriverManager.getConnection(url);
-    execute(Files.readString(Settings.path("example").resolve("src/main/resources/schema.sql")));
+    execute(
+        Files.readString(
+            SpringTrialSettings.path("example").resolve("src/main/resources/schema.sql")));
     try (InputStream journal = BillingDatabase.class.getResourceAsStream("journal.sql")) {
       execute(new String(Objects.requireNonNull(journal).readAllBytes(), StandardCharsets.UTF_8));
     }
@@ -50,7 +52,7 @@ final class BillingDatabase implements AutoCloseable {
   }
 
   /** Marks the start of a step in the journal. */
-  void begin(Step step, String predecessor) {
+  void begin(FailoverStep step, String predecessor) {
     stepMarker =
         number(
             "insert into journal (writer, work) values ('%s', '%s') returning id"
@@ -90,8 +92,8 @@ final class BillingDatabase implements AutoCloseable {
   }
 
   /** Reads the journal in commit order, which logical decoding takes from the WAL. */
-  List<Failover> failovers() throws SQLException {
-    List<Failover> failovers = new ArrayList<>();
+  List<FailoverWrites> failovers() throws SQLException {
+    List<FailoverWrites> failovers = new ArrayList<>();
     execute(
         """
         create temporary table commits as
@@ -104,7 +106,7 @@ final class BillingDatabase implements AutoCloseable {
         > 0) {
       throw new IllegalStateException("the WAL lacks the commit of a journal entry");
     }
-    Step[] steps = Step.values();
+    FailoverStep[] steps = FailoverStep.values();
     for (int i = 0; i < steps.length; i++) {
       long end =
           i + 1 < steps.length
@@ -117,21 +119,21 @@ final class BillingDatabase implements AutoCloseable {
       long firstId = markerOf(steps[i], "id");
       long committed =
           number("select count(*) from journal where id >= " + firstId + " and id < " + endId);
-      List<Write> rows = journal(markerOf(steps[i], "position"), end);
-      List<Write> writes = rows.subList(1, rows.size());
+      List<BalanceWrite> rows = journal(markerOf(steps[i], "position"), end);
+      List<BalanceWrite> writes = rows.subList(1, rows.size());
       failovers.add(
-          new Failover(steps[i], rows.get(0).writer(), writes, endId - firstId - committed));
+          new FailoverWrites(steps[i], rows.get(0).writer(), writes, endId - firstId - committed));
     }
     return failovers;
   }
 
-  private long markerOf(Step step, String column) {
+  private long markerOf(FailoverStep step, String column) {
     return number(
         "select %s from journal join commits using (xid) where work = '%s'"
             .formatted(column, step));
   }
 
-  private List<Write> journal(long fromPosition, long toPosition) throws SQLException {
+  private List<BalanceWrite> journal(long fromPosition, long toPosition) throws SQLException {
     String query =
         """
         select writer, work, began, pg_xact_commit_timestamp(xid)
@@ -139,12 +141,12 @@ final class BillingDatabase implements AutoCloseable {
         where position >= %d and position < %d order by position
         """
             .formatted(fromPosition, toPosition);
-    List<Write> writes = new ArrayList<>();
+    List<BalanceWrite> writes = new ArrayList<>();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(query)) {
       while (rows.next()) {
         writes.add(
-            new Write(
+            new BalanceWrite(
                 rows.getString(1),
                 rows.getString(2),
                 rows.getTimestamp(3).toInstant(),

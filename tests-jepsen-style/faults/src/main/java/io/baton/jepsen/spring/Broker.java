@@ -110,6 +110,6 @@ enum Broker {
   }
 
   String address() {
-    return Settings.variable(variable);
+    return SpringTrialSettings.variable(variable);
   }
 }

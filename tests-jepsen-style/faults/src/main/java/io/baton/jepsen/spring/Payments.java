@@ -14,7 +14,7 @@ final class Payments {
   private final BillingDatabase database;
   private int sent;
 
-  Payments(Variant variant, BillingDatabase database) throws Exception {
+  Payments(ExampleVariant variant, BillingDatabase database) throws Exception {
     this.destination = variant.label();
     this.database = database;
     for (Broker broker : Broker.values()) {

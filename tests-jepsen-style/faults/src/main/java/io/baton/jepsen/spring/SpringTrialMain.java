@@ -19,13 +19,14 @@ public final class SpringTrialMain {
   private SpringTrialMain() {}
 
   public static void main(String[] args) throws Exception {
-    List<Variant> variants =
+    List<ExampleVariant> variants =
         args.length > 1
-            ? Arrays.stream(args).skip(1).map(Variant::parse).distinct().toList()
-            : List.of(Variant.values());
+            ? Arrays.stream(args).skip(1).map(ExampleVariant::parse).distinct().toList()
+            : List.of(ExampleVariant.values());
     boolean passed = true;
     ExecutorService executor = Executors.newFixedThreadPool(Integer.parseInt(args[0]));
-    Path coordinators = Files.createDirectory(Settings.path("logs").resolve("coordinators"));
+    Path coordinators =
+        Files.createDirectory(SpringTrialSettings.path("logs").resolve("coordinators"));
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3), coordinators)) {
       cluster.keepFiles();
       List<Callable<Boolean>> runs = new ArrayList<>();
@@ -34,13 +35,15 @@ public final class SpringTrialMain {
         passed &= run.get();
       }
     }
-    System.out.println((passed ? "Passed" : "FAILED") + ". Logs: " + Settings.path("logs"));
+    System.out.println(
+        (passed ? "Passed" : "FAILED") + ". Logs: " + SpringTrialSettings.path("logs"));
     System.exit(passed ? 0 : 1);
   }
 
-  private static boolean passes(Variant variant, LocalCluster cluster) {
+  private static boolean passes(ExampleVariant variant, LocalCluster cluster) {
     try {
-      Outcome outcome = Scenario.run(variant, cluster, line -> print(variant, line));
+      SpringTrialResult outcome =
+          SpringTrialRun.run(variant, cluster, line -> print(variant, line));
       boolean passed = variant.isGuarded() ? outcome.isClean() : outcome.showsAllDamage();
       outcome.failovers().forEach(failover -> print(variant, failover.summary()));
       print(variant, (passed ? "as expected: " : "FAILED: ") + outcome.summary());
@@ -52,7 +55,7 @@ public final class SpringTrialMain {
     }
   }
 
-  private static void print(Variant variant, String line) {
+  private static void print(ExampleVariant variant, String line) {
     System.out.println(
         "%tT %-14s %s".formatted(LocalTime.now(ZoneId.systemDefault()), variant.label(), line));
   }

@@ -2,7 +2,6 @@ package io.baton.jepsen.supervised;
 
 import io.baton.jepsen.cluster.ChildProcess;
 import java.io.IOException;
-import io.baton.jepsen.cluster.ChildProcess;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Two processes that embed the agent of the stage's distribution. */
 public final class EmbeddedGroup implements MemberPair {
   private final SupervisedCluster stage;
-  private final GroupAdmin admin;
+  private final GroupOperator admin;
   private final long ttlMillis;
   private final Duration stopTime;
   private final FencedRegister register = FencedRegister.open();
@@ -42,7 +42,7 @@ public final class EmbeddedGroup implements MemberPair {
   }
 
   @Override
-  public GroupAdmin admin() {
+  public GroupOperator admin() {
     return admin;
   }
 

@@ -12,7 +12,10 @@ import java.util.Optional;
 public interface MemberPair extends AutoCloseable {
   List<String> MEMBERS = List.of("m1", "m2");
 
-  /** How often {@link #awaitActiveAndStandby} polls the coordinators; each request costs them a Raft round. */
+  /**
+   * How often {@link #awaitActiveAndStandby} polls the coordinators; each request costs them a Raft
+   * round.
+   */
   Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Returns the partner of a member. */
@@ -20,7 +23,7 @@ public interface MemberPair extends AutoCloseable {
     return MEMBERS.get(1 - MEMBERS.indexOf(member));
   }
 
-  GroupAdmin admin();
+  GroupOperator admin();
 
   /**
    * Restarts dead members, waits until one is working and the other is ready, and names the first.

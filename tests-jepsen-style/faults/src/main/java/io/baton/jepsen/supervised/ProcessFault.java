@@ -25,7 +25,7 @@ public record ProcessFault(Target target, Effect effect) {
       new ProcessFault(Target.SUPERVISOR, Effect.FROZEN);
 
   /** Returns every single fault, and every pair of faults on two processes, that a level covers. */
-  public static List<List<ProcessFault>> combinations(Containment level) {
+  public static List<List<ProcessFault>> combinations(ContainmentOption level) {
     List<ProcessFault> singles = new ArrayList<>();
     for (Target target : Target.values()) {
       for (Effect effect : Effect.values()) {
@@ -39,7 +39,7 @@ public record ProcessFault(Target target, Effect effect) {
           .filter(second -> first.target.compareTo(second.target) < 0)
           .forEach(second -> all.add(List.of(first, second)));
     }
-    if (level == Containment.SUBREAPER) {
+    if (level == ContainmentOption.SUBREAPER) {
       // Only a running supervisor can clean up after a dead guard.
       all.remove(List.of(new ProcessFault(Target.SUPERVISOR, Effect.KILLED), GUARD_KILLED));
       all.remove(List.of(SUPERVISOR_FROZEN, GUARD_KILLED));

@@ -74,13 +74,13 @@ public final class SupervisedCluster implements AutoCloseable {
   }
 
   /** Creates a group, and a directory for the files of its members. */
-  public GroupAdmin createGroup(String name, GroupSpec spec) {
+  public GroupOperator createGroup(String name, GroupSpec spec) {
     try {
       Files.createDirectory(directory.resolve(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return GroupAdmin.create(cluster, name, spec);
+    return GroupOperator.create(cluster, name, spec);
   }
 
   public LocalCluster coordinators() {

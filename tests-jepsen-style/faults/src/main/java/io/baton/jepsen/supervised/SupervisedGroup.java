@@ -25,13 +25,13 @@ public final class SupervisedGroup implements MemberPair {
 
   /** A running instance of the command, with the processes that are responsible for it. */
   public record Running(
-      Instance instance,
+      CommandInstance instance,
       ProcessHandle command,
       ProcessHandle guard,
       SupervisorProcess supervision) {}
 
   private final SupervisedCluster stage;
-  private final GroupAdmin admin;
+  private final GroupOperator admin;
   private final Path directory;
   private final CommandShape shape;
   private final List<String> options;
@@ -66,7 +66,7 @@ public final class SupervisedGroup implements MemberPair {
   }
 
   @Override
-  public GroupAdmin admin() {
+  public GroupOperator admin() {
     return admin;
   }
 
@@ -117,11 +117,11 @@ public final class SupervisedGroup implements MemberPair {
   }
 
   private Optional<Running> running() {
-    List<Instance> instances = instances();
+    List<CommandInstance> instances = instances();
     if (instances.isEmpty() || !MEMBERS.stream().allMatch(admin::isReady)) {
       return Optional.empty();
     }
-    Instance last = instances.get(instances.size() - 1);
+    CommandInstance last = instances.get(instances.size() - 1);
     if (!admin.actives().contains(last.member())
         || supervision(MemberPair.other(last.member())).presentGuard().isEmpty()) {
       return Optional.empty();
@@ -137,16 +137,18 @@ public final class SupervisedGroup implements MemberPair {
   }
 
   /** Blocks until another instance has started after the given one, on either member. */
-  public Instance awaitNext(Instance last) throws InterruptedException {
+  public CommandInstance awaitNext(CommandInstance last) throws InterruptedException {
     return Await.value(
         admin.name() + ": an instance after " + last,
         SupervisedCluster.TIMEOUT,
         () -> instances().stream().skip(last.number() + 1L).findFirst());
   }
 
-  private List<Instance> instances() {
+  private List<CommandInstance> instances() {
     List<String> lines = lines("starts");
-    return IntStream.range(0, lines.size()).mapToObj(i -> Instance.parse(i, lines.get(i))).toList();
+    return IntStream.range(0, lines.size())
+        .mapToObj(i -> CommandInstance.parse(i, lines.get(i)))
+        .toList();
   }
 
   private List<String> lines(String name) {
@@ -162,7 +164,7 @@ public final class SupervisedGroup implements MemberPair {
   public Optional<Instant> startAfter(String member, Instant time) {
     return instances().stream()
         .filter(instance -> instance.member().equals(member))
-        .map(Instance::started)
+        .map(CommandInstance::started)
         .filter(time::isBefore)
         .findFirst();
   }
@@ -170,7 +172,7 @@ public final class SupervisedGroup implements MemberPair {
   /** Only a {@link CommandShape#STOPS_SLOWLY} command records its stop, unless it is killed. */
   @Override
   public Optional<Instant> stopOf(String member) {
-    return lines("stopped-" + member).stream().findFirst().map(Instance::parseTime);
+    return lines("stopped-" + member).stream().findFirst().map(CommandInstance::parseTime);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials;
 
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +14,12 @@ public final class CommandBaseline {
   private static final int SAMPLES = 5;
   private static final long FIRST_VALUE = 20_000;
 
-  private final GroupAdmin group;
+  private final GroupOperator group;
   private long nextValue = FIRST_VALUE;
 
   /** Creates the baseline's group in the cluster. */
   public CommandBaseline(LocalCluster cluster) {
-    this.group = GroupAdmin.create(cluster, "baseline", GroupSpec.getDefaultInstance());
+    this.group = GroupOperator.create(cluster, "baseline", GroupSpec.getDefaultInstance());
   }
 
   /** Sends a few commands in sequence, and returns their latencies in milliseconds. */

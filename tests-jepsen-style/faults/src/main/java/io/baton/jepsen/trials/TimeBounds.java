@@ -22,7 +22,9 @@ public record TimeBounds(double medianWaitMillis, double maximumWaitMillis, int 
   /** The upper end of the coordinators' default {@code timing.election-timeout}. */
   public static final long MAX_ELECTION_MILLIS = 600;
 
-  /** The median failover time in TTLs. It includes clock drift and the interval of expiry checks. */
+  /**
+   * The median failover time in TTLs. It includes clock drift and the interval of expiry checks.
+   */
   public static final double MEDIAN_FAILOVER_TTLS = 1.1;
 
   /** The longest failover time in TTLs. A failover that waits for a second TTL exceeds it. */

@@ -208,7 +208,9 @@ public final class TrialCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ during trials
 
-  /** Returns the first active member. There is always one after {@link #restartAndAwaitRecovery}. */
+  /**
+   * Returns the first active member. There is always one after {@link #restartAndAwaitRecovery}.
+   */
   public TrialMember active() {
     return actives().stream()
         .findFirst()

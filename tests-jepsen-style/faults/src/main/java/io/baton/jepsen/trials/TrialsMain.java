@@ -2,7 +2,7 @@ package io.baton.jepsen.trials;
 
 import static java.util.Map.entry;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.trials.coordinator.CpuStarvationTrial;
 import io.baton.jepsen.trials.coordinator.DeposedLeaderTrial;
 import io.baton.jepsen.trials.coordinator.DiskFullTrial;
@@ -65,8 +65,8 @@ public final class TrialsMain {
               entry("unhealthy", UnhealthyTrial::experiment),
               entry("manual", ManualFailoverTrial::experiment),
               entry("peers", PeerAgreementTrial::experiment),
-              entry("supervised", () -> new SupervisedTrial(Containment.PID_NAMESPACE)),
-              entry("supervised-subreaper", () -> new SupervisedTrial(Containment.SUBREAPER)),
+              entry("supervised", () -> new SupervisedTrial(ContainmentOption.PID_NAMESPACE)),
+              entry("supervised-subreaper", () -> new SupervisedTrial(ContainmentOption.SUBREAPER)),
               entry("long-stop", LongStopTrial::new),
               entry("quick-handover", QuickHandoverTrial::new),
               entry("addresses", RoutingTrial::new),

@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.util.List;
@@ -19,7 +19,7 @@ final class ContainmentAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aSwitchoverStopsAnNginxThatAShellHasLeftBehind(Containment level) throws Exception {
+  void aSwitchoverStopsAnNginxThatAShellHasLeftBehind(ContainmentOption level) throws Exception {
     Nginx first = new Nginx(scenario.file("first"));
     Nginx second = new Nginx(scenario.file("second"));
     scenario.member("m1").at(level).startActive(thenSleep(first.command()));
@@ -49,7 +49,7 @@ final class ContainmentAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aForkingCommandRunsForAsLongAsItsDaemon(Containment level) throws Exception {
+  void aForkingCommandRunsForAsLongAsItsDaemon(ContainmentOption level) throws Exception {
     Redis first = new Redis(scenario.file("first"));
     Redis second = new Redis(scenario.file("second"));
     scenario.member("m1").at(level).options("--forking").startActive(first.command());
@@ -86,7 +86,7 @@ final class ContainmentAcceptance {
 
   @ParameterizedTest
   @CsvSource({"SUBREAPER, main-stays", "SUBREAPER, main-exits", "PID_NAMESPACE, main-exits"})
-  void aThreadedDaemonIsDeadBeforeItsSuccessorStarts(Containment level, String mainThread)
+  void aThreadedDaemonIsDeadBeforeItsSuccessorStarts(ContainmentOption level, String mainThread)
       throws Exception {
     startThreadedDaemons(level, mainThread);
 
@@ -97,7 +97,7 @@ final class ContainmentAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aThreadedDaemonDiesWithItsSupervisor(Containment level) throws Exception {
+  void aThreadedDaemonDiesWithItsSupervisor(ContainmentOption level) throws Exception {
     SupervisorProcess active = startThreadedDaemons(level, "main-exits");
 
     active.supervisor().destroyForcibly();
@@ -108,7 +108,7 @@ final class ContainmentAcceptance {
   @Test
   void inAPidNamespaceTheCommandDiesEvenIfSupervisorAndGuardAreKilledTogether() throws Exception {
     String script = "exec 9>lock; flock -n 9 && echo alone >$0 || echo overlap >$0; exec sleep 600";
-    Containment level = Containment.PID_NAMESPACE;
+    ContainmentOption level = ContainmentOption.PID_NAMESPACE;
     SupervisorProcess active =
         scenario.member("m1").at(level).startActive(List.of("sh", "-c", script, "m1"));
     scenario.member("m2").at(level).startReady(List.of("sh", "-c", script, "m2"));
@@ -142,7 +142,7 @@ final class ContainmentAcceptance {
   }
 
   /** Starts two members, and returns the active one. */
-  private SupervisorProcess startThreadedDaemons(Containment level, String mainThread)
+  private SupervisorProcess startThreadedDaemons(ContainmentOption level, String mainThread)
       throws Exception {
     String program = Tools.compile("threads", scenario.directory());
     SupervisorProcess active =

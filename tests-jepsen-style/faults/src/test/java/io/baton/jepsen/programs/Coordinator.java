@@ -4,7 +4,7 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.ProcessSuspension;
-import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,8 +33,8 @@ final class Coordinator implements AutoCloseable {
     cluster.awaitServing();
   }
 
-  GroupAdmin createGroup(String name, GroupSpec spec) {
-    return GroupAdmin.create(cluster, name, spec);
+  GroupOperator createGroup(String name, GroupSpec spec) {
+    return GroupOperator.create(cluster, name, spec);
   }
 
   String endpoint() {

@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.StopKind;
@@ -22,7 +22,7 @@ final class GracefulStopAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aShellScriptCanLogWhileItStops(Containment level) throws Exception {
+  void aShellScriptCanLogWhileItStops(ContainmentOption level) throws Exception {
     String script =
         """
         trap 'echo saving; sleep 1; echo all saved; touch saved; exit 0' TERM
@@ -58,7 +58,7 @@ final class GracefulStopAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void postgresWithAnIdleClientShutsDownCleanlyOnItsOwnStopSignal(Containment level)
+  void postgresWithAnIdleClientShutsDownCleanlyOnItsOwnStopSignal(ContainmentOption level)
       throws Exception {
     Postgres postgres = startPostgres(level.option(), "--stop-signal=INT");
 

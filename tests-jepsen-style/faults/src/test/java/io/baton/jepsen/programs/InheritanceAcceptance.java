@@ -4,7 +4,7 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.cluster.FreePorts;
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ final class InheritanceAcceptance {
     "PID_NAMESPACE, unusual, ''",
     "PID_NAMESPACE, unusual, C.UTF-8"
   })
-  void aCommandInheritsTheSameAsWithoutBaton(Containment level, String profile, String lang)
+  void aCommandInheritsTheSameAsWithoutBaton(ContainmentOption level, String profile, String lang)
       throws Exception {
     List<String> launcher = launcher(profile, lang);
     List<String> direct = dumpDirectly(launcher);
@@ -91,7 +91,7 @@ final class InheritanceAcceptance {
 
   /** Returns the facts of one kind about a command that is started as cron would start it. */
   private List<String> inherited(String label) throws Exception {
-    return dumpSupervised(launcher("ordinary", ""), Containment.SUBREAPER).stream()
+    return dumpSupervised(launcher("ordinary", ""), ContainmentOption.SUBREAPER).stream()
         .filter(line -> line.startsWith(label))
         .map(line -> line.substring(label.length()))
         .toList();
@@ -114,7 +114,8 @@ final class InheritanceAcceptance {
     return takeFacts();
   }
 
-  private List<String> dumpSupervised(List<String> launcher, Containment level) throws Exception {
+  private List<String> dumpSupervised(List<String> launcher, ContainmentOption level)
+      throws Exception {
     SupervisorProcess member =
         scenario.member("m1").at(level).launchedBy(launcher).start(dumpCommand());
     await("the command has run")

@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.Distribution;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.File;
@@ -33,7 +33,7 @@ final class MemberBuilder {
     return this;
   }
 
-  MemberBuilder at(Containment level) {
+  MemberBuilder at(ContainmentOption level) {
     return options(level.option());
   }
 

@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.supervised.Distribution;
-import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.jepsen.supervised.GroupOperator;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
@@ -43,7 +43,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   private final GroupSpec.Builder spec = GroupSpec.newBuilder().setTtlMillis(TTL.toMillis());
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private @Nullable Coordinator coordinator;
-  private @Nullable GroupAdmin admin;
+  private @Nullable GroupOperator admin;
 
   /** Begins a wait for a condition, with a deadline that suits a busy machine. */
   static ConditionFactory await(String what) {
@@ -85,7 +85,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   }
 
   /** Returns the test's group, and creates it on first use. */
-  GroupAdmin admin() {
+  GroupOperator admin() {
     if (admin == null) {
       String name = "group-" + GROUPS.incrementAndGet();
       admin = coordinator().createGroup(name, spec.build());

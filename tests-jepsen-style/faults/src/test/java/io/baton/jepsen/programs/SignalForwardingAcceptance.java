@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,8 @@ final class SignalForwardingAcceptance {
 
   @ParameterizedTest
   @CsvSource({"SUBREAPER, false", "SUBREAPER, true", "PID_NAMESPACE, true"})
-  void sighupMakesNginxReloadItsConfiguration(Containment level, boolean forking) throws Exception {
+  void sighupMakesNginxReloadItsConfiguration(ContainmentOption level, boolean forking)
+      throws Exception {
     Nginx nginx = new Nginx(scenario.file("nginx"));
     MemberBuilder builder = scenario.member("m1").at(level);
     SupervisorProcess member =
@@ -38,7 +39,7 @@ final class SignalForwardingAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void usr1Usr2QuitAndWinchReachTheCommand(Containment level) throws Exception {
+  void usr1Usr2QuitAndWinchReachTheCommand(ContainmentOption level) throws Exception {
     PythonService service = new PythonService(scenario, "m1");
     SupervisorProcess member = scenario.member("m1").at(level).startActive(service.command());
     service.await("serving");

@@ -2,7 +2,7 @@ package io.baton.jepsen.programs;
 
 import static io.baton.jepsen.programs.Scenario.await;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -19,7 +19,8 @@ final class UpgradeAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aStandbyStartsItsCommandAfterJavaAndBatonWereUpgraded(Containment level) throws Exception {
+  void aStandbyStartsItsCommandAfterJavaAndBatonWereUpgraded(ContainmentOption level)
+      throws Exception {
     Installation installation = new Installation(scenario);
     PythonService service = new PythonService(scenario, "m2");
     SupervisorProcess active = scenario.member("m1").startActive(List.of("sleep", "600"));

@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class WarmCommandAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void onPassiveRunsWhenTheLeaseExpires(Containment level) throws Exception {
+  void onPassiveRunsWhenTheLeaseExpires(ContainmentOption level) throws Exception {
     scenario.useOwnCoordinator(Map.of());
     recordingItsRole(level).startActive(IDLE);
     assertThat(scenario.file("role")).hasContent("active");
@@ -73,7 +73,7 @@ final class WarmCommandAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void onPassiveRunsWhenTheSupervisorIsKilled(Containment level) throws Exception {
+  void onPassiveRunsWhenTheSupervisorIsKilled(ContainmentOption level) throws Exception {
     SupervisorProcess active = recordingItsRole(level).startActive(IDLE);
     assertThat(scenario.file("role")).hasContent("active");
 
@@ -82,7 +82,7 @@ final class WarmCommandAcceptance {
     await("--on-passive has run").until(() -> scenario.text("role").equals("passive\n"));
   }
 
-  private MemberBuilder recordingItsRole(Containment level) {
+  private MemberBuilder recordingItsRole(ContainmentOption level) {
     return scenario.member("m1").at(level).warm("echo active >role", "echo passive >role");
   }
 
@@ -109,7 +109,8 @@ final class WarmCommandAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aMemberStandsByAfterOnPassiveHasStoppedItsPostgres(Containment level) throws Exception {
+  void aMemberStandsByAfterOnPassiveHasStoppedItsPostgres(ContainmentOption level)
+      throws Exception {
     Postgres postgres = new Postgres(scenario.file("postgres"));
     SupervisorProcess member =
         scenario
@@ -131,7 +132,7 @@ final class WarmCommandAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aSignalIsSentOnlyOnceTheCommandHandlesIt(Containment level) throws Exception {
+  void aSignalIsSentOnlyOnceTheCommandHandlesIt(ContainmentOption level) throws Exception {
     PythonService service = new PythonService(scenario, "m1");
     SupervisorProcess member =
         scenario
@@ -174,7 +175,7 @@ final class WarmCommandAcceptance {
 
   @ParameterizedTest
   @EnumSource
-  void aBackgroundProcessOfOnActiveLivesUntilTheMemberBecomesPassive(Containment level)
+  void aBackgroundProcessOfOnActiveLivesUntilTheMemberBecomesPassive(ContainmentOption level)
       throws Exception {
     Path lock = scenario.file("lock");
     scenario

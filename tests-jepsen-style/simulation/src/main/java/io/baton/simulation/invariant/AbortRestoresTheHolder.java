@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -52,7 +52,7 @@ public final class AbortRestoresTheHolder extends Invariant {
       case LEASE_RELEASE_ABORTED -> onAborted(event, slot, cluster);
       case LEASE_RELEASE_REQUESTED -> onReleaseRequested(event, slot);
       case LEASE_ENDED -> {
-        boolean stopped = lease != null && lease.aborted && event.cause() == Cause.STOPPED;
+        boolean stopped = lease != null && lease.aborted && event.cause() == ChangeCause.STOPPED;
         awaitingRegrant = stopped && !ineligible.contains(member) ? lease : null;
       }
       default -> {}
@@ -88,7 +88,7 @@ public final class AbortRestoresTheHolder extends Invariant {
   }
 
   private void onReleaseRequested(HistoryEvent event, SimSlot slot) {
-    if (event.cause() == Cause.SWITCHOVER) {
+    if (event.cause() == ChangeCause.SWITCHOVER) {
       pinned.remove(slot);
     } else if (LeaseMoveClassifier.isPlanned(event.cause()) && pinned.contains(slot)) {
       recordViolation(

@@ -3,7 +3,7 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -106,7 +106,7 @@ public final class DelaysAreRespected extends Invariant {
     lockDelayEnds.remove(slot);
     lastEndedEpochs.put(slot, event.epoch());
     boolean stopUnconfirmed =
-        event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED;
+        event.cause() == ChangeCause.SESSION_EXPIRED || event.cause() == ChangeCause.FORCED;
     if (stopUnconfirmed) {
       lockDelayEnds.put(slot, until);
     }
@@ -129,7 +129,7 @@ public final class DelaysAreRespected extends Invariant {
       losses.putIfAbsent(
           slot, new Loss(previous, lastEndedEpochs.getOrDefault(slot, Long.MAX_VALUE)));
     }
-    Cause cause = event.cause();
+    ChangeCause cause = event.cause();
     boolean begins = !unfinished.isApproved(slot) && canStartCoolDown(unfinished.pending(slot));
     if (cause != null && cause.isFailure() && begins) {
       startCoolDown(event, slot, now + minimumNanos(spec.failover().coolDownMillis()));
@@ -170,9 +170,9 @@ public final class DelaysAreRespected extends Invariant {
   private void onMoveStarted(HistoryEvent event, SimulatedCluster cluster) {
     boolean sameFailure = isPartOfEarlierFailure(event.group(), event.member(), event.epoch());
     boolean optional =
-        event.cause() == Cause.FAILBACK
-            || event.cause() == Cause.REBALANCED
-            || (event.cause() == Cause.UNHEALTHY && !sameFailure);
+        event.cause() == ChangeCause.FAILBACK
+            || event.cause() == ChangeCause.REBALANCED
+            || (event.cause() == ChangeCause.UNHEALTHY && !sameFailure);
     long from = coolDownEnds.getOrDefault(event.group(), 0L);
     cluster.recordCase(CoverageCase.MOVED_AFTER_COOL_DOWN, optional && from > 0);
     if (optional && cluster.scheduler().now() < from && cluster.isWithinDriftBound()) {

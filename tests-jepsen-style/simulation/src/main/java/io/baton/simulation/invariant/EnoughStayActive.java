@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -91,12 +91,12 @@ public final class EnoughStayActive extends Invariant {
    * configured to have no slots; otherwise it merely redistributes slots among members that stay
    * active.
    */
-  private static boolean isOptionalMove(@Nullable Cause cause, boolean unwanted) {
-    return cause == Cause.DRAINED
-        || cause == Cause.UNHEALTHY
-        || cause == Cause.FAILBACK
-        || cause == Cause.SPEC_CHANGED
-        || (cause == Cause.REBALANCED && unwanted);
+  private static boolean isOptionalMove(@Nullable ChangeCause cause, boolean unwanted) {
+    return cause == ChangeCause.DRAINED
+        || cause == ChangeCause.UNHEALTHY
+        || cause == ChangeCause.FAILBACK
+        || cause == ChangeCause.SPEC_CHANGED
+        || (cause == ChangeCause.REBALANCED && unwanted);
   }
 
   private static boolean isUnwanted(GroupSpec spec, String member) {

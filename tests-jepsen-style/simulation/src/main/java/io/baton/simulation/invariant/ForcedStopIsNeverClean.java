@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -18,7 +18,7 @@ public final class ForcedStopIsNeverClean extends Invariant {
     boolean cutShort = work != null && work.cutShort;
     cluster.recordCase(CoverageCase.CLEAN_STOP, stop.equals("clean"));
     cluster.recordCase(CoverageCase.FORCED_STOP, stop.equals("forced") && cutShort);
-    if (stop.equals("clean") && (cutShort || event.cause() != Cause.STOPPED)) {
+    if (stop.equals("clean") && (cutShort || event.cause() != ChangeCause.STOPPED)) {
       recordViolation(
           "the stop of %s is recorded as clean, but %s"
               .formatted(

@@ -2,7 +2,7 @@ package io.baton.simulation.invariant;
 
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.OperatorCommand;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
@@ -66,14 +66,15 @@ public final class HandoversWaitForTheHolder extends Invariant {
       SimulatedCluster cluster) {
     String trigger = LeaseMoveClassifier.trigger(event);
     boolean forced =
-        isForced(event) || (event.cause() == Cause.SWITCHOVER && forcedLater.contains(lease.epoch));
-    if (trigger.equals(Cause.DEADLINE_PASSED.name())) {
-      boolean afterAbort = lease.release == Cause.HANDOVER_ABORTED;
+        isForced(event)
+            || (event.cause() == ChangeCause.SWITCHOVER && forcedLater.contains(lease.epoch));
+    if (trigger.equals(ChangeCause.DEADLINE_PASSED.name())) {
+      boolean afterAbort = lease.release == ChangeCause.HANDOVER_ABORTED;
       cluster.recordCase(
           afterAbort ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
       checkDeadline(
           lease, spec, afterAbort ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, cluster);
-    } else if (trigger.equals(Cause.REQUESTED.name())) {
+    } else if (trigger.equals(ChangeCause.REQUESTED.name())) {
       cluster.recordCase(CoverageCase.FORCED_BY_OPERATOR);
       cluster.recordCase(
           CoverageCase.SWITCHED_WITHOUT_WAITING, lease.changedAt == cluster.scheduler().now());
@@ -93,7 +94,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
 
   public void onRequestWithdrawn(
       HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster cluster) {
-    if (event.cause() == Cause.DEADLINE_PASSED) {
+    if (event.cause() == ChangeCause.DEADLINE_PASSED) {
       cluster.recordCase(CoverageCase.ABORTED_AT_DEADLINE);
       checkDeadline(lease, spec, OnDemoteDeadline.ABORT, cluster);
     }

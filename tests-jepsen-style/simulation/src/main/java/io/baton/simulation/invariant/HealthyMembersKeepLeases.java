@@ -50,7 +50,7 @@ public final class HealthyMembersKeepLeases extends Invariant {
   }
 
   public void onEvent(HistoryEvent event, long now) {
-    boolean expired = event.cause() == io.baton.coordinator.state.model.Cause.SESSION_EXPIRED;
+    boolean expired = event.cause() == io.baton.coordinator.state.model.ChangeCause.SESSION_EXPIRED;
     boolean recovering = now > outageEnd + GRACE_NANOS && now < outageEnd + RECOVERY_NANOS;
     if (enabled && expired && !recovering && event.type() == HistoryEvent.Type.MEMBER_GONE) {
       recordViolation(

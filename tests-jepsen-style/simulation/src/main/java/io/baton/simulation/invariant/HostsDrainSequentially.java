@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
@@ -50,7 +50,7 @@ public final class HostsDrainSequentially extends Invariant {
       }
       case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
         if (LeaseMoveClassifier.startsMove(event)
-            && event.cause() == Cause.DRAINED
+            && event.cause() == ChangeCause.DRAINED
             && !host.isEmpty()) {
           checkMove(event, slot, host, cluster);
         }
@@ -63,7 +63,7 @@ public final class HostsDrainSequentially extends Invariant {
       }
       case LEASE_GRANTED -> {
         String from = free.remove(slot);
-        if (from != null && event.cause() == Cause.DRAINED) {
+        if (from != null && event.cause() == ChangeCause.DRAINED) {
           moving.put(slot, from);
         }
       }

@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -73,7 +73,7 @@ public final class PolicyIsRespected extends Invariant {
       HistoryEvent event, SimSlot slot, GroupSpec spec, String host, SimulatedCluster cluster) {
     String to = event.member();
     boolean regained =
-        event.cause() == Cause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
+        event.cause() == ChangeCause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
     if (!regained && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
       recordViolation(slot + " was granted to " + to + ", which is drained");
     }
@@ -101,11 +101,11 @@ public final class PolicyIsRespected extends Invariant {
    * Returns the reason why this grant must not happen automatically, or an empty string if it may.
    */
   private String reasonToWait(HistoryEvent event, SimSlot slot, GroupSpec spec) {
-    Cause cause = event.cause();
+    ChangeCause cause = event.cause();
     if (cause == null || cause.isHandover() || spec.mode() == GroupMode.ALL_ACTIVE) {
       return "";
     }
-    boolean lost = cause != Cause.FREE_SLOT;
+    boolean lost = cause != ChangeCause.FREE_SLOT;
     if (lost && flapping.contains(slot.group())) {
       return "although the group is flapping";
     }

@@ -1,6 +1,6 @@
 package io.baton.simulation.invariant;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.SimulatedCluster;
@@ -35,7 +35,7 @@ public final class ReleasesEndInTime extends Invariant {
       long specChangedAt,
       HealthTracker health,
       SimulatedCluster cluster) {
-    Cause release = lease.release;
+    ChangeCause release = lease.release;
     long from =
         Math.max(
             Math.max(lease.changedAt, specChangedAt),

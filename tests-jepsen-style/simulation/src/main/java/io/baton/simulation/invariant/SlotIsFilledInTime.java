@@ -93,7 +93,8 @@ public final class SlotIsFilledInTime extends Invariant {
     SimCoordinator leader = health.leader();
     Group group = leader == null ? null : leader.state().group(name);
     if (leader == null || group == null || !cluster.isWithinDriftBound()) {
-      slotLastSatisfiedAt.replaceAll((slot, at) -> slot.group().equals(name) ? Long.valueOf(now) : at);
+      slotLastSatisfiedAt.replaceAll(
+          (slot, at) -> slot.group().equals(name) ? Long.valueOf(now) : at);
       memberLastSatisfiedAt.clear();
       return;
     }
@@ -122,7 +123,8 @@ public final class SlotIsFilledInTime extends Invariant {
       slotLastSatisfiedAt.put(name, now);
       return;
     }
-    long waitingSince = Math.max(slotLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
+    long waitingSince =
+        Math.max(slotLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
     Lease lease = slot.lease();
     long deadline =
         lease == null
@@ -153,7 +155,8 @@ public final class SlotIsFilledInTime extends Invariant {
       memberLastSatisfiedAt.put(name, now);
       return;
     }
-    long waitingSince = Math.max(memberLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
+    long waitingSince =
+        Math.max(memberLastSatisfiedAt.computeIfAbsent(name, n -> now), health.healthySince());
     if (now > waitingSince + SLACK_NANOS) {
       recordViolation(
           name

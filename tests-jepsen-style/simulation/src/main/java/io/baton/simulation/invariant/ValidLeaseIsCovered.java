@@ -2,7 +2,7 @@ package io.baton.simulation.invariant;
 
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.CoverageCase;
@@ -96,7 +96,7 @@ public final class ValidLeaseIsCovered extends Invariant {
    * rule 7).
    */
   private void onMemberGone(HistoryEvent event, SimulatedCluster cluster) {
-    if (event.cause() == Cause.SESSION_EXPIRED) {
+    if (event.cause() == ChangeCause.SESSION_EXPIRED) {
       TrackedLease tracked = new TrackedLease(event.group(), event.session());
       checkNotEarly(event, coveredUntil(tracked), cluster);
     }
@@ -119,7 +119,7 @@ public final class ValidLeaseIsCovered extends Invariant {
   private void onLeaseEnded(HistoryEvent event, SimulatedCluster cluster) {
     TrackedLease tracked = covers.remove(event.epoch());
     if (tracked != null
-        && (event.cause() == Cause.SESSION_EXPIRED || event.cause() == Cause.FORCED)) {
+        && (event.cause() == ChangeCause.SESSION_EXPIRED || event.cause() == ChangeCause.FORCED)) {
       checkNotEarly(event, coveredUntil(tracked), cluster);
     }
     for (SimAgent agent : cluster.agents()) {

@@ -9,13 +9,13 @@ import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.CoreEffects;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.Peer;
+import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.protocol.PromiseResponse;
 import io.baton.agent.internal.protocol.ReportedLocation;
@@ -392,7 +392,7 @@ public final class SimAgent implements SimMachine {
     runStep(receiver, () -> core.onStreamClosed(currentInstant(), number, end));
   }
 
-  public void onLeaderHint(SimProcess receiver, LeaderHint hint) {
+  public void onLeaderHint(SimProcess receiver, KnownLeader hint) {
     runStep(receiver, () -> core.onLeaderHint(currentInstant(), hint));
   }
 
@@ -644,7 +644,7 @@ public final class SimAgent implements SimMachine {
     }
 
     @Override
-    public void requestPromise(long number, Peer peer, PromiseRequest ask) {
+    public void requestPromise(long number, PeerMember peer, PromiseRequest ask) {
       int suspensionsAtRequest = suspension.count();
       cluster
           .network()

@@ -76,7 +76,7 @@ public final class WireRoundTrip {
     return serialize(codec.encode(hint));
   }
 
-  static io.baton.agent.internal.protocol.LeaderHint decodeHint(byte[] hint) {
+  static io.baton.agent.internal.protocol.KnownLeader decodeHint(byte[] hint) {
     return InboundCodec.hint(parse(io.baton.proto.v1.LeaderHint.parser(), hint));
   }
 

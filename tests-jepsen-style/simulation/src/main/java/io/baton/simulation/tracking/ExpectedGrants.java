@@ -4,9 +4,9 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupMode;
@@ -78,7 +78,7 @@ public final class ExpectedGrants {
     boolean holds =
         group.slots().values().stream()
             .anyMatch(s -> s.lease() != null && s.lease().member().equals(member.id()));
-    return member.readiness() == Readiness.READY
+    return member.readiness() == MemberReadiness.READY
         && !group.info().operating().drained().containsKey(member.id())
         && !state.hostDrains().containsKey(member.site().host())
         && preference.priority(member) >= 0

@@ -1,6 +1,6 @@
 package io.baton.simulation.tracking;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimSlot;
@@ -22,7 +22,7 @@ public final class LeaseHistory {
   public boolean fenced;
 
   /** The cause of the pending release; null if there is none. */
-  public @Nullable Cause release;
+  public @Nullable ChangeCause release;
 
   /** When the last release began or was withdrawn, in true time. */
   public long changedAt;

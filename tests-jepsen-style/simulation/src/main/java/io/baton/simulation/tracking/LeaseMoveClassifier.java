@@ -1,6 +1,6 @@
 package io.baton.simulation.tracking;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +35,11 @@ public final class LeaseMoveClassifier {
   }
 
   /** Returns whether a move with this cause waits for a holder that handles release requests. */
-  public static boolean isPlanned(@Nullable Cause cause) {
-    return cause == Cause.SWITCHOVER
-        || cause == Cause.DRAINED
-        || cause == Cause.FAILBACK
-        || cause == Cause.REBALANCED
-        || cause == Cause.SPEC_CHANGED;
+  public static boolean isPlanned(@Nullable ChangeCause cause) {
+    return cause == ChangeCause.SWITCHOVER
+        || cause == ChangeCause.DRAINED
+        || cause == ChangeCause.FAILBACK
+        || cause == ChangeCause.REBALANCED
+        || cause == ChangeCause.SPEC_CHANGED;
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.simulation.tracking;
 
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.node.SimSlot;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public final class PendingHandovers {
   }
 
   private void onLeaseGranted(HistoryEvent event, SimSlot slot) {
-    Cause cause = event.cause();
+    ChangeCause cause = event.cause();
     boolean deliberate = approved.remove(slot) || (cause != null && cause.isHandover());
     Reason reason = cause != null && cause.isFailure() ? Reason.FAILURE : Reason.FREE;
     open.merge(

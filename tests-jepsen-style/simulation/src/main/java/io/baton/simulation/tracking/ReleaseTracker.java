@@ -5,7 +5,7 @@ import io.baton.agent.internal.protocol.OutboundMessage;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.command.Command;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -22,7 +22,7 @@ import io.baton.simulation.invariant.OldAgentsAreRevoked;
 import io.baton.simulation.invariant.ReleasesEndInTime;
 import io.baton.simulation.invariant.StoppedEpochIsNeverRevived;
 import io.baton.simulation.invariant.StoppingWorkIsCovered;
-import io.baton.simulation.invariant.StoppingWorkIsLeftAlone;
+import io.baton.simulation.invariant.StoppingWorkIsNotInterrupted;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimAgent;
@@ -46,7 +46,7 @@ public final class ReleaseTracker {
   private final SimulatedCluster cluster;
   private final StoppingWorkIsCovered covered;
   private final HandoversWaitForTheHolder waiting = new HandoversWaitForTheHolder();
-  private final StoppingWorkIsLeftAlone leftAlone = new StoppingWorkIsLeftAlone();
+  private final StoppingWorkIsNotInterrupted leftAlone = new StoppingWorkIsNotInterrupted();
   private final StoppedEpochIsNeverRevived revival = new StoppedEpochIsNeverRevived();
   private final ReleasesEndInTime ending = new ReleasesEndInTime();
   private final AbortRestoresTheHolder aborts = new AbortRestoresTheHolder();
@@ -171,9 +171,9 @@ public final class ReleaseTracker {
     }
   }
 
-  private void onReleaseRequested(@Nullable Cause cause, LeaseHistory lease) {
+  private void onReleaseRequested(@Nullable ChangeCause cause, LeaseHistory lease) {
     lease.release = cause;
-    lease.aborted &= cause == Cause.HANDOVER_ABORTED;
+    lease.aborted &= cause == ChangeCause.HANDOVER_ABORTED;
     lease.changedAt = cluster.scheduler().now();
     cluster.recordCase(CoverageCase.RELEASE_REQUESTED, LeaseMoveClassifier.isPlanned(cause));
   }
@@ -183,17 +183,17 @@ public final class ReleaseTracker {
     waiting.onLeaseRevoked(event, lease, handlingRequests.contains(lease.session), spec, cluster);
     String trigger = LeaseMoveClassifier.trigger(event);
     long millis = (cluster.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
-    if (trigger.equals(Cause.STOPPED.name()) && millis > MANY_TTLS * spec.ttlMillis()) {
+    if (trigger.equals(ChangeCause.STOPPED.name()) && millis > MANY_TTLS * spec.ttlMillis()) {
       cluster.recordCase(
           CoverageCase.WAITED_MANY_TTLS, LeaseMoveClassifier.isPlanned(lease.release));
-      cluster.recordCase(CoverageCase.RESIGNED_SLOWLY, lease.release == Cause.RESIGNED);
-      cluster.recordCase(CoverageCase.CLOSED_SLOWLY, lease.release == Cause.LEFT);
+      cluster.recordCase(CoverageCase.RESIGNED_SLOWLY, lease.release == ChangeCause.RESIGNED);
+      cluster.recordCase(CoverageCase.CLOSED_SLOWLY, lease.release == ChangeCause.LEFT);
     }
     cluster.recordCase(
-        CoverageCase.EXPIRED_DURING_REQUEST, trigger.equals(Cause.SESSION_EXPIRED.name()));
-    cluster.recordCase(CoverageCase.SERVICE_FAILED, event.cause() == Cause.SERVICE_FAILED);
+        CoverageCase.EXPIRED_DURING_REQUEST, trigger.equals(ChangeCause.SESSION_EXPIRED.name()));
+    cluster.recordCase(CoverageCase.SERVICE_FAILED, event.cause() == ChangeCause.SERVICE_FAILED);
     lease.revoked = true;
-    lease.aborted &= event.cause() == Cause.HANDOVER_ABORTED;
+    lease.aborted &= event.cause() == ChangeCause.HANDOVER_ABORTED;
   }
 
   private void onLeaseEnded(HistoryEvent event, LeaseHistory lease) {

@@ -14,11 +14,11 @@ import io.baton.coordinator.service.OpenRequest;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.command.Outcome;
-import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerList;
-import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.FeatureLevel;
@@ -40,9 +40,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class WireRoundTripTest {
   private static final PeerList PEERS = new PeerList(6, List.of(new Peer("m2", "i2", "d2", "h:2")));
-  private static final io.baton.agent.internal.protocol.PeerList DECODED_PEERS =
-      new io.baton.agent.internal.protocol.PeerList(
-          6, List.of(new io.baton.agent.internal.protocol.Peer("m2", "i2", "h:2")));
+  private static final io.baton.agent.internal.protocol.OfferedPeers DECODED_PEERS =
+      new io.baton.agent.internal.protocol.OfferedPeers(
+          6, List.of(new io.baton.agent.internal.protocol.PeerMember("m2", "i2", "h:2")));
 
   private final WireRoundTrip wire =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF).coordinators().get(0).wire();
@@ -109,7 +109,7 @@ final class WireRoundTripTest {
             new MemberLocation("h", "z", 4, "h:5"),
             true,
             true,
-            Readiness.SYNCING,
+            MemberReadiness.SYNCING,
             7,
             true));
   }
@@ -144,10 +144,10 @@ final class WireRoundTripTest {
         new FromAgent.Report(
             "g",
             1,
-            Readiness.UNHEALTHY,
+            MemberReadiness.UNHEALTHY,
             "ill",
             List.of(new FromAgent.SlotEpoch(2, 3)),
-            List.of(new FromAgent.Lapse(4, 5, Cause.RESIGNED, "tired")),
+            List.of(new FromAgent.Lapse(4, 5, ChangeCause.RESIGNED, "tired")),
             List.of(new FromAgent.SlotEpoch(6, 7)),
             8,
             9,
@@ -179,8 +179,10 @@ final class WireRoundTripTest {
             7,
             FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
             new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
-            List.of(new ToAgent.LeaseInstruction(8, 9, 0, null), new ToAgent.LeaseInstruction(10, 11, 12, Cause.LAPSED)),
-            Cause.SUPERSEDED,
+            List.of(
+                new ToAgent.LeaseInstruction(8, 9, 0, null),
+                new ToAgent.LeaseInstruction(10, 11, 12, ChangeCause.LAPSED)),
+            ChangeCause.SUPERSEDED,
             List.of()),
         new InboundMessage.Assignment(
             1,
@@ -193,7 +195,7 @@ final class WireRoundTripTest {
             5,
             CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE,
             new InboundMessage.Peers(
-                io.baton.agent.internal.protocol.PeerList.NONE, DECODED_PEERS, true),
+                io.baton.agent.internal.protocol.OfferedPeers.NONE, DECODED_PEERS, true),
             List.of(
                 new InboundMessage.AssignedLease(8, 9, null),
                 new InboundMessage.AssignedLease(10, 11, io.baton.agent.Cause.REVOKED)),
@@ -229,9 +231,10 @@ final class WireRoundTripTest {
             received ->
                 assertThat(received.checks())
                     .containsExactly(
-                        new io.baton.agent.internal.protocol.GroupCheck(
+                        new io.baton.agent.internal.protocol.CheckDefinition(
                             "c",
-                            io.baton.agent.internal.protocol.GroupCheck.Kind.valueOf(kind.name()),
+                            io.baton.agent.internal.protocol.CheckDefinition.Kind.valueOf(
+                                kind.name()),
                             target,
                             free,
                             2,

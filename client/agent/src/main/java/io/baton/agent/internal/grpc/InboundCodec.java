@@ -3,15 +3,15 @@ package io.baton.agent.internal.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.CheckDefinition;
+import io.baton.agent.internal.protocol.CheckDefinition.Kind;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
-import io.baton.agent.internal.protocol.GroupCheck;
-import io.baton.agent.internal.protocol.GroupCheck.Kind;
 import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.InboundMessage.JoinRefused.Reason;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LockClaim;
-import io.baton.agent.internal.protocol.Peer;
-import io.baton.agent.internal.protocol.PeerList;
+import io.baton.agent.internal.protocol.OfferedPeers;
+import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
@@ -65,13 +65,13 @@ public final class InboundCodec {
   }
 
   /** Converts a hint that names the leader and lists the coordinators. */
-  public static LeaderHint hint(io.baton.proto.v1.LeaderHint hint) {
+  public static KnownLeader hint(io.baton.proto.v1.LeaderHint hint) {
     List<String> coordinators =
         hint.getCoordinatorsList().stream()
             .map(CoordinatorAddress::getAddress)
             .filter(address -> !address.isEmpty())
             .toList();
-    return new LeaderHint(
+    return new KnownLeader(
         hint.getClusterId(),
         hint.getTerm(),
         hint.getLeaderAddress(),
@@ -134,7 +134,7 @@ public final class InboundCodec {
         assignment.getAcceptsReleasing());
   }
 
-  private static GroupCheck check(Check check) {
+  private static CheckDefinition check(Check check) {
     return switch (check.getKindCase()) {
       case HTTP -> check(check, Kind.HTTP, List.of(check.getHttp().getUrl()));
       case TCP -> check(check, Kind.TCP, List.of(check.getTcp().getAddress()));
@@ -149,8 +149,8 @@ public final class InboundCodec {
     };
   }
 
-  private static GroupCheck check(Check check, Kind kind, List<String> target) {
-    return new GroupCheck(
+  private static CheckDefinition check(Check check, Kind kind, List<String> target) {
+    return new CheckDefinition(
         check.getName(),
         kind,
         target,
@@ -172,11 +172,11 @@ public final class InboundCodec {
     };
   }
 
-  private static PeerList peers(io.baton.proto.v1.PeerList list) {
-    return new PeerList(
+  private static OfferedPeers peers(io.baton.proto.v1.PeerList list) {
+    return new OfferedPeers(
         list.getRevision(),
         list.getPeersList().stream()
-            .map(peer -> new Peer(peer.getMember(), peer.getIncarnation(), peer.getAddress()))
+            .map(peer -> new PeerMember(peer.getMember(), peer.getIncarnation(), peer.getAddress()))
             .toList());
   }
 
@@ -303,8 +303,8 @@ public final class InboundCodec {
     };
   }
 
-  private static LeaderHint hint(LeaderAddress leader) {
-    return new LeaderHint(
+  private static KnownLeader hint(LeaderAddress leader) {
+    return new KnownLeader(
         leader.getClusterId(), leader.getTerm(), leader.getAddress(), 0, List.of());
   }
 

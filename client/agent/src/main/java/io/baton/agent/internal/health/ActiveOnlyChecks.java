@@ -1,7 +1,7 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,7 @@ final class ActiveOnlyChecks implements HealthChecks {
   private final HealthSettings settings;
   private final SharedRuntime runtime;
   private final Runnable onResult;
-  private List<GroupCheck> specChecks = List.of();
+  private List<CheckDefinition> specChecks = List.of();
   private volatile @Nullable Activation activation;
   private boolean closed;
 
@@ -42,10 +42,7 @@ final class ActiveOnlyChecks implements HealthChecks {
 
     /** Handles a check result. Results are reported only once all checks have passed. */
     private void handleResult() {
-      boolean first =
-          health.verdict().isHealthy()
-              && !passed.isDone()
-              && passed.complete(null);
+      boolean first = health.verdict().isHealthy() && !passed.isDone() && passed.complete(null);
       if (first || passed.isDone()) {
         onResult.run();
       }
@@ -56,7 +53,7 @@ final class ActiveOnlyChecks implements HealthChecks {
   public void start() {}
 
   @Override
-  public synchronized void setSpecChecks(List<GroupCheck> checks) {
+  public synchronized void setSpecChecks(List<CheckDefinition> checks) {
     specChecks = List.copyOf(checks);
     Activation current = activation;
     if (current == null) {

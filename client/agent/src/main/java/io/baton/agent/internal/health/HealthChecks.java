@@ -1,7 +1,7 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +19,7 @@ interface HealthChecks extends AutoCloseable {
    * Replaces the checks that the group's spec defines. Never blocks, and does not invoke the result
    * callback before it returns.
    */
-  void setSpecChecks(List<GroupCheck> checks);
+  void setSpecChecks(List<CheckDefinition> checks);
 
   /**
    * Called when the service has been activated.

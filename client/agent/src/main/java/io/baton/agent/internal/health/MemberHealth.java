@@ -1,7 +1,7 @@
 package io.baton.agent.internal.health;
 
 import io.baton.agent.Resync;
-import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class MemberHealth implements AutoCloseable {
    * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener
    * before it returns.
    */
-  public void setSpecChecks(List<GroupCheck> checks) {
+  public void setSpecChecks(List<CheckDefinition> checks) {
     health.setSpecChecks(checks);
   }
 

@@ -4,7 +4,7 @@ import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.HeartbeatCheck;
 import io.baton.agent.health.Verdict;
-import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class RunningChecks implements HealthChecks {
   private final boolean commandsAllowed;
   private final Function<List<String>, Check> commandRunner;
   private final Runnable onResult;
-  private Map<GroupCheck, CheckLoop> specLoops = Map.of();
+  private Map<CheckDefinition, CheckLoop> specLoops = Map.of();
   private boolean closed;
   private volatile List<CheckLoop> loops;
   private volatile String skippedChecks = "";
@@ -87,14 +87,14 @@ final class RunningChecks implements HealthChecks {
    * returns.
    */
   @Override
-  public synchronized void setSpecChecks(List<GroupCheck> checks) {
+  public synchronized void setSpecChecks(List<CheckDefinition> checks) {
     if (closed) {
       return;
     }
-    Map<GroupCheck, CheckLoop> next = new LinkedHashMap<>();
+    Map<CheckDefinition, CheckLoop> next = new LinkedHashMap<>();
     List<CheckLoop> added = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
-    for (GroupCheck check : checks) {
+    for (CheckDefinition check : checks) {
       String skipReason = SpecChecks.skipReason(check, commandsAllowed);
       CheckLoop existing = specLoops.get(check);
       if (!skipReason.isEmpty()) {

@@ -3,7 +3,7 @@ package io.baton.agent.internal.health;
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Checks;
-import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.tls.HostPort;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class SpecChecks {
   private SpecChecks() {}
 
   /** Returns why the check is not run by this agent, or an empty string if it is run. */
-  static String skipReason(GroupCheck check, boolean commandsAllowed) {
+  static String skipReason(CheckDefinition check, boolean commandsAllowed) {
     return switch (check.kind()) {
       case COMMAND ->
           commandsAllowed ? "" : "the service does not allow command checks from the group's spec";
@@ -35,7 +35,7 @@ final class SpecChecks {
   }
 
   /** Returns the check's display name. */
-  static String nameOf(GroupCheck check) {
+  static String nameOf(CheckDefinition check) {
     return PREFIX + check.name();
   }
 
@@ -43,7 +43,8 @@ final class SpecChecks {
    * Converts a definition. The actual check is created on its first run, by the thread that runs
    * it, so that an invalid definition counts as a failed check.
    */
-  static HealthSettings.NamedCheck of(GroupCheck check, Function<List<String>, Check> commands) {
+  static HealthSettings.NamedCheck of(
+      CheckDefinition check, Function<List<String>, Check> commands) {
     AtomicReference<@Nullable Check> created = new AtomicReference<>();
     return new HealthSettings.NamedCheck(
         nameOf(check),
@@ -62,7 +63,7 @@ final class SpecChecks {
             Math.max(1, check.fall())));
   }
 
-  private static Check create(GroupCheck check, Function<List<String>, Check> commands) {
+  private static Check create(CheckDefinition check, Function<List<String>, Check> commands) {
     List<String> target = check.target();
     String first = target.get(0);
     return switch (check.kind()) {

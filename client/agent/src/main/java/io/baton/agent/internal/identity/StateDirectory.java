@@ -59,7 +59,11 @@ public final class StateDirectory implements AutoCloseable {
   private final List<String> predecessors;
 
   private StateDirectory(
-      Path directory, RandomAccessFile file, FileLock lock, String identity, boolean detectDeadPredecessors)
+      Path directory,
+      RandomAccessFile file,
+      FileLock lock,
+      String identity,
+      boolean detectDeadPredecessors)
       throws IOException {
     this.directory = directory;
     this.file = file;
@@ -111,7 +115,8 @@ public final class StateDirectory implements AutoCloseable {
         : String.valueOf(e.getMessage());
   }
 
-  private static StateDirectory openFile(Path directory, boolean detectDeadPredecessors) throws IOException {
+  private static StateDirectory openFile(Path directory, boolean detectDeadPredecessors)
+      throws IOException {
     Path path = directory.resolve(FILE);
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     try {
@@ -119,7 +124,8 @@ public final class StateDirectory implements AutoCloseable {
       if (lock == null) {
         throw inUse(directory, "another process");
       }
-      return new StateDirectory(directory, file, lock, FileIdentity.of(path), detectDeadPredecessors);
+      return new StateDirectory(
+          directory, file, lock, FileIdentity.of(path), detectDeadPredecessors);
     } catch (OverlappingFileLockException e) {
       NEVER_CLOSED.add(file);
       throw inUse(directory, "another agent in this process");

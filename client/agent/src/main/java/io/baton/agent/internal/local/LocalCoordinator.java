@@ -1,7 +1,7 @@
 package io.baton.agent.internal.local;
 
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ public final class LocalCoordinator {
       List<InboundMessage> responses = new ArrayList<>();
       responses.add(
           new InboundMessage.Welcome(
-              ADDRESS, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
+              ADDRESS, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of())));
       responses.add(new InboundMessage.CompleteSet(SESSION, REVISION, assignments, locks.states()));
       groups.values().forEach(group -> responses.add(group.view()));
       return responses;

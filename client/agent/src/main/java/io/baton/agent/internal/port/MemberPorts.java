@@ -45,8 +45,7 @@ public final class MemberPorts implements AutoCloseable {
       Function<PromiseRequest, PromiseResponse> promiseHandler) {
     Credentials credentials = runtime.channels().credentials();
     Audit audit = new Audit(line -> runtime.log().info("audit: " + line));
-    HostPort bind =
-        settings.http().isEmpty() ? null : HostPort.parse(settings.http());
+    HostPort bind = settings.http().isEmpty() ? null : HostPort.parse(settings.http());
     PageAuthorizer.Readers readers =
         (name, page) ->
             roleEndpoints.groupsOn(page).stream()

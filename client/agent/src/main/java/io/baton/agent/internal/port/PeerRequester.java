@@ -1,7 +1,7 @@
 package io.baton.agent.internal.port;
 
 import io.baton.agent.internal.concurrent.AsyncLog;
-import io.baton.agent.internal.protocol.Peer;
+import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.proto.v1.AgreeRequest;
@@ -35,7 +35,7 @@ public final class PeerRequester {
    * Sends a request without blocking. If a response arrives, the callback receives the promised
    * milliseconds.
    */
-  public void requestPromise(Peer peer, PromiseRequest request, LongConsumer onResponse) {
+  public void requestPromise(PeerMember peer, PromiseRequest request, LongConsumer onResponse) {
     String peerLabel = "group=" + request.group() + " peer=" + peer.member() + "@" + peer.address();
     PeerServiceGrpc.newStub(channels.channelTo(peer.address()))
         .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)

@@ -118,7 +118,7 @@ public final class AgentCore {
   }
 
   /** Handles a leader hint, which may arrive on any connection. */
-  public void onLeaderHint(AgentInstant at, LeaderHint hint) {
+  public void onLeaderHint(AgentInstant at, KnownLeader hint) {
     beginInput(at);
     stream.onLeaderHint(hint, at.nanos());
     evaluate();
@@ -404,7 +404,9 @@ public final class AgentCore {
         return ReconnectPolicy.LossAtRisk.LEASE;
       }
     }
-    return session.id() != 0 ? ReconnectPolicy.LossAtRisk.SESSION : ReconnectPolicy.LossAtRisk.NOTHING;
+    return session.id() != 0
+        ? ReconnectPolicy.LossAtRisk.SESSION
+        : ReconnectPolicy.LossAtRisk.NOTHING;
   }
 
   private SessionTiming timing() {

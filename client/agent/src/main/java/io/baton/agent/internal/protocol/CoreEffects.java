@@ -78,7 +78,7 @@ public interface CoreEffects {
    * Sends a promise request to another member. A response, if one arrives, must be passed to {@link
    * AgentCore#onPromiseResponse} with the same number.
    */
-  void requestPromise(long number, Peer peer, PromiseRequest request);
+  void requestPromise(long number, PeerMember peer, PromiseRequest request);
 
   /**
    * Called when the member has failed under a lease, which makes it back off from further leases.
@@ -109,7 +109,7 @@ public interface CoreEffects {
    * Called when the health checks in the group's spec have changed. If there are new ones, the
    * member counts as SYNCING until its readiness is set again.
    */
-  default void checksChanged(String group, List<GroupCheck> checks) {}
+  default void checksChanged(String group, List<CheckDefinition> checks) {}
 
   /** Called when a group's active members, or its number of slots, have changed. */
   void viewChanged(String group, int slots, List<ActiveMember> active);

@@ -179,7 +179,9 @@ final class GroupMemberState {
   /** Handles an active member's request for a promise not to start any lease for a while. */
   PromiseResponse onPromiseRequest(PromiseRequest request, long now) {
     String refusalReason = refusalReason(request);
-    return refusalReason == null ? promises.grantPromise(now) : PromiseResponse.refused(refusalReason);
+    return refusalReason == null
+        ? promises.grantPromise(now)
+        : PromiseResponse.refused(refusalReason);
   }
 
   private @Nullable String refusalReason(PromiseRequest request) {

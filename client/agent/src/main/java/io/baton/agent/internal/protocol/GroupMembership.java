@@ -359,7 +359,8 @@ final class GroupMembership {
     }
   }
 
-  private @Nullable LeaseLifecycle adoptFromEarlierMembership(long epoch, List<GroupMembership> past, long now) {
+  private @Nullable LeaseLifecycle adoptFromEarlierMembership(
+      long epoch, List<GroupMembership> past, long now) {
     for (GroupMembership earlier : past) {
       LeaseLifecycle lease = earlier == this ? null : earlier.leases.get(epoch);
       if (lease != null) {

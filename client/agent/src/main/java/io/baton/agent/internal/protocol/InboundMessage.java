@@ -21,7 +21,7 @@ public sealed interface InboundMessage {
       long session,
       int driftPermille,
       long defaultTtlMillis,
-      LeaderHint leader,
+      KnownLeader leader,
       boolean devCluster)
       implements InboundMessage {
     /** Creates a welcome from a cluster that is not a development cluster. */
@@ -30,7 +30,7 @@ public sealed interface InboundMessage {
         long session,
         int driftPermille,
         long defaultTtlMillis,
-        LeaderHint leader) {
+        KnownLeader leader) {
       this(clusterId, session, driftPermille, defaultTtlMillis, leader, false);
     }
 
@@ -88,7 +88,7 @@ public sealed interface InboundMessage {
       Peers peers,
       List<AssignedLease> leases,
       @Nullable Cause ended,
-      List<GroupCheck> checks,
+      List<CheckDefinition> checks,
       boolean acceptsReleasing)
       implements InboundMessage {
     public Assignment {
@@ -110,9 +110,9 @@ public sealed interface InboundMessage {
    * @param afterPromises whether another member may be relying on promises. If so, a granted lease
    *     must not start until any promises of this member's earlier processes have expired
    */
-  record Peers(PeerList acknowledged, PeerList offered, boolean afterPromises) {
+  record Peers(OfferedPeers acknowledged, OfferedPeers offered, boolean afterPromises) {
     /** No peers. */
-    public static final Peers NONE = new Peers(PeerList.NONE, PeerList.NONE, false);
+    public static final Peers NONE = new Peers(OfferedPeers.NONE, OfferedPeers.NONE, false);
   }
 
   /**
@@ -233,7 +233,7 @@ public sealed interface InboundMessage {
   }
 
   /** Reports that another coordinator is the leader. */
-  record Leader(LeaderHint hint) implements InboundMessage {
+  record Leader(KnownLeader hint) implements InboundMessage {
     @Override
     public void accept(Handler handler) {
       handler.leader(this);

@@ -34,7 +34,7 @@ final class LeaderSelector {
   }
 
   /** Applies a hint, and returns whether it names a new leader to connect to. */
-  boolean applyHint(LeaderHint hint) {
+  boolean applyHint(KnownLeader hint) {
     adoptCoordinatorList(hint);
     boolean newer = hint.term() > term || (hint.term() == term && leader.isEmpty());
     if (!newer) {
@@ -53,7 +53,7 @@ final class LeaderSelector {
    * Adopts the newest list of coordinators regardless of the term, because the list can change
    * under one leader.
    */
-  private void adoptCoordinatorList(LeaderHint hint) {
+  private void adoptCoordinatorList(KnownLeader hint) {
     if (!hint.coordinators().isEmpty() && hint.revision() >= listRevision) {
       listRevision = hint.revision();
       Set<String> all = new LinkedHashSet<>(hint.coordinators());
@@ -67,7 +67,7 @@ final class LeaderSelector {
    * Adopts the hint in a welcome. Only the leader sends a welcome, so it overrides hints with
    * higher terms.
    */
-  void adopt(LeaderHint hint) {
+  void adopt(KnownLeader hint) {
     term = hint.term();
     leader = "";
     leaderUsable = false;
@@ -111,7 +111,7 @@ final class LeaderSelector {
    * Records that a coordinator has been elected, but does not serve requests yet. It stays
    * preferred, because no other coordinator will serve sooner.
    */
-  void onLeaderNotReady(LeaderHint hint) {
+  void onLeaderNotReady(KnownLeader hint) {
     applyHint(hint);
     leaderUsable = leaderUsable || hint.address().equals(leader);
   }

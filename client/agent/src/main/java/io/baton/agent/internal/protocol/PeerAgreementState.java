@@ -21,19 +21,19 @@ final class PeerAgreementState {
   private static final long REQUEST_INTERVAL = NanoTimes.SECOND / 2;
 
   private final LeaseDurations durations;
-  private final TreeMap<Long, PeerList> laterLists = new TreeMap<>();
-  private final Map<Peer, Long> promisedUntil = new HashMap<>();
+  private final TreeMap<Long, OfferedPeers> laterLists = new TreeMap<>();
+  private final Map<PeerMember, Long> promisedUntil = new HashMap<>();
   private final Map<Long, PendingRequest> pendingRequests = new HashMap<>();
-  private PeerList acknowledged = PeerList.NONE;
+  private OfferedPeers acknowledged = OfferedPeers.NONE;
   private long acknowledgedRevision;
   private boolean hasEverRelied;
   private long nextRequestTime = NanoTimes.DISTANT_PAST;
 
-  private record PendingRequest(Peer peer, long at, int suspensions) {}
+  private record PendingRequest(PeerMember peer, long at, int suspensions) {}
 
   /** Sends a numbered promise request to a peer. */
   interface RequestSender {
-    void send(long number, Peer peer);
+    void send(long number, PeerMember peer);
   }
 
   PeerAgreementState(LeaseDurations durations) {
@@ -64,7 +64,7 @@ final class PeerAgreementState {
     acknowledgedRevision = 0;
   }
 
-  private PeerList newest() {
+  private OfferedPeers newest() {
     return laterLists.isEmpty() ? acknowledged : laterLists.lastEntry().getValue();
   }
 
@@ -125,15 +125,15 @@ final class PeerAgreementState {
     pendingRequests
         .values()
         .removeIf(sent -> now.nanos() - sent.at() > GivenPromises.PROMISE_MILLIS * NanoTimes.MILLI);
-    for (Peer peer : requiredPeers()) {
+    for (PeerMember peer : requiredPeers()) {
       long number = numbers.getAsLong();
       pendingRequests.put(number, new PendingRequest(peer, now.nanos(), now.suspensions()));
       sender.send(number, peer);
     }
   }
 
-  private Set<Peer> requiredPeers() {
-    Set<Peer> all = new LinkedHashSet<>(acknowledged.peers());
+  private Set<PeerMember> requiredPeers() {
+    Set<PeerMember> all = new LinkedHashSet<>(acknowledged.peers());
     laterLists.values().forEach(list -> all.addAll(list.peers()));
     return all;
   }
@@ -168,7 +168,7 @@ final class PeerAgreementState {
       return NanoTimes.DISTANT_PAST;
     }
     long earliest = NanoTimes.NEVER;
-    for (Peer peer : requiredPeers()) {
+    for (PeerMember peer : requiredPeers()) {
       earliest = Math.min(earliest, promisedUntil.getOrDefault(peer, NanoTimes.DISTANT_PAST));
     }
     return earliest;

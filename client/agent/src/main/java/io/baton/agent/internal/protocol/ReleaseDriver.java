@@ -91,9 +91,9 @@ final class ReleaseDriver {
   }
 
   /**
-   * Returns when to interrupt a callback that blocks this lease. Callbacks run one at a time,
-   * so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that
-   * is. That call is interrupted while half of the waiting lease's time is still left.
+   * Returns when to interrupt a callback that blocks this lease. Callbacks run one at a time, so a
+   * lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that is.
+   * That call is interrupted while half of the waiting lease's time is still left.
    */
   private long unblockAt(LeaseLifecycle lease) {
     OverrunEscalation escalation = lease.escalation();

@@ -19,7 +19,7 @@ final class ReportedState {
   private Readiness reportedReadiness;
   private MemberProgress progress = MemberProgress.NONE;
   private MemberProgress sentProgress = MemberProgress.NONE;
-  private List<GroupCheck> checks = List.of();
+  private List<CheckDefinition> checks = List.of();
 
   ReportedState(Readiness readiness) {
     this.readiness = readiness;
@@ -44,7 +44,7 @@ final class ReportedState {
    * Sets the health checks of the group's spec, and returns whether they have changed. The member
    * is not ready until new checks have passed.
    */
-  boolean checks(List<GroupCheck> next) {
+  boolean checks(List<CheckDefinition> next) {
     if (next.equals(checks)) {
       return false;
     }

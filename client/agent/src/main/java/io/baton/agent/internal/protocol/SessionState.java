@@ -32,7 +32,7 @@ final class SessionState {
   }
 
   /** Returns whether the hint comes from a different cluster than the session's. */
-  boolean isForeign(LeaderHint hint) {
+  boolean isForeign(KnownLeader hint) {
     return !hint.clusterId().isEmpty() && !acceptsCluster(hint.clusterId());
   }
 

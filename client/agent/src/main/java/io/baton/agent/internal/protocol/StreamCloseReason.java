@@ -6,7 +6,7 @@ public sealed interface StreamCloseReason {
    * The coordinator did not process the request, because it is not serving as the leader. The
    * hint's address is empty if no leader is known.
    */
-  record NotLeader(LeaderHint hint) implements StreamCloseReason {
+  record NotLeader(KnownLeader hint) implements StreamCloseReason {
     /** Returns whether the coordinator is the leader itself, but does not serve requests yet. */
     boolean isUnreadyLeader(String address) {
       return hint.address().equals(address);

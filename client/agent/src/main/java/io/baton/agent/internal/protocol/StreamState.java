@@ -126,7 +126,7 @@ final class StreamState {
   }
 
   /** Handles a Welcome. Its sender is the leader, whichever address was used to reach it. */
-  void onWelcome(LeaderHint leader, long now) {
+  void onWelcome(KnownLeader leader, long now) {
     leaders.adopt(leader);
     refusals = 0;
     phase = Phase.WELCOMED;
@@ -237,7 +237,7 @@ final class StreamState {
    * Switches immediately to a leader with a higher term. Hints from another cluster are ignored
    * (protocol rule 13).
    */
-  void onLeaderHint(LeaderHint hint, long now) {
+  void onLeaderHint(KnownLeader hint, long now) {
     if (session.isForeign(hint) || !leaders.applyHint(hint)) {
       return;
     }

@@ -14,10 +14,10 @@ import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CallbackType;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.protocol.CoreConfig;
-import io.baton.agent.internal.protocol.GroupCheck;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.PromiseRequest;
@@ -76,7 +76,7 @@ public final class AgentEngine {
   private final PortAccessWatch accessWatch;
   private final AgentMeters meters;
   private final MemberPorts ports;
-  private final Consumer<LeaderHint> hintListener = this::onLeaderHint;
+  private final Consumer<KnownLeader> hintListener = this::onLeaderHint;
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
   private boolean stopped;
@@ -434,7 +434,7 @@ public final class AgentEngine {
     return driveAndGet((c, now) -> c.onPromiseRequest(now, request));
   }
 
-  private void onLeaderHint(LeaderHint leaderHint) {
+  private void onLeaderHint(KnownLeader leaderHint) {
     drive((c, now) -> c.onLeaderHint(now, leaderHint));
   }
 
@@ -500,7 +500,7 @@ public final class AgentEngine {
      * new checks have passed.
      */
     @Override
-    public void checksChanged(String group, List<GroupCheck> checks) {
+    public void checksChanged(String group, List<CheckDefinition> checks) {
       GroupRuntime groupRuntime = groupRuntimes.get(group);
       healthOf(group).setSpecChecks(checks);
       groupRuntime.readinessEvaluator(

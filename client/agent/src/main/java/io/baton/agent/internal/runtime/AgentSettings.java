@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoints the coordinators' addresses as host:port; empty in local mode
  * @param stateDirectory the state directory, or null if there is none
- * @param detectDeadPredecessors whether the state directory may prove that earlier processes are dead
+ * @param detectDeadPredecessors whether the state directory may prove that earlier processes are
+ *     dead
  * @param margin the safety margin, or zero for the default
  * @param closeTimeout the close timeout, or null for the default
  * @param expectsRestart whether the process is expected to restart after the agent is closed

@@ -11,11 +11,11 @@ import io.baton.agent.internal.concurrent.SerialExecutor;
 import io.baton.agent.internal.concurrent.ThreadPerTaskExecutor;
 import io.baton.agent.internal.port.PeerRequester;
 import io.baton.agent.internal.protocol.CallbackType;
+import io.baton.agent.internal.protocol.CheckDefinition;
 import io.baton.agent.internal.protocol.CoreEffects;
-import io.baton.agent.internal.protocol.GroupCheck;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.OutboundMessage;
-import io.baton.agent.internal.protocol.Peer;
+import io.baton.agent.internal.protocol.PeerMember;
 import io.baton.agent.internal.protocol.PromiseRequest;
 import io.baton.agent.internal.transport.GrpcTransport;
 import io.baton.agent.internal.transport.LocalTransport;
@@ -57,7 +57,7 @@ final class EffectDispatcher implements CoreEffects {
 
     void promiseReceived(String group, long number, long promisedMillis);
 
-    void checksChanged(String group, List<GroupCheck> checks);
+    void checksChanged(String group, List<CheckDefinition> checks);
   }
 
   private final Inputs inputs;
@@ -136,7 +136,7 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void requestPromise(long number, Peer peer, PromiseRequest request) {
+  public void requestPromise(long number, PeerMember peer, PromiseRequest request) {
     outbox.execute(
         () ->
             peers.requestPromise(
@@ -266,7 +266,7 @@ final class EffectDispatcher implements CoreEffects {
   }
 
   @Override
-  public void checksChanged(String group, List<GroupCheck> checks) {
+  public void checksChanged(String group, List<CheckDefinition> checks) {
     inputs.checksChanged(group, checks);
   }
 

@@ -11,7 +11,7 @@ import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
 import io.baton.agent.internal.protocol.InboundMessage;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.transport.CoordinatorChannels;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +73,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
     deliver(
         engine,
         new InboundMessage.Welcome(
-            GROUP, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
+            GROUP, SESSION, 0, TTL_MILLIS, new KnownLeader(1, "", List.of())));
     deliver(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
     InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS);
     deliver(engine, new InboundMessage.Ack(SESSION, 1, 1, List.of(covered)));

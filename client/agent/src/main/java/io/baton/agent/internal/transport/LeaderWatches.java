@@ -2,7 +2,7 @@ package io.baton.agent.internal.transport;
 
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.protocol.Backoff;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchLeaderRequest;
 import io.grpc.CallOptions;
@@ -48,7 +48,7 @@ public final class LeaderWatches implements AutoCloseable {
    * Subscribes a listener to the hints of the given coordinators, and replaces its previous
    * subscriptions.
    */
-  public void subscribe(Consumer<LeaderHint> listener, Set<String> addresses) {
+  public void subscribe(Consumer<KnownLeader> listener, Set<String> addresses) {
     Set<Watch> replay = new HashSet<>();
     synchronized (this) {
       for (String address : addresses) {
@@ -69,7 +69,7 @@ public final class LeaderWatches implements AutoCloseable {
     }
   }
 
-  public void unsubscribe(Consumer<LeaderHint> listener) {
+  public void unsubscribe(Consumer<KnownLeader> listener) {
     subscribe(listener, Set.of());
   }
 
@@ -102,9 +102,9 @@ public final class LeaderWatches implements AutoCloseable {
   /** The leader watch on one coordinator. */
   private final class Watch {
     private final String address;
-    private final Set<Consumer<LeaderHint>> listeners = new HashSet<>();
+    private final Set<Consumer<KnownLeader>> listeners = new HashSet<>();
     private @Nullable ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;
-    private @Nullable LeaderHint latest;
+    private @Nullable KnownLeader latest;
     private @Nullable ScheduledFuture<?> retry;
     private final Backoff backoff =
         new Backoff(new SplittableRandom(), MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
@@ -113,8 +113,8 @@ public final class LeaderWatches implements AutoCloseable {
       this.address = address;
     }
 
-    void startOrReplay(Consumer<LeaderHint> listener) {
-      LeaderHint hint;
+    void startOrReplay(Consumer<KnownLeader> listener) {
+      KnownLeader hint;
       synchronized (LeaderWatches.this) {
         hint = latest;
         if (call == null) {
@@ -151,8 +151,8 @@ public final class LeaderWatches implements AutoCloseable {
       }
     }
 
-    private void onHint(LeaderHint hint) {
-      Set<Consumer<LeaderHint>> recipients;
+    private void onHint(KnownLeader hint) {
+      Set<Consumer<KnownLeader>> recipients;
       synchronized (LeaderWatches.this) {
         boolean newLeader = !hint.equals(latest) && !hint.address().isEmpty();
         latest = hint;

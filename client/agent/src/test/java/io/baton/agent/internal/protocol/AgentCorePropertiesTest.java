@@ -242,7 +242,7 @@ class AgentCorePropertiesTest {
         }
         case 2 -> input(() -> core.resign(now(), GROUP, random.nextBoolean(), ""));
         default ->
-            input(() -> core.onLeaderHint(now(), new LeaderHint(++revision, "n3:1", List.of())));
+            input(() -> core.onLeaderHint(now(), new KnownLeader(++revision, "n3:1", List.of())));
       }
     }
 
@@ -294,7 +294,7 @@ class AgentCorePropertiesTest {
         session = ++revision;
       }
       receive(
-          new InboundMessage.Welcome("c", session, 10, 5_000, new LeaderHint(0, "", List.of())));
+          new InboundMessage.Welcome("c", session, 10, 5_000, new KnownLeader(0, "", List.of())));
       List<Assignment> present = joinRevision == 0 ? List.of() : List.of(assignment());
       receive(new InboundMessage.CompleteSet(session, revision, present));
     }
@@ -595,7 +595,7 @@ class AgentCorePropertiesTest {
     }
 
     @Override
-    public void requestPromise(long number, Peer peer, PromiseRequest ask) {}
+    public void requestPromise(long number, PeerMember peer, PromiseRequest ask) {}
 
     @Override
     public void phaseChanged(LeaseLifecycle lease) {

@@ -37,8 +37,8 @@ final class CoreScript implements CoreEffects {
   long keepaliveMillis;
   CoordinatorLossPolicy lossPolicy = CoordinatorLossPolicy.STOP;
   InboundMessage.Peers peers = InboundMessage.Peers.NONE;
-  final Map<Long, Peer> asked = new LinkedHashMap<>();
-  List<GroupCheck> checks = List.of();
+  final Map<Long, PeerMember> asked = new LinkedHashMap<>();
+  List<CheckDefinition> checks = List.of();
   long promoteMillis = 30_000;
   long demoteMillis = 5_000;
   long revision = JOIN_REVISION;
@@ -177,7 +177,7 @@ final class CoreScript implements CoreEffects {
   void welcome(long session, Assignment... present) {
     receive(
         new InboundMessage.Welcome(
-            "cluster", session, 10, 5_000, new LeaderHint(1, address, List.of())));
+            "cluster", session, 10, 5_000, new KnownLeader(1, address, List.of())));
     receive(new InboundMessage.CompleteSet(session, ++revision, List.of(present)));
   }
 
@@ -321,7 +321,7 @@ final class CoreScript implements CoreEffects {
    * which are dropped.
    */
   void promiseAllBut(String... members) {
-    Map<Long, Peer> requests = new LinkedHashMap<>(asked);
+    Map<Long, PeerMember> requests = new LinkedHashMap<>(asked);
     asked.clear();
     requests.forEach(
         (number, peer) -> {
@@ -460,7 +460,7 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void requestPromise(long number, Peer peer, PromiseRequest ask) {
+  public void requestPromise(long number, PeerMember peer, PromiseRequest ask) {
     asked.put(number, peer);
     lines.add("ask " + peer.member() + " under " + ask.epoch());
   }
@@ -478,8 +478,8 @@ final class CoreScript implements CoreEffects {
   }
 
   @Override
-  public void checksChanged(String group, List<GroupCheck> now) {
-    lines.add("checks " + now.stream().map(GroupCheck::name).toList());
+  public void checksChanged(String group, List<CheckDefinition> now) {
+    lines.add("checks " + now.stream().map(CheckDefinition::name).toList());
   }
 
   @Override

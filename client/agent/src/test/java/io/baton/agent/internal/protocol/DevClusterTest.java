@@ -13,7 +13,7 @@ class DevClusterTest {
   private final CoreScript script = new CoreScript();
 
   private void welcome(String clusterId, boolean dev) {
-    LeaderHint leader = new LeaderHint(1, script.address, List.of());
+    KnownLeader leader = new KnownLeader(1, script.address, List.of());
     script.receive(new InboundMessage.Welcome(clusterId, SESSION, 10, 5_000, leader, dev));
     script.receive(new InboundMessage.CompleteSet(SESSION, ++script.revision, List.of()));
   }

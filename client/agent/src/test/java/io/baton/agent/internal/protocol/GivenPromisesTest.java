@@ -79,7 +79,7 @@ class GivenPromisesTest {
 
   @Test
   void honorsPossiblePromisesOfPreviousIncarnations() {
-    script.peers = new InboundMessage.Peers(PeerList.NONE, PeerList.NONE, true);
+    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true);
     script.joined();
     script.advance(500);
 

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
  * reports until they pass.
  */
 final class GroupChecksTest {
-  private static final GroupCheck DISK =
-      new GroupCheck("disk", GroupCheck.Kind.DISK, List.of("/"), 1, 2_000, 1_000, 1, 3);
+  private static final CheckDefinition DISK =
+      new CheckDefinition("disk", CheckDefinition.Kind.DISK, List.of("/"), 1, 2_000, 1_000, 1, 3);
 
-  private static final GroupCheck WEB =
-      new GroupCheck("web", GroupCheck.Kind.TCP, List.of("h:80"), 0, 2_000, 1_000, 1, 3);
+  private static final CheckDefinition WEB =
+      new CheckDefinition("web", CheckDefinition.Kind.TCP, List.of("h:80"), 0, 2_000, 1_000, 1, 3);
 
   private final CoreScript script = new CoreScript();
 

@@ -22,7 +22,7 @@ final class LeaderSelectorTest {
   @Test
   void stopsSkippingAnUnresponsiveCoordinatorOnceItIsElected() {
     leaders.silent("n2");
-    assertThat(leaders.applyHint(new LeaderHint(7, "n2", List.of()))).isTrue();
+    assertThat(leaders.applyHint(new KnownLeader(7, "n2", List.of()))).isTrue();
     leaders.markFailed("n2");
 
     assertThat(nextFour()).contains("n2");

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class PeerAgreementStateTest {
   private static final long DEADLINE_MILLIS = 8_900;
   private static final long PROMISE_MILLIS = 1_730;
-  private static final Peer B = new Peer("b", "ib", "b:1");
-  private static final Peer C = new Peer("c", "ic", "c:1");
+  private static final PeerMember B = new PeerMember("b", "ib", "b:1");
+  private static final PeerMember C = new PeerMember("c", "ic", "c:1");
 
   private final CoreScript script = new CoreScript();
   private LeaseLifecycle lease;
@@ -29,18 +29,18 @@ class PeerAgreementStateTest {
     lease = script.activate(30);
   }
 
-  private static PeerList list(long revision, Peer... peers) {
-    return new PeerList(revision, List.of(peers));
+  private static OfferedPeers list(long revision, PeerMember... peers) {
+    return new OfferedPeers(revision, List.of(peers));
   }
 
-  private void receivePeerLists(PeerList acknowledged, PeerList offered) {
+  private void receivePeerLists(OfferedPeers acknowledged, OfferedPeers offered) {
     script.peers = new InboundMessage.Peers(acknowledged, offered, false);
     script.welcome(CoreScript.SESSION, script.assignment(hold(30)));
     script.takeEffects();
   }
 
-  private void relyOn(Peer... peers) {
-    receivePeerLists(PeerList.NONE, list(40, peers));
+  private void relyOn(PeerMember... peers) {
+    receivePeerLists(OfferedPeers.NONE, list(40, peers));
     receivePeerLists(list(40, peers), list(40, peers));
   }
 
@@ -106,7 +106,7 @@ class PeerAgreementStateTest {
 
   @Test
   void requestsNoPromisesUntilTheClusterConfirmsThePeerList() {
-    receivePeerLists(PeerList.NONE, list(40, B));
+    receivePeerLists(OfferedPeers.NONE, list(40, B));
     assertThat(script.lastReport().peersRevision()).isEqualTo(40);
 
     advanceWithPromises(DEADLINE_MILLIS + 100);
@@ -172,7 +172,7 @@ class PeerAgreementStateTest {
   @Test
   void aLateStopIsReportedUntilTheClusterRecordsIt() {
     script.receive(script.assignment(CoreScript.stop(30)));
-    script.peers = new InboundMessage.Peers(PeerList.NONE, PeerList.NONE, true);
+    script.peers = new InboundMessage.Peers(OfferedPeers.NONE, OfferedPeers.NONE, true);
     script.receive(script.assignment());
     assertThat(script.lastReport().stoppedEpoch()).isZero();
 

@@ -276,7 +276,7 @@ class ReleaseRequestTest {
 
   @Test
   void underHoldIfPeersAgreeAStopLastsAsLongAsThePromises() {
-    PeerList peers = new PeerList(40, List.of(new Peer("b", "ib", "b:1")));
+    OfferedPeers peers = new OfferedPeers(40, List.of(new PeerMember("b", "ib", "b:1")));
     script.lossPolicy = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
     script.peers = new InboundMessage.Peers(peers, peers, false);
     LeaseLifecycle lease = inOnPassive();

@@ -231,15 +231,15 @@ class StreamTest {
   @Test
   void aHintOfAHigherTermIsFollowedAtOnceAndALowerOneNever() {
     script.takeEffects();
-    script.core.onLeaderHint(script.now(), new LeaderHint(5, "n9:1", List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader(5, "n9:1", List.of()));
     assertThat(script.address).isEqualTo("n9:1");
-    script.core.onLeaderHint(script.now(), new LeaderHint(4, "n8:1", List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader(4, "n8:1", List.of()));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
   @Test
   void aFailedLeaderIsNotRetriedOnAHintOfTheSameTerm() {
-    script.core.onLeaderHint(script.now(), new LeaderHint(5, "n9:1", List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader(5, "n9:1", List.of()));
     script.core.onStreamClosed(
         script.now(), script.stream, new StreamCloseReason.Broken("refused"));
     script.advance(150);
@@ -247,14 +247,14 @@ class StreamTest {
     script.core.onStreamClosed(
         script.now(),
         script.stream,
-        new StreamCloseReason.NotLeader(new LeaderHint(5, "n9:1", List.of())));
+        new StreamCloseReason.NotLeader(new KnownLeader(5, "n9:1", List.of())));
     script.advance(150);
     assertThat(script.address).isNotEqualTo("n9:1");
   }
 
   @Test
   void retriesOnlyTheNewLeaderUntilItServes() {
-    LeaderHint itself = new LeaderHint(5, "n9:1", List.of());
+    KnownLeader itself = new KnownLeader(5, "n9:1", List.of());
     script.core.onLeaderHint(script.now(), itself);
     for (int i = 0; i < 5; i++) {
       script.takeEffects();
@@ -276,7 +276,7 @@ class StreamTest {
       script.core.onStreamClosed(
           script.now(),
           script.stream,
-          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
+          new StreamCloseReason.NotLeader(new KnownLeader(0, "", List.of())));
       script.advance(100);
     }
     Set<String> tried = new HashSet<>();
@@ -284,7 +284,7 @@ class StreamTest {
       script.core.onStreamClosed(
           script.now(),
           script.stream,
-          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
+          new StreamCloseReason.NotLeader(new KnownLeader(0, "", List.of())));
       script.advance(300);
       tried.add(script.address);
     }
@@ -298,7 +298,7 @@ class StreamTest {
       script.core.onStreamClosed(
           script.now(),
           script.stream,
-          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
+          new StreamCloseReason.NotLeader(new KnownLeader(0, "", List.of())));
       script.advance(100);
     }
     assertThat(script.takeEffects().stream().filter(line -> line.startsWith("open")))
@@ -312,7 +312,7 @@ class StreamTest {
   void aMissingLeaderIsReportedOnlyIfItPersists() {
     CoreScript fresh = new CoreScript();
     fresh.core.start(fresh.now());
-    StreamCloseReason noLeader = new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of()));
+    StreamCloseReason noLeader = new StreamCloseReason.NotLeader(new KnownLeader(0, "", List.of()));
     for (int i = 0; i < 10; i++) {
       fresh.core.onStreamClosed(fresh.now(), fresh.stream, noLeader);
       fresh.advance(100);
@@ -361,7 +361,7 @@ class StreamTest {
           script.now(), script.stream, new StreamCloseReason.Broken("refused"));
       script.advance(100);
     }
-    LeaderHint leader = new LeaderHint(5, "n2:1", List.of());
+    KnownLeader leader = new KnownLeader(5, "n2:1", List.of());
     script.core.onLeaderHint(script.now(), leader);
     script.takeEffects();
     for (int i = 0; i < 5; i++) {
@@ -389,7 +389,7 @@ class StreamTest {
 
   @Test
   void aForeignClusterOfAHigherTermDoesNotCaptureTheAgent() {
-    LeaderHint foreign = new LeaderHint(50, "f1:1", List.of("f1:1", "f2:1"));
+    KnownLeader foreign = new KnownLeader(50, "f1:1", List.of("f1:1", "f2:1"));
     script.core.onLeaderHint(script.now(), foreign);
     assertThat(script.address).isEqualTo("f1:1");
     script.core.onStreamClosed(
@@ -398,7 +398,7 @@ class StreamTest {
     script.advance(100);
     assertThat(script.address).startsWith("n");
     script.welcome();
-    script.core.onLeaderHint(script.now(), new LeaderHint(2, "n9:1", List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader(2, "n9:1", List.of()));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
@@ -406,10 +406,10 @@ class StreamTest {
   void aHintOfAnotherClusterIsIgnoredWhateverItsTerm() {
     String own = script.address;
     script.core.onLeaderHint(
-        script.now(), new LeaderHint("other", 50, "f1:1", 0, List.of("f1:1", "f2:1")));
+        script.now(), new KnownLeader("other", 50, "f1:1", 0, List.of("f1:1", "f2:1")));
     assertThat(script.address).isEqualTo(own);
     assertThat(script.core.coordinators()).containsExactly("n1:1", "n2:1", "n3:1");
-    script.core.onLeaderHint(script.now(), new LeaderHint("cluster", 2, "n9:1", 0, List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of()));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
@@ -418,11 +418,11 @@ class StreamTest {
   void usesTheNewestCoordinatorListEvenWithinOneTerm() {
     script.welcome();
     script.core.onLeaderHint(
-        script.now(), new LeaderHint("cluster", 1, script.address, 30, List.of("n4:1", "n5:1")));
+        script.now(), new KnownLeader("cluster", 1, script.address, 30, List.of("n4:1", "n5:1")));
     assertThat(script.core.coordinators()).contains("n4:1", "n5:1");
 
     script.core.onLeaderHint(
-        script.now(), new LeaderHint("cluster", 1, script.address, 20, List.of("n2:1")));
+        script.now(), new KnownLeader("cluster", 1, script.address, 20, List.of("n2:1")));
     assertThat(script.core.coordinators())
         .as("coordinators after an outdated list")
         .contains("n4:1", "n5:1");
@@ -433,12 +433,12 @@ class StreamTest {
     script.core.onStreamClosed(
         script.now(),
         script.stream,
-        new StreamCloseReason.NotLeader(new LeaderHint("other", 50, "f1:1", 0, List.of())));
+        new StreamCloseReason.NotLeader(new KnownLeader("other", 50, "f1:1", 0, List.of())));
     for (int i = 0; i < 5; i++) {
       script.advance(100);
       assertThat(script.address).startsWith("n");
     }
-    script.core.onLeaderHint(script.now(), new LeaderHint("cluster", 2, "n9:1", 0, List.of()));
+    script.core.onLeaderHint(script.now(), new KnownLeader("cluster", 2, "n9:1", 0, List.of()));
     assertThat(script.address).isEqualTo("n9:1");
   }
 
@@ -460,7 +460,7 @@ class StreamTest {
     script.activate(30);
     script.takeEffects();
     script.receive(
-        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new LeaderHint(1, "", List.of())));
+        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new KnownLeader(1, "", List.of())));
     assertThat(script.takeEffects()).contains("onPassive 30 LOST");
   }
 

@@ -11,7 +11,7 @@ import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.AgentInstant;
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.ManualThreads.Behavior;
 import java.time.Duration;
@@ -189,7 +189,7 @@ class AgentEngineTest {
   void aStoppedEngineDoesNotResubscribeToLeaderWatches() {
     startQuietly();
     engine.stop();
-    LeaderHint another = new LeaderHint(1, "", List.of("elsewhere:1"));
+    KnownLeader another = new KnownLeader(1, "", List.of("elsewhere:1"));
     engine.drive((core, now) -> core.onLeaderHint(now, another));
     others.runAll();
     assertThat(runtime.leaderWatches().isEmpty()).isTrue();

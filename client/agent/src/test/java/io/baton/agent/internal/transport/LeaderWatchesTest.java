@@ -3,7 +3,7 @@ package io.baton.agent.internal.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.KnownLeader;
 import io.baton.agent.internal.runtime.FakeCoordinator;
 import io.baton.proto.v1.CoordinatorAddress;
 import java.util.List;
@@ -46,8 +46,8 @@ class LeaderWatchesTest {
 
   private final ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
   private final CoordinatorChannels channels = new CoordinatorChannels(pool, pool);
-  private final List<LeaderHint> hints = new CopyOnWriteArrayList<>();
-  private final Consumer<LeaderHint> listener = hints::add;
+  private final List<KnownLeader> hints = new CopyOnWriteArrayList<>();
+  private final Consumer<KnownLeader> listener = hints::add;
 
   @AfterEach
   void stop() {

@@ -69,7 +69,8 @@ public final class StatusCommand extends ClusterSubcommand {
           display ->
               check
                   ? diagnosis.text()
-                  : ClusterStatusText.render(status, respondingCoordinators, possibleLevel, display));
+                  : ClusterStatusText.render(
+                      status, respondingCoordinators, possibleLevel, display));
     }
     return check ? exitCode(diagnosis.health()) : ExitCode.OK;
   }

@@ -2,7 +2,7 @@ package io.baton.spring;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,9 +12,9 @@ import java.util.Map;
  */
 public final class AgentReport {
   private final Agent agent;
-  private final Groups groups;
+  private final ConfiguredGroups groups;
 
-  AgentReport(Agent agent, Groups groups) {
+  AgentReport(Agent agent, ConfiguredGroups groups) {
     this.agent = agent;
     this.groups = groups;
   }
@@ -36,7 +36,7 @@ public final class AgentReport {
     return details;
   }
 
-  private Map<String, Object> detailsOf(Groups.Membership membership) {
+  private Map<String, Object> detailsOf(ConfiguredGroups.Membership membership) {
     String group = membership.group();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("group", group);

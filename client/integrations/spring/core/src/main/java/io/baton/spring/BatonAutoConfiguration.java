@@ -4,8 +4,8 @@ import io.baton.agent.Agent;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.metrics.AgentMetrics;
 import io.baton.agent.runtime.AgentRuntime;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
-import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.config.AgentFactory;
@@ -73,7 +73,7 @@ public final class BatonAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static OnlyWhileActiveProcessor batonProcessor(
-      ObjectProvider<Groups> groups,
+      ObjectProvider<ConfiguredGroups> groups,
       ObjectProvider<LeaseGuard> guard,
       ObjectProvider<SkippedCalls> skippedCalls,
       Environment environment) {
@@ -89,8 +89,8 @@ public final class BatonAutoConfiguration {
   }
 
   @Bean
-  Groups batonGroups(BatonProperties properties, ExtendedProperties extended) {
-    return new Groups(properties, extended);
+  ConfiguredGroups batonGroups(BatonProperties properties, ExtendedProperties extended) {
+    return new ConfiguredGroups(properties, extended);
   }
 
   @Bean
@@ -119,7 +119,7 @@ public final class BatonAutoConfiguration {
 
   @Bean
   ApplicationRoles batonRole(
-      Groups groups,
+      ConfiguredGroups groups,
       ConfigurableApplicationContext context,
       ObjectProvider<TransactionFencing> fencing) {
     return new ApplicationRoles(groups, context, lazily(fencing));
@@ -137,7 +137,7 @@ public final class BatonAutoConfiguration {
   Agent batonAgent(
       BatonProperties properties,
       ExtendedProperties extended,
-      Groups groups,
+      ConfiguredGroups groups,
       ApplicationRoles roles,
       Coordination coordination,
       AgentStarter starter,
@@ -149,7 +149,7 @@ public final class BatonAutoConfiguration {
   @Bean
   AgentLifecycle batonLifecycle(
       Agent agent,
-      Groups groups,
+      ConfiguredGroups groups,
       ApplicationRoles roles,
       Coordination coordination,
       ApplicationContext context) {
@@ -177,12 +177,12 @@ public final class BatonAutoConfiguration {
   @Bean
   @Lazy
   @ConditionalOnMissingBean
-  Locks batonLocks(Agent agent, Groups groups) {
+  Locks batonLocks(Agent agent, ConfiguredGroups groups) {
     return agent.locks(groups.defaultGroup().group());
   }
 
   @Bean
-  AgentReport batonReport(Agent agent, Groups groups) {
+  AgentReport batonReport(Agent agent, ConfiguredGroups groups) {
     return new AgentReport(agent, groups);
   }
 

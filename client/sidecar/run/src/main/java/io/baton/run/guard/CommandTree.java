@@ -40,7 +40,7 @@ final class CommandTree {
 
   private final ProgramStarter starter;
   private final RunningHooks hooks;
-  private final Response.Sender supervisor;
+  private final GuardResponse.Sender supervisor;
   private final List<Long> killRequests = new ArrayList<>();
   private final Set<String> signalled = new HashSet<>();
 
@@ -52,7 +52,7 @@ final class CommandTree {
   private ExitStatus status = ExitStatus.killedBy(Signal.KILL);
   private Reason reason = Reason.NORMAL;
 
-  CommandTree(ProgramStarter starter, RunningHooks hooks, Response.Sender supervisor) {
+  CommandTree(ProgramStarter starter, RunningHooks hooks, GuardResponse.Sender supervisor) {
     this.starter = starter;
     this.hooks = hooks;
     this.supervisor = supervisor;
@@ -67,7 +67,7 @@ final class CommandTree {
     state = State.RUNNING;
     reason = Reason.NORMAL;
     follow(child.pid());
-    supervisor.send(id, new Response.Started());
+    supervisor.send(id, new GuardResponse.Started());
   }
 
   private void follow(int pid) {
@@ -194,9 +194,10 @@ final class CommandTree {
     Run finished = run;
     run = null;
     if (finished != null) {
-      supervisor.send(finished.id(), new Response.Exited(finished.child().exit(status, reason)));
+      supervisor.send(
+          finished.id(), new GuardResponse.Exited(finished.child().exit(status, reason)));
     }
-    killRequests.forEach(id -> supervisor.send(id, Response.OK));
+    killRequests.forEach(id -> supervisor.send(id, GuardResponse.OK));
     killRequests.clear();
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.run.guard;
 
 import io.baton.run.guard.GuardConnection.Call;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,11 +24,11 @@ public final class GuardClient implements AutoCloseable {
   /** How long the guard has for a kill before the supervisor also kills the processes itself. */
   private static final Duration KILL_TIMEOUT = Duration.ofMillis(100);
 
-  private final Request.Configure configuration;
+  private final GuardRequest.Configure configuration;
   private final Consumer<String> log;
   private final Object startLock = new Object();
   private @Nullable GuardConnection connection;
-  private Request.@Nullable Arm armed;
+  private GuardRequest.@Nullable Arm armed;
   private boolean closed;
 
   /**
@@ -40,9 +40,12 @@ public final class GuardClient implements AutoCloseable {
    * @throws IOException if the guard does not start
    */
   public GuardClient(
-      Inheritance inheritance, Containment containment, String marker, Consumer<String> log)
+      InheritedEnvironment inheritance,
+      Containment containment,
+      String marker,
+      Consumer<String> log)
       throws IOException, InterruptedException {
-    this.configuration = new Request.Configure(inheritance, containment, marker);
+    this.configuration = new GuardRequest.Configure(inheritance, containment, marker);
     this.log = log;
     var unused = connect();
   }
@@ -58,11 +61,11 @@ public final class GuardClient implements AutoCloseable {
               configuration.containment(), configuration.inheritance().descriptors());
       boolean ready = false;
       try {
-        Response response = await(next.send(configuration).done(), START_TIMEOUT);
-        if (response instanceof Response.Failed failed) {
+        GuardResponse response = await(next.send(configuration).done(), START_TIMEOUT);
+        if (response instanceof GuardResponse.Failed failed) {
           throw new IOException("the guard process did not start: " + failed.message());
         }
-        if (!Response.OK.equals(response)) {
+        if (!GuardResponse.OK.equals(response)) {
           throw new IOException("the guard process did not start");
         }
         install(next);
@@ -109,7 +112,7 @@ public final class GuardClient implements AutoCloseable {
    *     dies before the deadline
    */
   public synchronized void arm(long deadlineNanos, @Nullable Program onExpiry) {
-    Request.Arm arm = new Request.Arm(deadlineNanos, onExpiry);
+    GuardRequest.Arm arm = new GuardRequest.Arm(deadlineNanos, onExpiry);
     armed = arm;
     current().ifPresent(guard -> guard.send(arm));
   }
@@ -117,7 +120,7 @@ public final class GuardClient implements AutoCloseable {
   /** Removes the deadline. */
   public synchronized void disarm() {
     armed = null;
-    current().ifPresent(guard -> guard.send(new Request.Disarm()));
+    current().ifPresent(guard -> guard.send(new GuardRequest.Disarm()));
   }
 
   /**
@@ -128,11 +131,11 @@ public final class GuardClient implements AutoCloseable {
    */
   public CompletableFuture<ProgramExit> startCommand(Program program, boolean forking)
       throws IOException, InterruptedException {
-    Call call = send(connect(), new Request.StartCommand(program, forking));
-    if (await(call.started(), NO_TIMEOUT) instanceof Response.Failed failed) {
+    Call call = send(connect(), new GuardRequest.StartCommand(program, forking));
+    if (await(call.started(), NO_TIMEOUT) instanceof GuardResponse.Failed failed) {
       throw new IOException(failed.message());
     }
-    return call.done().thenApply(response -> ((Response.Exited) response).exit());
+    return call.done().thenApply(response -> ((GuardResponse.Exited) response).exit());
   }
 
   /**
@@ -144,28 +147,28 @@ public final class GuardClient implements AutoCloseable {
    */
   public ProgramExit runHook(Program program, Duration timeout)
       throws IOException, InterruptedException {
-    return run(new Request.RunHook(program, false), timeout);
+    return run(new GuardRequest.RunHook(program, false), timeout);
   }
 
   /** Runs a health check, whose output is not logged. An interrupt kills it. */
   public ProgramExit runCheck(Program program) throws IOException, InterruptedException {
-    return run(new Request.RunHook(program, true), NO_TIMEOUT);
+    return run(new GuardRequest.RunHook(program, true), NO_TIMEOUT);
   }
 
-  private ProgramExit run(Request.RunHook request, Duration timeout)
+  private ProgramExit run(GuardRequest.RunHook request, Duration timeout)
       throws IOException, InterruptedException {
     GuardConnection guard = connect();
     Call call = send(guard, request);
     try {
-      Response response = await(call.done(), timeout);
-      if (response instanceof Response.Exited exited) {
+      GuardResponse response = await(call.done(), timeout);
+      if (response instanceof GuardResponse.Exited exited) {
         return exited.exit();
       }
       throw new IOException(
-          response instanceof Response.Failed failed ? failed.message() : "timed out");
+          response instanceof GuardResponse.Failed failed ? failed.message() : "timed out");
     } finally {
       if (!call.done().isDone()) {
-        var unused = send(guard, new Request.KillHook(call.id()));
+        var unused = send(guard, new GuardRequest.KillHook(call.id()));
         call.done().join();
       }
     }
@@ -175,12 +178,12 @@ public final class GuardClient implements AutoCloseable {
    * Kills the background processes of role hooks that have exited, and waits until they are gone.
    */
   public void killHookJobs(boolean spareLatest) throws InterruptedException {
-    var unused = request(new Request.KillHookJobs(spareLatest));
+    var unused = request(new GuardRequest.KillHookJobs(spareLatest));
   }
 
   /** Sends a signal to the command's main process, if it is running. Does not wait. */
   public void forward(Signal signal) {
-    current().ifPresent(guard -> send(guard, new Request.SendSignal(signal, false)));
+    current().ifPresent(guard -> send(guard, new GuardRequest.SendSignal(signal, false)));
   }
 
   /**
@@ -188,7 +191,7 @@ public final class GuardClient implements AutoCloseable {
    * whether the signal was sent.
    */
   public boolean signalIfHandled(Signal signal) throws InterruptedException {
-    return Response.OK.equals(request(new Request.SendSignal(signal, true)));
+    return GuardResponse.OK.equals(request(new GuardRequest.SendSignal(signal, true)));
   }
 
   /**
@@ -196,7 +199,7 @@ public final class GuardClient implements AutoCloseable {
    * behind. Does not wait.
    */
   public void stopCommand(Signal signal) {
-    current().ifPresent(guard -> send(guard, new Request.StopCommand(signal)));
+    current().ifPresent(guard -> send(guard, new GuardRequest.StopCommand(signal)));
   }
 
   /** Kills the command's processes, and returns when they are gone, even if interrupted. */
@@ -204,7 +207,8 @@ public final class GuardClient implements AutoCloseable {
     current()
         .ifPresent(
             guard -> {
-              CompletableFuture<Response> done = send(guard, new Request.KillCommand()).done();
+              CompletableFuture<GuardResponse> done =
+                  send(guard, new GuardRequest.KillCommand()).done();
               if (!completesWithin(done, KILL_TIMEOUT)) {
                 guard.process().killDescendants();
               }
@@ -212,20 +216,20 @@ public final class GuardClient implements AutoCloseable {
             });
   }
 
-  private @Nullable Response request(Request request) throws InterruptedException {
+  private @Nullable GuardResponse request(GuardRequest request) throws InterruptedException {
     Optional<GuardConnection> guard = current();
     return guard.isPresent() ? await(send(guard.get(), request).done(), NO_TIMEOUT) : null;
   }
 
-  private static Call send(GuardConnection guard, Request request) {
+  private static Call send(GuardConnection guard, GuardRequest request) {
     Call call = guard.send(request);
     guard.process().resume();
     return call;
   }
 
   /** Waits for the response, and returns null if the timeout expires first. */
-  private static @Nullable Response await(CompletableFuture<Response> response, Duration timeout)
-      throws InterruptedException {
+  private static @Nullable GuardResponse await(
+      CompletableFuture<GuardResponse> response, Duration timeout) throws InterruptedException {
     try {
       return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -19,19 +19,20 @@ import java.util.concurrent.CompletableFuture;
  */
 final class GuardConnection {
   /** The response to every request that a dead guard has left open. */
-  static final Response GUARD_DIED =
-      new Response.Exited(
+  static final GuardResponse GUARD_DIED =
+      new GuardResponse.Exited(
           new ProgramExit(
               ExitStatus.killedBy(Signal.KILL), ProgramExit.Reason.GUARD_DIED, List.of()));
 
   /**
    * A request in progress.
    *
-   * @param started completes with {@link Response.Started}, or else with the final response
+   * @param started completes with {@link GuardResponse.Started}, or else with the final response
    */
-  record Call(long id, CompletableFuture<Response> started, CompletableFuture<Response> done) {
-    private void complete(Response response) {
-      if (!(response instanceof Response.Started)) {
+  record Call(
+      long id, CompletableFuture<GuardResponse> started, CompletableFuture<GuardResponse> done) {
+    private void complete(GuardResponse response) {
+      if (!(response instanceof GuardResponse.Started)) {
         done.complete(response);
       }
       started.complete(response);
@@ -49,7 +50,7 @@ final class GuardConnection {
   private long nextId;
   private boolean closed;
 
-  /** Starts a guard, whose first request must be {@link Request.Configure}. */
+  /** Starts a guard, whose first request must be {@link GuardRequest.Configure}. */
   GuardConnection(Containment containment, List<Integer> commandDescriptors) throws IOException {
     Descriptor.Pair sockets = Descriptor.socketPair();
     try {
@@ -75,7 +76,7 @@ final class GuardConnection {
     return terminated;
   }
 
-  Call send(Request request) {
+  Call send(GuardRequest request) {
     synchronized (writeLock) {
       Call call = register();
       if (!call.done().isDone()) {
@@ -126,10 +127,10 @@ final class GuardConnection {
     }
   }
 
-  private void deliver(long id, Response response) {
+  private void deliver(long id, GuardResponse response) {
     Call call;
     synchronized (this) {
-      call = response instanceof Response.Started ? calls.get(id) : calls.remove(id);
+      call = response instanceof GuardResponse.Started ? calls.get(id) : calls.remove(id);
     }
     if (call != null) {
       call.complete(response);

@@ -3,7 +3,7 @@ package io.baton.run.guard;
 import com.sun.jna.Native;
 import io.baton.run.os.ClassLocation;
 import io.baton.run.os.Descriptor;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.os.Spawner;
@@ -63,8 +63,8 @@ final class GuardLauncher {
       throws IOException {
     List<Integer> descriptors = new ArrayList<>(commandDescriptors);
     descriptors.add(socket.number());
-    Inheritance inheritance =
-        new Inheritance(Inheritance.ownEnvironment(), BLOCKED, 0, descriptors)
+    InheritedEnvironment inheritance =
+        new InheritedEnvironment(InheritedEnvironment.ownEnvironment(), BLOCKED, 0, descriptors)
             .without(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
             .with(Map.of("_JAVA_SR_SIGNUM", Integer.toString(JVM_SIGNAL.number())));
     List<String> arguments = new ArrayList<>();

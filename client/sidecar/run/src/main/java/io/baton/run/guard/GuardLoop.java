@@ -110,48 +110,48 @@ final class GuardLoop {
   }
 
   private void dispatch(Frame frame) throws IOException {
-    Request request = MessageCodec.decodeRequest(frame.fields());
+    GuardRequest request = MessageCodec.decodeRequest(frame.fields());
     boolean cleaning = state == State.KILLING || state == State.CLEANUP;
-    boolean waits = !deferred.isEmpty() || (cleaning && request instanceof Request.Disarm);
-    if (waits && !(request instanceof Request.Ping)) {
+    boolean waits = !deferred.isEmpty() || (cleaning && request instanceof GuardRequest.Disarm);
+    if (waits && !(request instanceof GuardRequest.Ping)) {
       deferred.add(frame);
       return;
     }
     try {
       handle(frame.id(), request);
     } catch (IOException e) {
-      respond(frame.id(), new Response.Failed(String.valueOf(e.getMessage())));
+      respond(frame.id(), new GuardResponse.Failed(String.valueOf(e.getMessage())));
     }
   }
 
-  private void handle(long id, Request request) throws IOException {
-    if (request instanceof Request.StartCommand start) {
+  private void handle(long id, GuardRequest request) throws IOException {
+    if (request instanceof GuardRequest.StartCommand start) {
       requireUnexpired();
       command.start(id, start.program(), start.forking());
-    } else if (request instanceof Request.RunHook hook) {
+    } else if (request instanceof GuardRequest.RunHook hook) {
       requireUnexpired();
       hooks.start(id, hook.program(), hook.check());
-    } else if (request instanceof Request.KillCommand) {
+    } else if (request instanceof GuardRequest.KillCommand) {
       command.kill(id);
-    } else if (request instanceof Request.KillHookJobs kill) {
+    } else if (request instanceof GuardRequest.KillHookJobs kill) {
       hooks.killJobs(id, kill.spareLatest());
-    } else if (request instanceof Request.SendSignal send) {
-      respond(id, new Response.Done(command.signal(send.signal(), send.onlyIfHandled())));
+    } else if (request instanceof GuardRequest.SendSignal send) {
+      respond(id, new GuardResponse.Done(command.signal(send.signal(), send.onlyIfHandled())));
     } else {
-      if (request instanceof Request.Arm arm) {
+      if (request instanceof GuardRequest.Arm arm) {
         arm(arm);
-      } else if (request instanceof Request.Disarm) {
+      } else if (request instanceof GuardRequest.Disarm) {
         disarm();
-      } else if (request instanceof Request.StopCommand stop) {
+      } else if (request instanceof GuardRequest.StopCommand stop) {
         command.stop(stop.signal());
-      } else if (request instanceof Request.KillHook kill) {
+      } else if (request instanceof GuardRequest.KillHook kill) {
         hooks.kill(kill.hookId());
       }
-      respond(id, Response.OK);
+      respond(id, GuardResponse.OK);
     }
   }
 
-  private void arm(Request.Arm arm) {
+  private void arm(GuardRequest.Arm arm) {
     if (state == State.SERVING) {
       deadlineNanos = arm.deadlineNanos();
       onExpiry = arm.onExpiry();
@@ -234,7 +234,7 @@ final class GuardLoop {
     hooks.onExit(pid, status, state == State.KILLING ? Reason.LEASE_EXPIRED : Reason.NORMAL);
   }
 
-  private void respond(long id, Response response) {
+  private void respond(long id, GuardResponse response) {
     try {
       socket.write(id, MessageCodec.encode(response));
     } catch (IOException supervisorHasDied) {

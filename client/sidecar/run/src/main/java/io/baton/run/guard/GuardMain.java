@@ -22,20 +22,21 @@ public final class GuardMain {
     if (first == null) {
       return;
     }
-    Request.Configure configuration;
+    GuardRequest.Configure configuration;
     ProgramStarter starter;
     GuardLoop loop;
     try {
-      configuration = (Request.Configure) MessageCodec.decodeRequest(first.fields());
+      configuration = (GuardRequest.Configure) MessageCodec.decodeRequest(first.fields());
       ThisProcess.becomeSubreaper();
       starter = new ProgramStarter(configuration.inheritance());
       loop = new GuardLoop(socket, configuration.containment(), starter);
     } catch (IOException e) {
       socket.write(
-          first.id(), MessageCodec.encode(new Response.Failed(String.valueOf(e.getMessage()))));
+          first.id(),
+          MessageCodec.encode(new GuardResponse.Failed(String.valueOf(e.getMessage()))));
       return;
     }
-    socket.write(first.id(), MessageCodec.encode(Response.OK));
+    socket.write(first.id(), MessageCodec.encode(GuardResponse.OK));
     // If the loop throws, this process exits, and the supervisor or the kernel kills the command.
     loop.run();
     if (!configuration.marker().isEmpty()) {

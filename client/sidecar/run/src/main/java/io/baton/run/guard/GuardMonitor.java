@@ -17,7 +17,7 @@ public final class GuardMonitor implements Runnable {
 
   private final GuardClient client;
   private final Consumer<String> log;
-  private @Nullable CompletableFuture<Response> ping;
+  private @Nullable CompletableFuture<GuardResponse> ping;
   private int unansweredRuns;
 
   public GuardMonitor(GuardClient client, Consumer<String> log) {
@@ -35,7 +35,7 @@ public final class GuardMonitor implements Runnable {
     guard.process().trackUnrelatedChildren();
     if (ping == null || ping.isDone()) {
       unansweredRuns = 0;
-      ping = guard.send(new Request.Ping()).done();
+      ping = guard.send(new GuardRequest.Ping()).done();
     } else if (++unansweredRuns == MAX_UNANSWERED_RUNS) {
       guard.process().kill();
       log.accept("the guard process has not responded for 10 s; killed it and the command");

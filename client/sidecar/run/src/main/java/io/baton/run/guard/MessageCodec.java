@@ -1,7 +1,7 @@
 package io.baton.run.guard;
 
 import io.baton.run.os.ExitStatus;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ final class MessageCodec {
 
   private MessageCodec() {}
 
-  static List<String> encode(Request request) {
-    if (request instanceof Request.Configure r) {
-      Inheritance inheritance = r.inheritance();
+  static List<String> encode(GuardRequest request) {
+    if (request instanceof GuardRequest.Configure r) {
+      InheritedEnvironment inheritance = r.inheritance();
       return fields(
           "configure",
           VERSION,
@@ -36,83 +36,83 @@ final class MessageCodec {
           inheritance.descriptors(),
           r.containment(),
           r.marker());
-    } else if (request instanceof Request.Arm r) {
+    } else if (request instanceof GuardRequest.Arm r) {
       Program onExpiry = r.onExpiry();
       return onExpiry == null
           ? fields("arm", r.deadlineNanos())
           : fields("arm", r.deadlineNanos(), onExpiry);
-    } else if (request instanceof Request.Disarm) {
+    } else if (request instanceof GuardRequest.Disarm) {
       return fields("disarm");
-    } else if (request instanceof Request.StartCommand r) {
+    } else if (request instanceof GuardRequest.StartCommand r) {
       return fields("start", r.program(), r.forking());
-    } else if (request instanceof Request.RunHook r) {
+    } else if (request instanceof GuardRequest.RunHook r) {
       return fields("run-hook", r.program(), r.check());
-    } else if (request instanceof Request.KillHook r) {
+    } else if (request instanceof GuardRequest.KillHook r) {
       return fields("kill-hook", r.hookId());
-    } else if (request instanceof Request.KillHookJobs r) {
+    } else if (request instanceof GuardRequest.KillHookJobs r) {
       return fields("kill-jobs", r.spareLatest());
-    } else if (request instanceof Request.SendSignal r) {
+    } else if (request instanceof GuardRequest.SendSignal r) {
       return fields("signal", r.signal().number(), r.onlyIfHandled());
-    } else if (request instanceof Request.StopCommand r) {
+    } else if (request instanceof GuardRequest.StopCommand r) {
       return fields("stop", r.signal().number());
-    } else if (request instanceof Request.KillCommand) {
+    } else if (request instanceof GuardRequest.KillCommand) {
       return fields("kill");
     }
     return fields("ping");
   }
 
-  static Request decodeRequest(List<String> fields) throws IOException {
+  static GuardRequest decodeRequest(List<String> fields) throws IOException {
     Iterator<String> in = fields.iterator();
     return switch (in.next()) {
       case "configure" -> configure(in);
-      case "arm" -> new Request.Arm(number(in), in.hasNext() ? program(in) : null);
-      case "disarm" -> new Request.Disarm();
-      case "start" -> new Request.StartCommand(program(in), flag(in));
-      case "run-hook" -> new Request.RunHook(program(in), flag(in));
-      case "kill-hook" -> new Request.KillHook(number(in));
-      case "kill-jobs" -> new Request.KillHookJobs(flag(in));
-      case "signal" -> new Request.SendSignal(new Signal((int) number(in)), flag(in));
-      case "stop" -> new Request.StopCommand(new Signal((int) number(in)));
-      case "kill" -> new Request.KillCommand();
-      case "ping" -> new Request.Ping();
+      case "arm" -> new GuardRequest.Arm(number(in), in.hasNext() ? program(in) : null);
+      case "disarm" -> new GuardRequest.Disarm();
+      case "start" -> new GuardRequest.StartCommand(program(in), flag(in));
+      case "run-hook" -> new GuardRequest.RunHook(program(in), flag(in));
+      case "kill-hook" -> new GuardRequest.KillHook(number(in));
+      case "kill-jobs" -> new GuardRequest.KillHookJobs(flag(in));
+      case "signal" -> new GuardRequest.SendSignal(new Signal((int) number(in)), flag(in));
+      case "stop" -> new GuardRequest.StopCommand(new Signal((int) number(in)));
+      case "kill" -> new GuardRequest.KillCommand();
+      case "ping" -> new GuardRequest.Ping();
       default -> throw new IOException("unknown request " + fields.get(0));
     };
   }
 
-  private static Request configure(Iterator<String> in) throws IOException {
+  private static GuardRequest configure(Iterator<String> in) throws IOException {
     if (!in.next().equals(VERSION)) {
       throw new IOException("the supervisor belongs to another version of Baton; restart it");
     }
-    Inheritance inheritance =
-        new Inheritance(
+    InheritedEnvironment inheritance =
+        new InheritedEnvironment(
             list(in), number(in), number(in), list(in).stream().map(Integer::valueOf).toList());
-    return new Request.Configure(inheritance, Containment.valueOf(in.next()), in.next());
+    return new GuardRequest.Configure(inheritance, Containment.valueOf(in.next()), in.next());
   }
 
-  static List<String> encode(Response response) {
-    if (response instanceof Response.Done r) {
+  static List<String> encode(GuardResponse response) {
+    if (response instanceof GuardResponse.Done r) {
       return fields("done", r.result());
-    } else if (response instanceof Response.Exited r) {
+    } else if (response instanceof GuardResponse.Exited r) {
       ProgramExit exit = r.exit();
       return fields("exited", exit.status().waitStatus(), exit.reason(), exit.lastLines());
-    } else if (response instanceof Response.Failed r) {
+    } else if (response instanceof GuardResponse.Failed r) {
       return fields("failed", r.message());
     }
     return fields("started");
   }
 
-  static Response decodeResponse(List<String> fields) throws IOException {
+  static GuardResponse decodeResponse(List<String> fields) throws IOException {
     Iterator<String> in = fields.iterator();
     return switch (in.next()) {
-      case "done" -> new Response.Done(flag(in));
-      case "started" -> new Response.Started();
+      case "done" -> new GuardResponse.Done(flag(in));
+      case "started" -> new GuardResponse.Started();
       case "exited" ->
-          new Response.Exited(
+          new GuardResponse.Exited(
               new ProgramExit(
                   new ExitStatus((int) number(in)),
                   ProgramExit.Reason.valueOf(in.next()),
                   list(in)));
-      case "failed" -> new Response.Failed(in.next());
+      case "failed" -> new GuardResponse.Failed(in.next());
       default -> throw new IOException("unknown response " + fields.get(0));
     };
   }

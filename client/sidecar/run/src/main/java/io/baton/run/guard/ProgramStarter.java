@@ -2,7 +2,7 @@ package io.baton.run.guard;
 
 import io.baton.run.os.Descriptor;
 import io.baton.run.os.ExitStatus;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.Signal;
 import io.baton.run.os.Spawner;
 import io.baton.run.os.ThisProcess;
@@ -47,11 +47,11 @@ final class ProgramStarter {
     }
   }
 
-  private final Inheritance inheritance;
+  private final InheritedEnvironment inheritance;
   private final boolean mergeOutput = isStderrSameAsStdout();
   private final List<OutputRelay> relays = new ArrayList<>();
 
-  ProgramStarter(Inheritance inheritance) {
+  ProgramStarter(InheritedEnvironment inheritance) {
     this.inheritance = inheritance;
     // posix_spawn can make a child ignore a signal only if the calling process ignores it too.
     for (int number = 1; number <= Signal.MAX; number++) {

@@ -23,10 +23,10 @@ final class RunningHooks {
   private record Hook(long id, Child child, boolean check) {}
 
   /** Sessions that are being killed, and the response that is due once they are empty. */
-  private record Sweep(Set<Integer> sessions, long id, Response response) {}
+  private record Sweep(Set<Integer> sessions, long id, GuardResponse response) {}
 
   private final ProgramStarter starter;
-  private final Response.Sender supervisor;
+  private final GuardResponse.Sender supervisor;
   private final Map<Integer, Hook> running = new HashMap<>();
   private final Set<Long> killed = new HashSet<>();
   private final List<Sweep> sweeps = new ArrayList<>();
@@ -34,7 +34,7 @@ final class RunningHooks {
   /** The sessions of role hooks that have exited, oldest first. */
   private final List<Integer> finishedSessions = new ArrayList<>();
 
-  RunningHooks(ProgramStarter starter, Response.Sender supervisor) {
+  RunningHooks(ProgramStarter starter, GuardResponse.Sender supervisor) {
     this.starter = starter;
     this.supervisor = supervisor;
   }
@@ -71,11 +71,11 @@ final class RunningHooks {
   void killJobs(long id, boolean spareLatest) {
     int count = finishedSessions.size() - (spareLatest ? 1 : 0);
     if (count <= 0) {
-      supervisor.send(id, Response.OK);
+      supervisor.send(id, GuardResponse.OK);
       return;
     }
     List<Integer> sessions = finishedSessions.subList(0, count);
-    sweeps.add(new Sweep(Set.copyOf(sessions), id, Response.OK));
+    sweeps.add(new Sweep(Set.copyOf(sessions), id, GuardResponse.OK));
     sessions.clear();
   }
 
@@ -89,7 +89,7 @@ final class RunningHooks {
     if (hook == null) {
       return;
     }
-    Response response = new Response.Exited(hook.child().exit(status, reason));
+    GuardResponse response = new GuardResponse.Exited(hook.child().exit(status, reason));
     if (killed.remove(hook.id()) || hook.check() || !status.isSuccess()) {
       sweeps.add(new Sweep(Set.of(pid), hook.id(), response));
     } else {

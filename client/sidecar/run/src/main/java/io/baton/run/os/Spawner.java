@@ -37,7 +37,10 @@ public final class Spawner {
    * @throws IOException if the program cannot be found or executed
    */
   public static int spawn(
-      List<String> arguments, Inheritance inheritance, Descriptor stdout, Descriptor stderr)
+      List<String> arguments,
+      InheritedEnvironment inheritance,
+      Descriptor stdout,
+      Descriptor stderr)
       throws IOException {
     String path = locate(arguments.get(0), inheritance);
     int[] pid = new int[1];
@@ -107,7 +110,7 @@ public final class Spawner {
    *
    * @throws IOException if there is none
    */
-  public static String locate(String program, Inheritance inheritance) throws IOException {
+  public static String locate(String program, InheritedEnvironment inheritance) throws IOException {
     if (program.contains("/")) {
       Libc.check("cannot execute " + program, Libc.access(NativeText.cString(program), X_OK));
       return program;

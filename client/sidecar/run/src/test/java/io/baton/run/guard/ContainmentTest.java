@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.run.guard.ProgramExit.Reason;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.KernelTimer;
 import io.baton.run.os.Signal;
 import java.io.IOException;
@@ -44,7 +44,9 @@ final class ContainmentTest {
     assumeTrue(containment == Containment.SUBREAPER || hasNamespaces(), "no user namespaces");
     scripts = new ScriptDirectory(directory);
     Path marker = Files.createFile(scripts.file("marker"));
-    guard = new GuardClient(Inheritance.fromLauncher(), containment, marker.toString(), line -> {});
+    guard =
+        new GuardClient(
+            InheritedEnvironment.fromLauncher(), containment, marker.toString(), line -> {});
   }
 
   static boolean hasNamespaces() throws InterruptedException {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.run.guard.ProgramExit.Reason;
-import io.baton.run.os.Inheritance;
+import io.baton.run.os.InheritedEnvironment;
 import io.baton.run.os.NativeText;
 import io.baton.run.os.Signal;
 import java.nio.file.Files;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 final class GuardClientTest {
-  private static final Inheritance INHERITANCE =
-      new Inheritance(
+  private static final InheritedEnvironment INHERITANCE =
+      new InheritedEnvironment(
           List.of("PATH=/usr/bin:/bin", "spring.profiles.active=prod"),
           Signal.mask(Signal.WINCH),
           Signal.mask(Signal.HUP),

@@ -120,7 +120,8 @@ public final class DeposedLeaderTrial implements Experiment {
       }
       if (priorLoad != PriorLoad.SILENT) {
         RawSession session = new RawSession(id, cluster.channel(leader), acknowledgements);
-        load.schedulePeriodically(priorLoad == PriorLoad.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
+        load.schedulePeriodically(
+            priorLoad == PriorLoad.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
         Await.until("the session to open", RECOVERY_TIMEOUT, session::isOpen);
       }
       TimeUnit.SECONDS.sleep(priorLoad == PriorLoad.BUSY ? BUSY_SECONDS : IDLE_SECONDS);

@@ -39,7 +39,8 @@ public final class DoubleFailureTrial {
                 DoubleFailureTrial::sequentialFailures)));
   }
 
-  private static TrialResult simultaneousFailures(TrialCluster trialCluster) throws InterruptedException {
+  private static TrialResult simultaneousFailures(TrialCluster trialCluster)
+      throws InterruptedException {
     List<TrialMember> standbys = trialCluster.standbys();
     int leader = trialCluster.cluster().awaitLeader(TrialCluster.TIMEOUT);
     long killed = trialCluster.active().kill9();

@@ -192,7 +192,9 @@ public final class ManyLocksTrial {
   private void checkAllLocksAvailable() throws InterruptedException {
     board.enter(SharedLockBoard.Stage.RELEASE);
     Await.until(
-        "all clients to release their locks", TIMEOUT, () -> board.count(Count.RELEASED_ALL) == CLIENTS);
+        "all clients to release their locks",
+        TIMEOUT,
+        () -> board.count(Count.RELEASED_ALL) == CLIENTS);
     Await.until(
         "all claims to be removed",
         TIMEOUT,

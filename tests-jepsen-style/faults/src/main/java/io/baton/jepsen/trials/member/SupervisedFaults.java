@@ -2,7 +2,7 @@ package io.baton.jepsen.trials.member;
 
 import io.baton.jepsen.net.FaultRepair;
 import io.baton.jepsen.supervised.CommandShape;
-import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.MemberPair;
 import io.baton.jepsen.supervised.ProcessFault;
 import io.baton.jepsen.supervised.SupervisedCluster;
@@ -58,13 +58,13 @@ final class SupervisedFaults {
   }
 
   private final SupervisedCluster cluster;
-  private final Containment level;
+  private final ContainmentOption level;
   private final PrintStream out;
   private final Random random = new Random();
   private final Queue<Plan> plans = new ConcurrentLinkedQueue<>();
   private final AtomicInteger finished = new AtomicInteger();
 
-  SupervisedFaults(SupervisedCluster cluster, Containment level, PrintStream out) {
+  SupervisedFaults(SupervisedCluster cluster, ContainmentOption level, PrintStream out) {
     this.cluster = cluster;
     this.level = level;
     this.out = out;
@@ -106,7 +106,7 @@ final class SupervisedFaults {
       List<Plan> round = new ArrayList<>();
       ProcessFault.combinations(level).forEach(faults -> round.add(randomPlan(faults)));
       round.add(CUT_OFF);
-      if (level == Containment.SUBREAPER) {
+      if (level == ContainmentOption.SUBREAPER) {
         round.add(FROZEN_WHILE_REPLACING_THE_GUARD);
       }
       Collections.shuffle(round, random);

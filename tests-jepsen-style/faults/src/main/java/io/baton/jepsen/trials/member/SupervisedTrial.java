@@ -1,9 +1,9 @@
 package io.baton.jepsen.trials.member;
 
 import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.supervised.CommandInstance;
 import io.baton.jepsen.supervised.CommandShape;
-import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Instance;
+import io.baton.jepsen.supervised.ContainmentOption;
 import io.baton.jepsen.supervised.SupervisedCluster;
 import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * successor starts, and then runs the {@link SupervisedFaults}. Two instances must never be alive
  * at once.
  */
-public record SupervisedTrial(Containment level) implements Experiment {
+public record SupervisedTrial(ContainmentOption level) implements Experiment {
   private static final Duration TTL = Duration.ofSeconds(4);
 
   /**
@@ -151,7 +151,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
     Instant frozen = Instant.now();
     SupervisorProcess.signal("STOP", node);
     try {
-      Instance next = group.awaitNext(running.instance());
+      CommandInstance next = group.awaitNext(running.instance());
       return Duration.between(frozen, next.started());
     } finally {
       SupervisorProcess.signal("CONT", node);

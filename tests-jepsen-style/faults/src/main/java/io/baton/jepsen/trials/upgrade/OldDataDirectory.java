@@ -156,12 +156,15 @@ final class OldDataDirectory {
     String address = register.address();
     for (AgentArguments each :
         List.of(
-            AgentArguments.withoutPeriodicWrites(endpoints, "orders", "orders-1", address, Integer.MAX_VALUE),
-            AgentArguments.withoutPeriodicWrites(endpoints, "orders", "orders-2", address, Integer.MAX_VALUE),
+            AgentArguments.withoutPeriodicWrites(
+                endpoints, "orders", "orders-1", address, Integer.MAX_VALUE),
+            AgentArguments.withoutPeriodicWrites(
+                endpoints, "orders", "orders-2", address, Integer.MAX_VALUE),
             AgentArguments.shards(endpoints, "reports", "reports-1", address, 2))) {
       AgentProcess member =
           AgentProcess.start(
-              AgentProcess.Plan.onLoopback(each, cluster.directory()).withClassPath(old.memberClasses()));
+              AgentProcess.Plan.onLoopback(each, cluster.directory())
+                  .withClassPath(old.memberClasses()));
       members.add(member);
       var unused = member.await(Kind.READY, TrialCluster.TIMEOUT, 0);
     }

@@ -3,13 +3,13 @@ package io.baton.agent.internal.watch;
 import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.port.PortAccessPolicy;
-import io.baton.tls.HostPort;
 import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GetAudienceResponse;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.baton.tls.CoordinatorAddresses;
+import io.baton.tls.HostPort;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;
@@ -40,8 +40,7 @@ public final class AgentTargets {
             AgentTargets::assembleView),
         FuzzTarget.ofText(
                 "CoordinatorAddresses",
-                text ->
-                    CoordinatorAddresses.parse(List.of(text)).forEach(HostPort::parse),
+                text -> CoordinatorAddresses.parse(List.of(text)).forEach(HostPort::parse),
                 "n1:7000, http://n2.test/",
                 "[::1%lo]:7000 ::1:7000")
             .rejectingWith(IllegalArgumentException.class));

@@ -17,10 +17,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param weight This member's share of a sharded group, from 1 to 1000.
  * @param margin How much earlier than the coordinators the agent considers a lease expired. If not
  *     set, a tenth of the group's TTL, and at least 250 ms.
- * @param expectRestart Whether the process is restarted soon after it stops. A sharded group then keeps
- *     its slots for it.
- * @param detectDeadPredecessors Whether the state directory may prove that the previous process is dead. Turn
- *     it off if child processes can outlive the application.
+ * @param expectRestart Whether the process is restarted soon after it stops. A sharded group then
+ *     keeps its slots for it.
+ * @param detectDeadPredecessors Whether the state directory may prove that the previous process is
+ *     dead. Turn it off if child processes can outlive the application.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
  * @param progress Loops that call Agent.progress, each with the longest allowed pause between

@@ -6,8 +6,8 @@ import io.baton.agent.Readiness;
 import io.baton.spring.AgentStarter;
 import io.baton.spring.ApplicationHealth;
 import io.baton.spring.BatonProperties;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
-import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.role.ApplicationRoles;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class AgentFactory {
 
   private final BatonProperties properties;
   private final ExtendedProperties extended;
-  private final Groups groups;
+  private final ConfiguredGroups groups;
   private final ApplicationRoles roles;
   private final ApplicationContext context;
 
@@ -34,7 +34,7 @@ public final class AgentFactory {
   public AgentFactory(
       BatonProperties properties,
       ExtendedProperties extended,
-      Groups groups,
+      ConfiguredGroups groups,
       ApplicationRoles roles,
       ApplicationContext context) {
     this.properties = properties;
@@ -48,10 +48,10 @@ public final class AgentFactory {
   public Agent start(Coordination coordination, AgentStarter starter) {
     AgentBuilder builder = Agent.builder();
     coordination.configure(builder);
-    Groups.Membership defaultGroup = groups.defaultGroup();
+    ConfiguredGroups.Membership defaultGroup = groups.defaultGroup();
     try {
       addAgentSettings(builder, context.getEnvironment());
-      for (Groups.Membership each : groups.others()) {
+      for (ConfiguredGroups.Membership each : groups.others()) {
         addGroup(builder, each).listener(roles.attach(each.group()));
       }
       // The default group comes last, so that the starter's group settings apply to it.
@@ -77,7 +77,7 @@ public final class AgentFactory {
     binder.bind("baton.close-timeout", Duration.class).ifBound(builder::closeTimeout);
   }
 
-  private AgentBuilder addGroup(AgentBuilder builder, Groups.Membership membership) {
+  private AgentBuilder addGroup(AgentBuilder builder, ConfiguredGroups.Membership membership) {
     ExtendedProperties.Group settings = membership.settings();
     builder
         .group(membership.group())
@@ -91,7 +91,8 @@ public final class AgentFactory {
     settings.progress().forEach(builder::progress);
     ObjectProvider<ApplicationHealth> health = context.getBeanProvider(ApplicationHealth.class);
     for (String path : settings.followHealth()) {
-      builder.check(path.replace('/', '-'), new FollowedHealth(path, this::acceptsTraffic, health));
+      builder.check(
+          path.replace('/', '-'), new HealthIndicatorCheck(path, this::acceptsTraffic, health));
     }
     return builder;
   }

@@ -2,7 +2,7 @@ package io.baton.spring.internal.config;
 
 import io.baton.agent.InvalidSettingException;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -12,12 +12,12 @@ final class SettingErrors {
   private SettingErrors() {}
 
   /** Returns the translated error, or the original one if no property caused it. */
-  static RuntimeException translate(RuntimeException error, Groups groups) {
+  static RuntimeException translate(RuntimeException error, ConfiguredGroups groups) {
     if (error instanceof InvalidSettingException invalid) {
       String prefix =
           groups.others().stream()
               .filter(each -> invalid.group().equals(Optional.of(each.group())))
-              .map(Groups.Membership::prefix)
+              .map(ConfiguredGroups.Membership::prefix)
               .findFirst()
               .orElse("baton");
       return configurationError(prefix, invalid.setting(), invalid.reason(), error);

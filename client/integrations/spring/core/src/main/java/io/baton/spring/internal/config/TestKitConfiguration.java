@@ -3,7 +3,7 @@ package io.baton.spring.internal.config;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.role.ApplicationRoles;
 import io.baton.testkit.FakeAgent;
 import io.baton.testkit.TestCluster;
@@ -26,12 +26,12 @@ public final class TestKitConfiguration {
    */
   @Bean
   @ConditionalOnBean(TestCluster.class)
-  Coordination batonTestCoordination(TestCluster cluster, Groups groups) {
+  Coordination batonTestCoordination(TestCluster cluster, ConfiguredGroups groups) {
     return new Coordination() {
       @Override
       public void configure(AgentBuilder builder) {
         groups.all().stream()
-            .map(Groups.Membership::group)
+            .map(ConfiguredGroups.Membership::group)
             .filter(group -> !cluster.hasGroup(group))
             .forEach(cluster::createGroup);
         builder
@@ -41,7 +41,7 @@ public final class TestKitConfiguration {
 
       @Override
       public void afterReady(Agent agent) {
-        for (Groups.Membership each : groups.all()) {
+        for (ConfiguredGroups.Membership each : groups.all()) {
           if (cluster.active(each.group()).stream().allMatch(each.member()::equals)) {
             LocalCoordination.awaitPromotion(agent, each.group());
           }
@@ -53,7 +53,7 @@ public final class TestKitConfiguration {
   @Bean
   @ConditionalOnBean(FakeAgent.class)
   SmartInitializingSingleton batonFakeAgentListener(
-      FakeAgent agent, Groups groups, ApplicationRoles roles) {
+      FakeAgent agent, ConfiguredGroups groups, ApplicationRoles roles) {
     String group = groups.defaultGroup().group();
     if (!agent.groups().equals(Set.of(group)) || !groups.others().isEmpty()) {
       throw new ConfigurationException(

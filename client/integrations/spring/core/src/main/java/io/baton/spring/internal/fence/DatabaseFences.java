@@ -1,8 +1,8 @@
 package io.baton.spring.internal.fence;
 
 import io.baton.fence.jdbc.Fence;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.FencingToken;
-import io.baton.spring.internal.Groups;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -12,14 +12,14 @@ import javax.sql.DataSource;
 final class DatabaseFences {
   private final String beanName;
   private final DataSource database;
-  private final Supplier<Groups> groups;
+  private final Supplier<ConfiguredGroups> groups;
   private final Map<String, Fence> fences = new ConcurrentHashMap<>();
 
   /**
    * Creates the fences for {@code database}, which must be the data source without the fencing
    * proxy.
    */
-  DatabaseFences(String beanName, DataSource database, Supplier<Groups> groups) {
+  DatabaseFences(String beanName, DataSource database, Supplier<ConfiguredGroups> groups) {
     this.beanName = beanName;
     this.database = database;
     this.groups = groups;

@@ -1,8 +1,8 @@
 package io.baton.spring.internal.fence;
 
 import io.baton.shedlock.BatonLockProvider;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.ExtendedProperties;
-import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.TransactionFencing;
 import java.util.List;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -40,7 +40,7 @@ public final class FenceConfiguration {
         Binder.get(environment)
             .bind("baton.fence.data-sources", Bindable.listOf(String.class))
             .orElse(List.of());
-    return new FencedDataSources(beans, names, () -> beans.getBean(Groups.class));
+    return new FencedDataSources(beans, names, () -> beans.getBean(ConfiguredGroups.class));
   }
 
   @Bean
@@ -56,7 +56,8 @@ public final class FenceConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static SchedulerLockFencing batonSchedulerLockFencing(BeanFactory beans) {
       return new SchedulerLockFencing(
-          () -> beans.getBean(Groups.class), () -> beans.getBean(TransactionFencing.class));
+          () -> beans.getBean(ConfiguredGroups.class),
+          () -> beans.getBean(TransactionFencing.class));
     }
   }
 }

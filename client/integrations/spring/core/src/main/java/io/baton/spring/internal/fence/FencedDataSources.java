@@ -1,7 +1,7 @@
 package io.baton.spring.internal.fence;
 
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -28,11 +28,13 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
 
   private final ConfigurableListableBeanFactory beans;
   private final List<String> configured;
-  private final Supplier<Groups> groups;
+  private final Supplier<ConfiguredGroups> groups;
   private final Map<String, DatabaseFences> wrapped = new ConcurrentHashMap<>();
 
   FencedDataSources(
-      ConfigurableListableBeanFactory beans, List<String> configured, Supplier<Groups> groups) {
+      ConfigurableListableBeanFactory beans,
+      List<String> configured,
+      Supplier<ConfiguredGroups> groups) {
     this.beans = beans;
     this.configured = configured;
     this.groups = groups;

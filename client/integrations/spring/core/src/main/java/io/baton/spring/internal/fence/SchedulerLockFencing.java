@@ -2,9 +2,9 @@ package io.baton.spring.internal.fence;
 
 import io.baton.agent.lock.HeldLock;
 import io.baton.shedlock.BatonLockProvider;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
-import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.TransactionFencing;
 import java.sql.SQLException;
 import java.util.function.Supplier;
@@ -22,10 +22,10 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
  * BatonLockProvider} has no epoch, and is not fenced.
  */
 final class SchedulerLockFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor {
-  private final Supplier<Groups> groups;
+  private final Supplier<ConfiguredGroups> groups;
   private final Supplier<TransactionFencing> fencing;
 
-  SchedulerLockFencing(Supplier<Groups> groups, Supplier<TransactionFencing> fencing) {
+  SchedulerLockFencing(Supplier<ConfiguredGroups> groups, Supplier<TransactionFencing> fencing) {
     this.groups = groups;
     this.fencing = fencing;
     MethodInterceptor advice = this::invoke;

@@ -3,7 +3,7 @@ package io.baton.spring.internal.guard;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.spring.OnlyWhileActive;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.LeaseScope;
@@ -19,12 +19,14 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Runs a guarded method under its group's lease, or skips or rejects the call. */
 final class OnlyWhileActiveAdvice implements MethodInterceptor {
-  private final Supplier<Groups> groups;
+  private final Supplier<ConfiguredGroups> groups;
   private final Supplier<LeaseGuard> guard;
   private final Supplier<SkippedCalls> skippedCalls;
 
   OnlyWhileActiveAdvice(
-      Supplier<Groups> groups, Supplier<LeaseGuard> guard, Supplier<SkippedCalls> skippedCalls) {
+      Supplier<ConfiguredGroups> groups,
+      Supplier<LeaseGuard> guard,
+      Supplier<SkippedCalls> skippedCalls) {
     this.groups = groups;
     this.guard = guard;
     this.skippedCalls = skippedCalls;

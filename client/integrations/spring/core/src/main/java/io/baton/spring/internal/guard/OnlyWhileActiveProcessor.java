@@ -3,7 +3,7 @@ package io.baton.spring.internal.guard;
 import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.LeaseGuard;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -32,7 +32,7 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
   private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
 
   private final List<Class<? extends Annotation>> annotations;
-  private final Supplier<Groups> groups;
+  private final Supplier<ConfiguredGroups> groups;
 
   /**
    * Creates the post-processor. Its collaborators are looked up at their first use.
@@ -40,7 +40,7 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
    * @param allScheduled whether every {@code @Scheduled} method is guarded
    */
   public OnlyWhileActiveProcessor(
-      Supplier<Groups> groups,
+      Supplier<ConfiguredGroups> groups,
       Supplier<LeaseGuard> guard,
       Supplier<SkippedCalls> skippedCalls,
       boolean allScheduled) {

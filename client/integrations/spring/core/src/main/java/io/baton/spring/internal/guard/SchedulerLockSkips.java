@@ -2,7 +2,7 @@ package io.baton.spring.internal.guard;
 
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.shedlock.BatonLockProvider;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -73,7 +73,7 @@ public final class SchedulerLockSkips {
       return null;
     } finally {
       if (!begun.get()) {
-        String group = beans.getBean(Groups.class).defaultGroup().group();
+        String group = beans.getBean(ConfiguredGroups.class).defaultGroup().group();
         beans
             .getBean(SkippedCalls.class)
             .record(SkippedCalls.GuardedMethod.of(group, call.getMethod()), reason);

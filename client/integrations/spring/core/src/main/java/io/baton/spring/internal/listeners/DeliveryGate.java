@@ -32,12 +32,13 @@ final class DeliveryGate {
     void proceed() throws Exception;
   }
 
-  private final Listener listener;
+  private final ManagedListener listener;
   private final LeaseGuard guard;
   private final Function<String, GroupListeners> groups;
   private final AtomicBoolean reportedHazard = new AtomicBoolean();
 
-  DeliveryGate(Listener listener, LeaseGuard guard, Function<String, GroupListeners> groups) {
+  DeliveryGate(
+      ManagedListener listener, LeaseGuard guard, Function<String, GroupListeners> groups) {
     this.listener = listener;
     this.guard = guard;
     this.groups = groups;

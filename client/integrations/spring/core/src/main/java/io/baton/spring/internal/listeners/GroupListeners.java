@@ -1,7 +1,7 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.LeaseGuard;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,9 +20,9 @@ public final class GroupListeners {
   private final LeaseGuard guard;
 
   // Guarded by this object's monitor, which is never held while waiting for a listener.
-  private final Set<Listener> listeners = new LinkedHashSet<>();
-  private final Map<Listener, ListenerRunner> runners = new HashMap<>();
-  private final Map<Listener, ListenerRunner> earlierRunners = new HashMap<>();
+  private final Set<ManagedListener> listeners = new LinkedHashSet<>();
+  private final Map<ManagedListener, ListenerRunner> runners = new HashMap<>();
+  private final Map<ManagedListener, ListenerRunner> earlierRunners = new HashMap<>();
   private @Nullable Lease lease;
   private @Nullable Runnable keepJvmAlive;
 
@@ -31,7 +31,8 @@ public final class GroupListeners {
   }
 
   /** Finds the group's listeners. Called before any lifecycle bean has started. */
-  public static GroupListeners of(Groups.Membership group, ConfigurableListableBeanFactory beans) {
+  public static GroupListeners of(
+      ConfiguredGroups.Membership group, ConfigurableListableBeanFactory beans) {
     return beans.getBean(ListenerCatalog.class).listenersOf(group.group());
   }
 
@@ -55,7 +56,7 @@ public final class GroupListeners {
   }
 
   /** Adds a listener unless it has already been added, and starts it if the instance is active. */
-  synchronized void add(Listener listener) {
+  synchronized void add(ManagedListener listener) {
     if (listeners.isEmpty() && keepJvmAlive != null) {
       keepJvmAlive.run();
     }
@@ -66,18 +67,18 @@ public final class GroupListeners {
 
   /** Starts the listeners one after the other. */
   public void start(Lease granted) throws InterruptedException, ExecutionException {
-    List<Listener> all;
+    List<ManagedListener> all;
     synchronized (this) {
       lease = granted;
       all = List.copyOf(listeners);
     }
-    for (Listener listener : all) {
+    for (ManagedListener listener : all) {
       granted.assertHeld();
       runnerOf(listener, granted).awaitStart();
     }
   }
 
-  private synchronized ListenerRunner runnerOf(Listener listener, Lease granted) {
+  private synchronized ListenerRunner runnerOf(ManagedListener listener, Lease granted) {
     return runners.computeIfAbsent(
         listener,
         any -> ListenerRunner.start(granted, listener, guard, earlierRunners.remove(listener)));
@@ -105,10 +106,10 @@ public final class GroupListeners {
    * that is restarted starts its containers regardless of the role.
    */
   public void stopUnlessActive() {
-    List<Listener> all;
+    List<ManagedListener> all;
     synchronized (this) {
       all = lease == null ? List.copyOf(listeners) : List.of();
     }
-    all.stream().map(Listener::stop).toList().forEach(ContainerRun::awaitStopped);
+    all.stream().map(ManagedListener::stop).toList().forEach(ContainerRun::awaitStopped);
   }
 }

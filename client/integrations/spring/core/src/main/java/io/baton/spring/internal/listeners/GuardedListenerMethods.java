@@ -70,10 +70,10 @@ final class GuardedListenerMethods implements BeanPostProcessor {
    *       unsupported container is stopped while the instance is passive.
    * </ul>
    */
-  void verify(List<Listener> containers) {
+  void verify(List<ManagedListener> containers) {
     verified = true;
     containers.forEach(each -> each.container().handlerMethods().forEach(methods::remove));
-    List<Listener> unsupported =
+    List<ManagedListener> unsupported =
         containers.stream().filter(GuardedListenerMethods::isOpaque).toList();
     boolean followsRole = unsupported.stream().anyMatch(each -> each.group() != null);
     for (Method method : methods) {
@@ -84,13 +84,13 @@ final class GuardedListenerMethods implements BeanPostProcessor {
             "Use a standard Kafka, RabbitMQ or JMS container. Otherwise name the listener in"
                 + " baton.while-active.listeners and use @OnlyWhileActive(orThrow = true). It is"
                 + " one of "
-                + unsupported.stream().map(Listener::id).toList()
+                + unsupported.stream().map(ManagedListener::id).toList()
                 + ".");
       }
     }
   }
 
-  private static boolean isOpaque(Listener listener) {
+  private static boolean isOpaque(ManagedListener listener) {
     return listener.container().handlerMethods().isEmpty();
   }
 

@@ -1,7 +1,7 @@
 package io.baton.spring.internal.listeners;
 
-import io.baton.spring.internal.Callbacks;
 import io.baton.spring.internal.Invocations;
+import io.baton.spring.internal.SafeCallbacks;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Session;
@@ -125,7 +125,7 @@ final class JmsContainer implements ListenerContainer {
     if (!(container instanceof DefaultMessageListenerContainer polling)) {
       return ListenerContainer.super.stop();
     }
-    boolean failed = polling.isRunning() && !Callbacks.runAndLogFailure(polling::stop);
+    boolean failed = polling.isRunning() && !SafeCallbacks.runAndLogFailure(polling::stop);
     return () -> failed || polling.getActiveConsumerCount() == 0;
   }
 

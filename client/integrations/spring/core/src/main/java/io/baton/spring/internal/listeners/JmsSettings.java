@@ -28,7 +28,7 @@ final class JmsSettings {
           "Use a queue, or a durable subscription that all instances share.");
     }
     if (!(container instanceof DefaultMessageListenerContainer)
-        && Fields.find(container, "taskExecutor").isPresent()) {
+        && PrivateFields.find(container, "taskExecutor").isPresent()) {
       return Hazard.of(
           "its container acknowledges a message when it passes it to the task executor",
           "Use a DefaultJmsListenerContainerFactory.");
@@ -63,8 +63,8 @@ final class JmsSettings {
 
   private static boolean isPreAcknowledged(@Nullable ConnectionFactory factory) {
     return artemisLocator(factory)
-        .map(locator -> Fields.find(locator, "config").orElse(locator))
-        .flatMap(config -> Fields.find(config, "preAcknowledge"))
+        .map(locator -> PrivateFields.find(locator, "config").orElse(locator))
+        .flatMap(config -> PrivateFields.find(config, "preAcknowledge"))
         .filter(Boolean.TRUE::equals)
         .isPresent();
   }
@@ -77,11 +77,11 @@ final class JmsSettings {
     if (factory == null) {
       return Optional.empty();
     }
-    return Fields.find(factory, "serverLocator")
+    return PrivateFields.find(factory, "serverLocator")
         .or(
             () ->
-                Fields.find(factory, "targetConnectionFactory")
-                    .or(() -> Fields.find(factory, "connectionFactory"))
+                PrivateFields.find(factory, "targetConnectionFactory")
+                    .or(() -> PrivateFields.find(factory, "connectionFactory"))
                     .flatMap(JmsSettings::artemisLocator));
   }
 
@@ -91,7 +91,7 @@ final class JmsSettings {
    */
   boolean isTransacted() {
     return container.isSessionTransacted()
-        || Fields.find(container, "transactionManager")
+        || PrivateFields.find(container, "transactionManager")
             .filter(
                 manager ->
                     manager instanceof JmsTransactionManager

@@ -91,8 +91,9 @@ final class KafkaContainer implements ListenerContainer {
       innermost = outer.getDelegate();
     }
     if (innermost instanceof MessagingMessageListenerAdapter<?, ?> adapter
-        && Fields.get(adapter, "errorHandler") instanceof KafkaListenerErrorHandler handler) {
-      Fields.set(
+        && PrivateFields.get(adapter, "errorHandler")
+            instanceof KafkaListenerErrorHandler handler) {
+      PrivateFields.set(
           adapter,
           "errorHandler",
           ListenerAdapters.hideRefusalsFrom(handler, KafkaListenerErrorHandler.class, gate));
@@ -195,7 +196,8 @@ final class KafkaContainer implements ListenerContainer {
     Properties overrides = properties.getKafkaConsumerProperties();
     Object value = overrides.containsKey(key) ? overrides.get(key) : overrides.getProperty(key);
     if (value == null
-        && Fields.get(container, "consumerFactory") instanceof ConsumerFactory<?, ?> factory) {
+        && PrivateFields.get(container, "consumerFactory")
+            instanceof ConsumerFactory<?, ?> factory) {
       value = factory.getConfigurationProperties().get(key);
     }
     return value == null ? defaultValue : value.toString().trim();

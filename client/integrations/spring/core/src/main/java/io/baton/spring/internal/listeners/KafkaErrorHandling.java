@@ -62,7 +62,7 @@ final class KafkaErrorHandling {
    */
   private static boolean isTransactional(ContainerProperties properties) {
     return properties.getKafkaAwareTransactionManager() != null
-        || Fields.find(properties, "transactionManager").isPresent();
+        || PrivateFields.find(properties, "transactionManager").isPresent();
   }
 
   private @Nullable Object aroundErrorHandler(MethodInvocation call) throws Throwable {

@@ -41,7 +41,7 @@ final class ListenerAdapters {
       return parts.stream().flatMap(ListenerAdapters::methodsOf);
     }
     return PATH.stream()
-        .flatMap(name -> Fields.find(part, name).stream())
+        .flatMap(name -> PrivateFields.find(part, name).stream())
         .flatMap(ListenerAdapters::methodsOf);
   }
 

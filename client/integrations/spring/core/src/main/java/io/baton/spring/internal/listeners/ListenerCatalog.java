@@ -2,7 +2,7 @@ package io.baton.spring.internal.listeners;
 
 import io.baton.spring.OnlyWhileActive;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.LeaseGuard;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class ListenerCatalog {
   private static final String AUTO_STARTUP = "autoStartup";
 
-  private final Groups groups;
+  private final ConfiguredGroups groups;
   private final LeaseGuard guard;
   private final ListableBeanFactory beans;
   private final GuardedListenerMethods guardedMethods;
@@ -32,7 +32,7 @@ final class ListenerCatalog {
   private boolean assigned;
 
   ListenerCatalog(
-      Groups groups,
+      ConfiguredGroups groups,
       LeaseGuard guard,
       ListableBeanFactory beans,
       GuardedListenerMethods guardedMethods) {
@@ -57,16 +57,16 @@ final class ListenerCatalog {
 
   private void assignAll() {
     ListenerDiscovery discovery = new ListenerDiscovery(beans);
-    Map<Listener, String> groupOf = new LinkedHashMap<>();
-    for (Listener listener : discovery.all()) {
+    Map<ManagedListener, String> groupOf = new LinkedHashMap<>();
+    for (ManagedListener listener : discovery.all()) {
       for (Method method : listener.container().handlerMethods()) {
         annotatedGroup(method).ifPresent(group -> claim(groupOf, listener, group));
       }
     }
-    Map<Listener, String> named = named(discovery, groupOf);
-    Set<Listener> inStartOrder = new LinkedHashSet<>(named.keySet());
+    Map<ManagedListener, String> named = named(discovery, groupOf);
+    Set<ManagedListener> inStartOrder = new LinkedHashSet<>(named.keySet());
     inStartOrder.addAll(groupOf.keySet());
-    for (Listener listener : inStartOrder) {
+    for (ManagedListener listener : inStartOrder) {
       String group = groupOf.getOrDefault(listener, named.get(listener));
       // If a listener has autoStartup=false and is assigned by annotation only, it stays stopped
       // until other code starts it.
@@ -74,7 +74,7 @@ final class ListenerCatalog {
           named.containsKey(listener) || listener.container().lifecycle().isAutoStartup();
       manage(listener, group(Objects.requireNonNull(group)), starts);
     }
-    for (Listener listener : discovery.all()) {
+    for (ManagedListener listener : discovery.all()) {
       ListenerContainer container = listener.container();
       if (listener.isIntercepted()
           && !container.lifecycle().isRunning()
@@ -95,11 +95,13 @@ final class ListenerCatalog {
    * Returns the listeners that the properties name, in that order, each with its group. A group
    * that is named explicitly for a listener takes precedence over a wildcard.
    */
-  private Map<Listener, String> named(ListenerDiscovery discovery, Map<Listener, String> explicit) {
-    Map<Listener, String> named = new LinkedHashMap<>();
-    for (Groups.Membership each : groups.all()) {
+  private Map<ManagedListener, String> named(
+      ListenerDiscovery discovery, Map<ManagedListener, String> explicit) {
+    Map<ManagedListener, String> named = new LinkedHashMap<>();
+    for (ConfiguredGroups.Membership each : groups.all()) {
       for (String name : each.settings().whileActive().listeners()) {
-        for (Listener listener : discovery.named(name, each.prefix() + ".while-active.listeners")) {
+        for (ManagedListener listener :
+            discovery.named(name, each.prefix() + ".while-active.listeners")) {
           named.putIfAbsent(listener, each.group());
           if (!name.equals(ListenerDiscovery.ALL)) {
             claim(explicit, listener, each.group());
@@ -110,7 +112,8 @@ final class ListenerCatalog {
     return named;
   }
 
-  private static void claim(Map<Listener, String> groupOf, Listener listener, String group) {
+  private static void claim(
+      Map<ManagedListener, String> groupOf, ManagedListener listener, String group) {
     String other = groupOf.putIfAbsent(listener, group);
     if (other != null && !other.equals(group)) {
       throw configurationError(
@@ -120,7 +123,7 @@ final class ListenerCatalog {
     }
   }
 
-  private static void manage(Listener listener, GroupListeners group, boolean starts) {
+  private static void manage(ManagedListener listener, GroupListeners group, boolean starts) {
     SmartLifecycle lifecycle = listener.container().lifecycle();
     BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(lifecycle);
     if (properties.isWritableProperty(AUTO_STARTUP)) {
@@ -146,7 +149,8 @@ final class ListenerCatalog {
    * Creates a configuration error for the listener. The message also names the listener method,
    * because generated ids are not descriptive.
    */
-  private static ConfigurationException configurationError(Listener listener, String problem, String fix) {
+  private static ConfigurationException configurationError(
+      ManagedListener listener, String problem, String fix) {
     String method =
         listener.container().handlerMethods().stream()
             .findFirst()

@@ -1,6 +1,6 @@
 package io.baton.spring.internal.listeners;
 
-import io.baton.spring.internal.Callbacks;
+import io.baton.spring.internal.SafeCallbacks;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ interface ListenerContainer {
   default BooleanSupplier stop() {
     AtomicBoolean stopped = new AtomicBoolean();
     if (!lifecycle().isRunning()
-        || !Callbacks.runAndLogFailure(() -> lifecycle().stop(() -> stopped.set(true)))) {
+        || !SafeCallbacks.runAndLogFailure(() -> lifecycle().stop(() -> stopped.set(true)))) {
       stopped.set(true);
     }
     return stopped::get;

@@ -21,11 +21,11 @@ final class ListenerDiscovery {
   static final String ALL = "*";
 
   private final ListableBeanFactory beans;
-  private final List<Listener> all = new ArrayList<>();
-  private final List<Listener> registered = new ArrayList<>();
+  private final List<ManagedListener> all = new ArrayList<>();
+  private final List<ManagedListener> registered = new ArrayList<>();
 
   @SuppressWarnings("IdentityHashMapUsage")
-  private final Map<SmartLifecycle, Listener> byBean = new IdentityHashMap<>();
+  private final Map<SmartLifecycle, ManagedListener> byBean = new IdentityHashMap<>();
 
   ListenerDiscovery(ListableBeanFactory beans) {
     this.beans = beans;
@@ -44,11 +44,11 @@ final class ListenerDiscovery {
     }
   }
 
-  private Listener listenerOf(String id, SmartLifecycle bean) {
+  private ManagedListener listenerOf(String id, SmartLifecycle bean) {
     return byBean.computeIfAbsent(
         bean,
         any -> {
-          Listener listener = new Listener(id, ListenerContainer.of(bean, beans));
+          ManagedListener listener = new ManagedListener(id, ListenerContainer.of(bean, beans));
           all.add(listener);
           return listener;
         });
@@ -62,12 +62,12 @@ final class ListenerDiscovery {
   }
 
   /** Returns the containers in registries, and the lifecycle beans. */
-  List<Listener> all() {
+  List<ManagedListener> all() {
     return List.copyOf(all);
   }
 
   /** Returns the containers in registries. */
-  List<Listener> registered() {
+  List<ManagedListener> registered() {
     return List.copyOf(registered);
   }
 
@@ -76,11 +76,11 @@ final class ListenerDiscovery {
    *
    * @throws ConfigurationException if there is none
    */
-  List<Listener> named(String name, String property) {
+  List<ManagedListener> named(String name, String property) {
     if (beans.containsBean(name) && beans.getBean(name) instanceof SmartLifecycle bean) {
       return List.of(listenerOf(name, bean));
     }
-    List<Listener> found = registered.stream().filter(each -> matches(each, name)).toList();
+    List<ManagedListener> found = registered.stream().filter(each -> matches(each, name)).toList();
     if (!found.isEmpty()) {
       return found;
     }
@@ -90,11 +90,11 @@ final class ListenerDiscovery {
             ? name + ": this bean is not a SmartLifecycle"
             : name + ": there is no such listener or bean",
         "Name a SmartLifecycle bean, or a listener's id. The application's listeners are "
-            + registered.stream().map(Listener::id).toList()
+            + registered.stream().map(ManagedListener::id).toList()
             + ".");
   }
 
-  private static boolean matches(Listener listener, String name) {
+  private static boolean matches(ManagedListener listener, String name) {
     return name.equals(ALL)
         || name.equals(listener.id())
         || listener.container().mainListenerId().filter(name::equals).isPresent();

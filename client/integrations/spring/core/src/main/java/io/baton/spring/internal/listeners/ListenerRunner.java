@@ -24,13 +24,13 @@ final class ListenerRunner {
   private static final long MAX_RESTART_MILLIS = 60_000;
 
   private final Lease lease;
-  private final Listener listener;
+  private final ManagedListener listener;
   private final LeaseGuard guard;
   private final CompletableFuture<Boolean> started = new CompletableFuture<>();
   private final CountDownLatch stopRequested = new CountDownLatch(1);
   private final CountDownLatch finished = new CountDownLatch(1);
 
-  private ListenerRunner(Lease lease, Listener listener, LeaseGuard guard) {
+  private ListenerRunner(Lease lease, ManagedListener listener, LeaseGuard guard) {
     this.lease = lease;
     this.listener = listener;
     this.guard = guard;
@@ -41,7 +41,7 @@ final class ListenerRunner {
    * still be stopping.
    */
   static ListenerRunner start(
-      Lease lease, Listener listener, LeaseGuard guard, @Nullable ListenerRunner previous) {
+      Lease lease, ManagedListener listener, LeaseGuard guard, @Nullable ListenerRunner previous) {
     ListenerRunner runner = new ListenerRunner(lease, listener, guard);
     CountDownLatch mayBegin = previous == null ? new CountDownLatch(0) : previous.finished;
     startThread("baton-listener-" + listener.id(), () -> runner.followLease(mayBegin));

@@ -1,6 +1,6 @@
 package io.baton.spring.internal.listeners;
 
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.LeaseGuard;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -21,7 +21,10 @@ public final class MessageListenersConfiguration {
 
   @Bean
   ListenerCatalog batonListenerCatalog(
-      Groups groups, LeaseGuard guard, ListableBeanFactory beans, GuardedListenerMethods methods) {
+      ConfiguredGroups groups,
+      LeaseGuard guard,
+      ListableBeanFactory beans,
+      GuardedListenerMethods methods) {
     return new ListenerCatalog(groups, guard, beans, methods);
   }
 }

@@ -46,18 +46,19 @@ final class RabbitContainer implements ListenerContainer {
   @Override
   public void intercept(DeliveryGate gate) {
     if (container.getMessageListener() instanceof MessagingMessageListenerAdapter adapter) {
-      Object handler = Fields.get(adapter, "errorHandler");
-      if (handler == null && Boolean.TRUE.equals(Fields.get(adapter, "returnExceptions"))) {
+      Object handler = PrivateFields.get(adapter, "errorHandler");
+      if (handler == null && Boolean.TRUE.equals(PrivateFields.get(adapter, "returnExceptions"))) {
         handler = RabbitAdviceChain.rethrowingErrorHandler();
       }
       if (handler != null) {
-        Fields.set(
+        PrivateFields.set(
             adapter,
             "errorHandler",
             ListenerAdapters.hideRefusalsFrom(handler, RabbitListenerErrorHandler.class, gate));
       }
     }
-    Advice[] advices = (Advice[]) Objects.requireNonNull(Fields.get(container, "adviceChain"));
+    Advice[] advices =
+        (Advice[]) Objects.requireNonNull(PrivateFields.get(container, "adviceChain"));
     container.setAdviceChain(new RabbitAdviceChain(gate).around(advices));
     // The chain is applied when the container initializes, which it does again after a shutdown.
     container.shutdown();
@@ -101,8 +102,9 @@ final class RabbitContainer implements ListenerContainer {
       return ListenerContainer.super.stop();
     }
     AtomicBoolean stopNow =
-        (AtomicBoolean) Objects.requireNonNull(Fields.get(container, "stopNow"));
-    long timeoutMillis = (Long) Objects.requireNonNull(Fields.get(container, "shutdownTimeout"));
+        (AtomicBoolean) Objects.requireNonNull(PrivateFields.get(container, "stopNow"));
+    long timeoutMillis =
+        (Long) Objects.requireNonNull(PrivateFields.get(container, "shutdownTimeout"));
     BooleanSupplier stopped = ListenerContainer.super.stop();
     // This must not happen earlier, because cancelling a consumer whose channel is closed would
     // open the channel again.

@@ -2,7 +2,7 @@ package io.baton.spring.internal.role;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.util.List;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -42,13 +42,13 @@ public final class AgentLifecycle
    */
   public AgentLifecycle(
       Agent agent,
-      Groups groups,
+      ConfiguredGroups groups,
       ApplicationContext context,
       ApplicationRoles roles,
       Runnable afterReady,
       Runnable shutdown) {
     this.agent = agent;
-    this.groups = groups.all().stream().map(Groups.Membership::group).toList();
+    this.groups = groups.all().stream().map(ConfiguredGroups.Membership::group).toList();
     this.context = context;
     this.roles = roles;
     this.afterReady = afterReady;

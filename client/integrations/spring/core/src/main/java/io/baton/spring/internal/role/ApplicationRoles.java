@@ -6,7 +6,7 @@ import io.baton.agent.RoleListener;
 import io.baton.spring.OnActive;
 import io.baton.spring.OnPassive;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.listeners.GroupListeners;
 import io.baton.spring.internal.role.RoleMethods.RoleMethod;
@@ -30,7 +30,7 @@ import org.springframework.context.SmartLifecycle;
  * role methods and message listeners before any listener has received a message.
  */
 public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
-  private final Groups groups;
+  private final ConfiguredGroups groups;
   private final ConfigurableListableBeanFactory beans;
   private final Map<String, GroupRole> roles = new LinkedHashMap<>();
   private final Set<String> attached = ConcurrentHashMap.newKeySet();
@@ -39,10 +39,12 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
 
   /** Creates a listener for each group. */
   public ApplicationRoles(
-      Groups groups, ConfigurableApplicationContext context, Supplier<TransactionFencing> fencing) {
+      ConfiguredGroups groups,
+      ConfigurableApplicationContext context,
+      Supplier<TransactionFencing> fencing) {
     this.groups = groups;
     this.beans = context.getBeanFactory();
-    for (Groups.Membership each : groups.all()) {
+    for (ConfiguredGroups.Membership each : groups.all()) {
       // The events do not name a group, so only the default group publishes them.
       ApplicationEventPublisher events = each.equals(groups.defaultGroup()) ? context : event -> {};
       roles.put(each.group(), new GroupRole(events, fencing));
@@ -73,7 +75,7 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
     List<RoleMethod> onActive = RoleMethods.find(OnActive.class, Lease.class, groups, beans);
     List<RoleMethod> onPassive = RoleMethods.find(OnPassive.class, Cause.class, groups, beans);
     boolean anyParticipant = false;
-    for (Groups.Membership each : groups.all()) {
+    for (ConfiguredGroups.Membership each : groups.all()) {
       GroupRole.Participants participants =
           new GroupRole.Participants(
               ofGroup(onActive, each), ofGroup(onPassive, each), GroupListeners.of(each, beans));
@@ -95,7 +97,8 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
     started = true;
   }
 
-  private static List<RoleMethod> ofGroup(List<RoleMethod> methods, Groups.Membership membership) {
+  private static List<RoleMethod> ofGroup(
+      List<RoleMethod> methods, ConfiguredGroups.Membership membership) {
     return methods.stream().filter(method -> method.group().equals(membership.group())).toList();
   }
 

@@ -6,10 +6,10 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.spring.BecameActive;
 import io.baton.spring.BecamePassive;
-import io.baton.spring.internal.Callbacks;
 import io.baton.spring.internal.FenceScope;
 import io.baton.spring.internal.FencingToken;
 import io.baton.spring.internal.LeaseScope;
+import io.baton.spring.internal.SafeCallbacks;
 import io.baton.spring.internal.TransactionFencing;
 import io.baton.spring.internal.listeners.GroupListeners;
 import io.baton.spring.internal.role.RoleMethods.RoleMethod;
@@ -95,7 +95,7 @@ final class GroupRole implements RoleListener {
     try (scope) {
       for (int i = all.onPassive().size() - 1; i >= 0; i--) {
         RoleMethod method = all.onPassive().get(i);
-        if (!Callbacks.runAndLogFailure(() -> method.call(cause))) {
+        if (!SafeCallbacks.runAndLogFailure(() -> method.call(cause))) {
           failed.add(method.bean() + "." + method.method().getName());
         }
       }

@@ -3,7 +3,7 @@ package io.baton.spring.internal.role;
 import io.baton.spring.OnActive;
 import io.baton.spring.OnPassive;
 import io.baton.spring.internal.ConfigurationException;
-import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ConfiguredGroups;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -56,7 +56,7 @@ final class RoleMethods {
   static List<RoleMethod> find(
       Class<? extends Annotation> annotation,
       Class<?> parameter,
-      Groups groups,
+      ConfiguredGroups groups,
       ConfigurableListableBeanFactory beans) {
     List<RoleMethod> all = new ArrayList<>();
     ReflectionUtils.MethodFilter annotated =

@@ -34,7 +34,7 @@ final class DeliveryGateTest {
       new LeaseGuard(() -> agent, any -> Optional.empty(), () -> TransactionFencing.DISABLED);
   private final GroupListeners group = new GroupListeners(guard);
   private final Container container = new Container();
-  private final Listener listener = new Listener("orders", container);
+  private final ManagedListener listener = new ManagedListener("orders", container);
   private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group);
 
   private static final class Container implements ListenerContainer {

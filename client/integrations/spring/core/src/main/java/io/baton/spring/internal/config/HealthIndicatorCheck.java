@@ -1,0 +1,41 @@
+package io.baton.spring.internal.config;
+
+import io.baton.agent.health.Check;
+import io.baton.spring.ApplicationHealth;
+import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** A check that passes while one of the application's health indicators is UP. */
+final class HealthIndicatorCheck implements Check {
+  private final String path;
+  private final BooleanSupplier ready;
+  private final ObjectProvider<ApplicationHealth> health;
+
+  /**
+   * Creates the check. The check passes while the application is not ready. A member that is not
+   * ready is not a candidate, but if the check reported it as unhealthy, it could be promoted as a
+   * last resort.
+   */
+  HealthIndicatorCheck(
+      String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) {
+    this.path = path;
+    this.ready = ready;
+    this.health = health;
+  }
+
+  @Override
+  public void run() {
+    if (!ready.getAsBoolean()) {
+      return;
+    }
+    ApplicationHealth actuator = health.getIfAvailable();
+    if (actuator == null) {
+      throw new IllegalStateException("baton.follow-health requires Spring Boot Actuator");
+    }
+    String status =
+        actuator.status(path.split("/", -1)).orElse("not a known health indicator or group");
+    if (!status.equals("UP")) {
+      throw new IllegalStateException(path + " is " + status);
+    }
+  }
+}

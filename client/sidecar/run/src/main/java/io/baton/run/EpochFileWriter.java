@@ -1,0 +1,61 @@
+package io.baton.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the {@code --epoch-file}, from which a running command can read the active member and its
+ * epoch.
+ */
+final class EpochFileWriter {
+  private final Path file;
+
+  EpochFileWriter(Path file) {
+    this.file = file.toAbsolutePath();
+  }
+
+  /**
+   * Atomically replaces the file with one {@code NAME=value} line for each variable, in shell
+   * syntax.
+   */
+  void write(Map<String, String> values) throws IOException {
+    String text =
+        values.entrySet().stream()
+            .map(value -> value.getKey() + "=" + value.getValue() + "\n")
+            .collect(Collectors.joining());
+    Path next = writeTemporary(text);
+    try {
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw cannotWrite(e);
+    }
+  }
+
+  /**
+   * Checks at startup that the file can be written, so that the error does not first appear during
+   * a promotion.
+   */
+  void requireWritable() throws IOException {
+    Files.delete(writeTemporary(""));
+  }
+
+  private Path writeTemporary(String text) throws IOException {
+    try {
+      return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
+    } catch (IOException e) {
+      throw cannotWrite(e);
+    }
+  }
+
+  private IOException cannotWrite(IOException cause) {
+    return new IOException("--epoch-file: cannot write " + file + ": " + cause, cause);
+  }
+
+  void delete() throws IOException {
+    Files.deleteIfExists(file);
+  }
+}

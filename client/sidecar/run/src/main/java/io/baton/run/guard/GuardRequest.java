@@ -1,0 +1,64 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.Signal;
+import org.jspecify.annotations.Nullable;
+
+/** A message from the supervisor to the guard. Each one gets one final {@link GuardResponse}. */
+sealed interface GuardRequest {
+  /**
+   * The first request.
+   *
+   * @param marker a file to delete once the supervisor and all processes are gone; empty for none
+   */
+  record Configure(InheritedEnvironment inheritance, Containment containment, String marker)
+      implements GuardRequest {}
+
+  /**
+   * Sets the time at which everything is killed. After that time the guard starts nothing, and
+   * ignores further deadlines, until it gets a {@link Disarm}.
+   *
+   * @param onExpiry the program to run after the processes have been killed, even if the supervisor
+   *     dies before the deadline
+   */
+  record Arm(long deadlineNanos, @Nullable Program onExpiry) implements GuardRequest {}
+
+  /** Removes the deadline. */
+  record Disarm() implements GuardRequest {}
+
+  /** Starts the command. The response is its exit, sent once none of its processes is left. */
+  record StartCommand(Program program, boolean forking) implements GuardRequest {}
+
+  /**
+   * Runs a hook. The response is its exit.
+   *
+   * @param check whether it is a health check, whose output is not passed on and whose background
+   *     processes are killed when it exits
+   */
+  record RunHook(Program program, boolean check) implements GuardRequest {}
+
+  /** Kills a running hook, which is named by the id of its request. */
+  record KillHook(long hookId) implements GuardRequest {}
+
+  /** Kills the background processes of role hooks that have exited. */
+  record KillHookJobs(boolean spareLatest) implements GuardRequest {}
+
+  /**
+   * Signals the command's main process. The response reports whether the signal was sent.
+   *
+   * @param onlyIfHandled whether to send the signal only if the process is ready to handle it
+   */
+  record SendSignal(Signal signal, boolean onlyIfHandled) implements GuardRequest {}
+
+  /**
+   * Sends the stop signal to the command's main process, and later to any processes that it leaves
+   * behind.
+   */
+  record StopCommand(Signal signal) implements GuardRequest {}
+
+  /** Kills everything but running hooks. The response follows once those processes are gone. */
+  record KillCommand() implements GuardRequest {}
+
+  /** Tests whether the guard responds. */
+  record Ping() implements GuardRequest {}
+}

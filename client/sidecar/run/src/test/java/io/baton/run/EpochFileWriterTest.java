@@ -1,0 +1,27 @@
+package io.baton.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class EpochFileWriterTest {
+  @Test
+  void theStartupCheckNamesAFileThatCannotBeWritten(@TempDir Path directory) {
+    Path file = directory.resolve("missing/epoch");
+
+    assertThatIOException()
+        .isThrownBy(new EpochFileWriter(file)::requireWritable)
+        .withMessageStartingWith("--epoch-file: cannot write " + file);
+  }
+
+  @Test
+  void theStartupCheckLeavesNoFileBehind(@TempDir Path directory) throws IOException {
+    new EpochFileWriter(directory.resolve("epoch")).requireWritable();
+
+    assertThat(directory).isEmptyDirectory();
+  }
+}

@@ -1,0 +1,184 @@
+package io.baton.jepsen.spring;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.supervised.GroupOperator;
+import io.baton.proto.v1.GroupSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Takes two instances of one variant through every {@link FailoverStep}. */
+final class SpringTrialRun {
+  private static final GroupSpec GROUP =
+      GroupSpec.newBuilder().setTtlMillis(10_000).setDemoteMillis(120_000).build();
+  private static final int JOB_SECONDS = 60;
+
+  /** Generous, because the trial judges no times: a start takes minutes on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
+
+  /** Messages count as lost if none is booked for this long. Exceeds Kafka's session timeout. */
+  private static final Duration IDLE_LIMIT = Duration.ofSeconds(25);
+
+  private final ExampleVariant variant;
+  private final GroupOperator group;
+  private final BillingDatabase database;
+  private final Payments payments;
+  private final Consumer<String> progress;
+
+  private SpringTrialRun(
+      ExampleVariant variant,
+      LocalCluster cluster,
+      BillingDatabase database,
+      Consumer<String> progress)
+      throws Exception {
+    this.variant = variant;
+    this.group = GroupOperator.create(cluster, variant.label(), GROUP);
+    this.database = database;
+    this.payments = new Payments(variant, database);
+    this.progress = progress;
+  }
+
+  static SpringTrialResult run(
+      ExampleVariant variant, LocalCluster cluster, Consumer<String> progress) throws Exception {
+    try (BillingDatabase database = new BillingDatabase(variant)) {
+      SpringTrialRun scenario = new SpringTrialRun(variant, cluster, database, progress);
+      try (BillingInstance a = new BillingInstance(variant, "a", cluster.endpoints(), database);
+          BillingInstance b = new BillingInstance(variant, "b", cluster.endpoints(), database)) {
+        scenario.runSteps(a, b);
+      }
+      return new SpringTrialResult(
+          database.failovers(),
+          scenario.payments.sent(),
+          scenario.payments.unbooked(),
+          database.wrongBalances());
+    }
+  }
+
+  private void runSteps(BillingInstance a, BillingInstance b) throws Exception {
+    int batch = 0;
+    int batches = FailoverStep.values().length;
+    for (FailoverStep step : FailoverStep.values()) {
+      await("both instances are ready", () -> isReady(a) && isReady(b));
+      await("an instance is active", () -> isActive(a) || isActive(b));
+      int total = Payments.PER_BROKER * ++batch / batches;
+      if (isActive(a)) {
+        failOver(step, a, b, total);
+      } else {
+        failOver(step, b, a, total);
+      }
+    }
+    await("the job has finished", () -> database.dueAccounts() == 0);
+    awaitBooked();
+    await("both instances are ready", () -> isReady(a) && isReady(b));
+  }
+
+  private void failOver(
+      FailoverStep step, BillingInstance predecessor, BillingInstance successor, int total)
+      throws Exception {
+    database.begin(step, predecessor.name());
+    if (step.duringJob) {
+      // After a crash, the next step hits the job that the successor has resumed.
+      if (database.dueAccounts() < JOB_SECONDS / 3) {
+        database.addDueAccounts(JOB_SECONDS);
+      }
+      await("the job runs", () -> database.writes(predecessor.name(), BalanceWrite.JOB) > 0);
+    }
+    // A part of the batch is held back, so that the successor has work whatever was prefetched.
+    payments.sendUpTo(total - 200);
+    awaitWork(predecessor, false);
+    progress.accept(step.label() + " of " + predecessor.name() + ", backlogs " + backlogs());
+
+    ProcessSuspension frozen = null;
+    switch (step.fault) {
+      case SWITCHOVER -> group.switchoverTo(successor.name());
+      case SIGTERM -> predecessor.terminate();
+      case SIGKILL -> predecessor.kill();
+      case SIGSTOP -> frozen = predecessor.freeze();
+    }
+    await(successor.name() + " is active", () -> isActive(successor));
+    if (step.fault == FailoverStep.Fault.SIGTERM || step.fault == FailoverStep.Fault.SIGKILL) {
+      await(predecessor.name() + " has exited", predecessor::hasExited);
+      predecessor.restart();
+    }
+    payments.sendUpTo(total);
+    awaitWork(successor, !step.isPlanned());
+    if (frozen != null) {
+      frozen.release();
+    }
+    if (step.isPlanned()) {
+      await("the job has finished", () -> database.dueAccounts() == 0);
+    }
+  }
+
+  /**
+   * Waits until the instance has committed every kind of work in this step. The control may drop a
+   * broker's messages, or wait for a frozen instance's row locks, so any commit is enough there.
+   */
+  private void awaitWork(BillingInstance instance, boolean includingJob)
+      throws InterruptedException {
+    List<String> kinds = new ArrayList<>();
+    if (variant.isGuarded()) {
+      for (Broker broker : Broker.values()) {
+        kinds.add(broker.profile());
+      }
+      if (includingJob) {
+        kinds.add(BalanceWrite.JOB);
+      }
+    } else {
+      kinds.add("%");
+    }
+    for (String work : kinds) {
+      await(instance.name() + " commits " + work, () -> database.writes(instance.name(), work) > 0);
+    }
+  }
+
+  private List<String> backlogs() {
+    List<String> backlogs = new ArrayList<>();
+    for (Broker broker : Broker.values()) {
+      long unbooked = payments.unbooked(broker);
+      if (unbooked == 0 && variant.isGuarded()) {
+        throw new IllegalStateException(broker + " ran out of messages before the fault");
+      }
+      backlogs.add(broker.profile() + " " + unbooked);
+    }
+    return backlogs;
+  }
+
+  /** Returns when every payment is booked, or when booking has come to a halt. */
+  private void awaitBooked() throws InterruptedException {
+    long[] unbookedAndSince = {-1, 0};
+    await(
+        "booking ends",
+        () -> {
+          long unbooked = payments.unbooked();
+          if (unbooked != unbookedAndSince[0]) {
+            unbookedAndSince[0] = unbooked;
+            unbookedAndSince[1] = System.nanoTime();
+          }
+          return unbooked == 0 || System.nanoTime() - unbookedAndSince[1] > IDLE_LIMIT.toNanos();
+        });
+  }
+
+  private boolean isReady(BillingInstance instance) {
+    return instance.serves() && group.isReady(instance.name());
+  }
+
+  private boolean isActive(BillingInstance instance) {
+    return group.actives().contains(instance.name());
+  }
+
+  private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+    Await.value(
+        what,
+        TIMEOUT,
+        POLL_INTERVAL,
+        () -> Optional.of(true).filter(t -> condition.getAsBoolean()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.tracking.LeaseHistory;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Checks that the agent neither freezes a lease that is being released nor interrupts its work, as
+ * long as the coordinators renew the lease and their acknowledgements arrive. The agent may cut its
+ * own release short: a resignation at {@code demote-deadline}, and a close shortly before its
+ * timeout.
+ */
+public final class StoppingWorkIsNotInterrupted extends Invariant {
+  private final Set<Long> frozen = new HashSet<>();
+
+  /** Checks an agent that has just processed an input. */
+  public void check(SimAgent agent, LeaseWork work, LeaseHistory lease) {
+    LeaseLifecycle lifecycle = work.lifecycle;
+    if (!lifecycle.isReleaseRequested()) {
+      return;
+    }
+    boolean outOfTime =
+        lifecycle.isRenewed()
+            ? lifecycle.remainingToStopAt(agent.nanos()) == 0
+            : frozen.add(work.epoch());
+    if (outOfTime && hasTime(agent, work, lease) && agent.nanos() < agent.confirmedUntil()) {
+      recordViolation(agent.id() + " stops renewing " + lease + ", which is still confirmed");
+    }
+  }
+
+  public void onInterrupted(
+      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster cluster) {
+    if (!work.lifecycle.isReleaseRequested()) {
+      return;
+    }
+    cluster.recordCase(CoverageCase.RELEASE_INTERRUPTED);
+    if (work.lifecycle.isRenewed() && hasTime(agent, work, lease) && !blocksFrozenLease(agent)) {
+      recordViolation(agent.id() + " interrupts the work of " + lease + ", which still has time");
+    }
+  }
+
+  /**
+   * Returns whether the work is still entitled to finish undisturbed. A lease that has not started
+   * is subject to the promote deadline instead.
+   */
+  private static boolean hasTime(SimAgent agent, LeaseWork work, LeaseHistory lease) {
+    return lease.isInForce()
+        && lease.started
+        && !work.serviceFailed
+        && !agent.isNearCloseTimeout()
+        && agent.nanos() - work.lifecycle.demoteNanos() < work.resignedAt;
+  }
+
+  /**
+   * Returns whether the agent has unfinished work under a lease that is no longer renewed.
+   * Callbacks run one at a time, and such a lease cannot wait.
+   */
+  private static boolean blocksFrozenLease(SimAgent agent) {
+    return agent.work().unfinished().stream().anyMatch(other -> !other.lifecycle.isRenewed());
+  }
+}
