@@ -99,7 +99,6 @@
     <!-- The profile "lint" overrides these. A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
     <error-prone.main>-parameters</error-prone.main>
     <error-prone.test>-parameters</error-prone.test>
-    <skip.shellcheck>true</skip.shellcheck>
     <spotless.check.skip>true</spotless.check.skip>
 
     <!-- The newest release; scripts/record-release sets it. -->
@@ -778,7 +777,6 @@
       <properties>
         <error-prone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.main>
         <error-prone.test>-Xplugin:ErrorProne</error-prone.test>
-        <skip.shellcheck>false</skip.shellcheck>
         <spotless.check.skip>false</spotless.check.skip>
       </properties>
     </profile>

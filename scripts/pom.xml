@@ -13,16 +13,26 @@
   <name>Baton: scripts</name>
   <description>Runs ShellCheck on all shell scripts in the repository, if the profile "lint" is active.</description>
 
+  <properties>
+    <skip.shellcheck>true</skip.shellcheck>
+  </properties>
+
   <profiles>
     <!-- The plugin contains the binary, but not for every platform. -->
     <profile>
-      <id>shellcheck</id>
+      <id>shellcheck-platform</id>
       <activation>
         <os>
           <name>linux</name>
           <arch>amd64</arch>
         </os>
       </activation>
+      <properties>
+        <skip.shellcheck>false</skip.shellcheck>
+      </properties>
+    </profile>
+    <profile>
+      <id>lint</id>
       <build>
         <plugins>
           <plugin>

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.invariant.CallbacksArePaired;
@@ -178,11 +179,7 @@ final class InvariantsTest {
   @Test
   void expiringAHealthyMemberDuringTheGracePeriodIsAViolation() {
     HistoryEvent expiry =
-        event(
-            5,
-            HistoryEvent.Type.MEMBER_GONE,
-            "system",
-            io.baton.coordinator.state.model.ChangeCause.SESSION_EXPIRED);
+        event(5, HistoryEvent.Type.MEMBER_GONE, "system", ChangeCause.SESSION_EXPIRED);
     HealthyMembersKeepLeases afterGrace = new HealthyMembersKeepLeases(true);
     HealthyMembersKeepLeases withinGrace = new HealthyMembersKeepLeases(true);
     afterGrace.onBlackout(10 * SimScheduler.SECOND);
@@ -244,10 +241,7 @@ final class InvariantsTest {
   }
 
   private static HistoryEvent event(
-      long revision,
-      HistoryEvent.Type type,
-      String actor,
-      io.baton.coordinator.state.model.@Nullable Cause cause) {
+      long revision, HistoryEvent.Type type, String actor, @Nullable ChangeCause cause) {
     return event(revision, 0, type, actor, cause);
   }
 
@@ -256,7 +250,7 @@ final class InvariantsTest {
       long epoch,
       HistoryEvent.Type type,
       String actor,
-      io.baton.coordinator.state.model.@Nullable Cause cause) {
+      @Nullable ChangeCause cause) {
     return new HistoryEvent(
         revision,
         0,

@@ -76,13 +76,13 @@ public final class TrainingRun {
     String options = " --timeout 1m --endpoints " + endpoints;
     cli("group create jobs" + options);
     Agent first = join(endpoints, "a");
-    first.awaitActive(TIMEOUT).orElseThrow();
+    awaitActive(first);
     Agent second = join(endpoints, "b");
     for (String query : List.of("status", "members jobs", "history jobs", "leases -o json=v2")) {
       cli(query + options);
     }
     first.close();
-    second.awaitActive(TIMEOUT).orElseThrow();
+    awaitActive(second);
     loadSupervisorClasses();
     return true;
   }
@@ -104,6 +104,12 @@ public final class TrainingRun {
     return agent;
   }
 
+  private static void awaitActive(Agent agent) throws InterruptedException {
+    if (agent.awaitActive(TIMEOUT).isEmpty()) {
+      throw new IllegalStateException("a member did not become active in time");
+    }
+  }
+
   private static void cli(String line) {
     int exitCode = new Main(ProcessStreams.ofThisProcess()).run(line.split(" ", -1));
     if (exitCode != 0) {
@@ -115,7 +121,7 @@ public final class TrainingRun {
   private static List<String> freeAddresses() throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     while (sockets.size() < PORTS) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK)));
+      sockets.add(new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0]));
     }
     for (ServerSocket socket : sockets) {
       socket.close();

@@ -16,7 +16,7 @@ final class ScriptLibraryTest {
   void stopAllSucceedsIfNothingWasStarted() throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(
-            "bash", "-euo", "pipefail", "-c", "source ../scripts/lib.sh; stop_all; echo well");
+            "bash", "-euo", "pipefail", "-c", "source ../../scripts/lib.sh; stop_all; echo well");
     command.environment().put("dir", directory.toString());
     Process bash = command.redirectErrorStream(true).start();
     String output = new String(bash.getInputStream().readAllBytes(), UTF_8);

@@ -30,12 +30,12 @@ public final class DoubleFailureTrial {
             new TimedExperiment.Variant(
                 "both at once: from kill -9 of the active member and the coordinator leader to"
                     + " onActive",
-                ttl -> TimeBounds.median(ttl + TimeBounds.MAX_ELECTION_MILLIS),
+                ttl -> TimeBounds.median((double) ttl + TimeBounds.MAX_ELECTION_MILLIS),
                 DoubleFailureTrial::simultaneousFailures),
             new TimedExperiment.Variant(
                 "both, the active member 2 s earlier: from kill -9 of the coordinator leader to"
                     + " onActive",
-                ttl -> TimeBounds.maximum(ttl + TimeBounds.MIN_ELECTION_MILLIS),
+                ttl -> TimeBounds.maximum((double) ttl + TimeBounds.MIN_ELECTION_MILLIS),
                 DoubleFailureTrial::sequentialFailures)));
   }
 
