@@ -13,6 +13,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class ExitCodesTest {
   private final FakeCoordinator coordinator = new FakeCoordinator();
+
+  /** Loads the gRPC classes, which can take longer than the short timeout on a slow machine. */
+  @BeforeAll
+  static void warmUp() {
+    try (FakeCoordinator coordinator = new FakeCoordinator()) {
+      coordinator.fails(Status.INTERNAL);
+      assertThat(runAgainst(coordinator, "1m", "group", "create", "scheduler").code()).isEqualTo(1);
+    }
+  }
 
   @AfterEach
   void stop() {
@@ -47,7 +57,7 @@ class ExitCodesTest {
   void everyErrorOfACoordinatorHasItsExitCode(ErrorCode code, Status.Code status, int exit) {
     coordinator.refuses(status, code, "", "test error");
 
-    CommandRun run = run("group", "create", "scheduler");
+    CommandRun run = runWithShortTimeout("group", "create", "scheduler");
 
     assertThat(run.code()).isEqualTo(exit);
     assertOneLine(run);
@@ -65,7 +75,7 @@ class ExitCodesTest {
     coordinator.fails(
         status.toStatus().withDescription("no").withCause(new IllegalStateException("secret")));
 
-    CommandRun run = run("group", "create", "scheduler");
+    CommandRun run = runWithShortTimeout("group", "create", "scheduler");
 
     assertThat(run.code()).isEqualTo(exit);
     assertOneLine(run);
@@ -134,7 +144,7 @@ class ExitCodesTest {
         "the outcome is unknown: the request may have been applied, or may be applied later; retry"
             + " with the same request id");
 
-    assertThat(run("group", "create", "scheduler").err())
+    assertThat(runWithShortTimeout("group", "create", "scheduler").err())
         .contains("may have been executed", coordinator.address())
         .doesNotContain("request id");
   }
@@ -185,7 +195,7 @@ class ExitCodesTest {
   void aChangeSentToAFrozenCoordinatorMayHaveBeenExecuted(String line) {
     coordinator.freezesOnRequest();
 
-    CommandRun run = run(line.split(" "));
+    CommandRun run = runWithShortTimeout(line.split(" "));
 
     assertThat(run.code()).isEqualTo(7);
     assertThat(run.err()).contains("may have been executed", "baton history", "baton status");
@@ -196,14 +206,14 @@ class ExitCodesTest {
   void aReadFromAFrozenCoordinatorIsUnreachable() {
     coordinator.freezesOnRequest();
 
-    assertThat(run("groups").code()).isEqualTo(3);
+    assertThat(runWithShortTimeout("groups").code()).isEqualTo(3);
   }
 
   @Test
   void aLaterRejectionLeavesTheOutcomeOfAnEarlierAttemptUnknown() {
     coordinator.doesNotRespond().redirectsToLeader(3, "");
 
-    CommandRun run = run("group", "create", "scheduler");
+    CommandRun run = runWithShortTimeout("group", "create", "scheduler");
 
     assertThat(run.code()).isEqualTo(7);
     assertThat(run.err()).contains("may have been executed");
@@ -233,7 +243,7 @@ class ExitCodesTest {
     try (ServerSocket stopped = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       coordinator.redirectsToLeader(3, "127.0.0.1:" + stopped.getLocalPort());
 
-      CommandRun run = run("group", "create", "scheduler");
+      CommandRun run = runWithShortTimeout("group", "create", "scheduler");
 
       assertThat(run.code()).isEqualTo(4);
       assertThat(run.err()).doesNotContain("may have been executed");
@@ -297,12 +307,22 @@ class ExitCodesTest {
   }
 
   private CommandRun run(String... args) {
+    return runAgainst(coordinator, "1m", args);
+  }
+
+  /** For errors that the CLI retries until its timeout expires. */
+  private CommandRun runWithShortTimeout(String... args) {
+    return runAgainst(coordinator, "2s", args);
+  }
+
+  private static CommandRun runAgainst(
+      FakeCoordinator coordinator, String timeout, String... args) {
     String[] all = new String[args.length + 4];
     System.arraycopy(args, 0, all, 0, args.length);
     all[args.length] = "-e";
     all[args.length + 1] = coordinator.address();
     all[args.length + 2] = "--timeout";
-    all[args.length + 3] = "2s";
+    all[args.length + 3] = timeout;
     return CommandRun.of(all);
   }
 
