@@ -97,6 +97,20 @@ final class PolicyInvariantsTest {
   }
 
   @Test
+  void moveOffAHostEndsWhenTheGroupIsDeleted() {
+    hostDrains.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(eventInGroup("group-1", HistoryEvent.Type.GROUP_DELETED, null), "", cluster);
+
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
+
+    assertThat(hostDrains.violation()).isNull();
+  }
+
+  @Test
   void moveOffAHostEndsWhenTheSuccessorStartsOrFails() {
     hostDrains.onEvent(
         event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.DRAINED), "h1", cluster);

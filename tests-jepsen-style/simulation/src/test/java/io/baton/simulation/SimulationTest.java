@@ -176,6 +176,15 @@ final class SimulationTest {
     assertThat(result.coverage().faults()).isEqualTo(9);
   }
 
+  /** The simulation once counted an acknowledgement that the agent had correctly ignored. */
+  @Test
+  void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
+    Simulation.RunResult result =
+        Simulation.run(Scenario.EVERY_MODE, 1_798_342_304L, SimulationTrace.OFF);
+
+    assertThat(result.coverage().faults()).isPositive();
+  }
+
   /**
    * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without
    * sessions.

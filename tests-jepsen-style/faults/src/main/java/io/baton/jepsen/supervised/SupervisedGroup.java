@@ -151,10 +151,12 @@ public final class SupervisedGroup implements MemberPair {
         .toList();
   }
 
+  /** Returns the file's lines, without a last line that the command is still appending. */
   private List<String> lines(String name) {
     Path file = directory.resolve(name);
     try {
-      return Files.exists(file) ? Files.readAllLines(file) : List.of();
+      String text = Files.exists(file) ? Files.readString(file) : "";
+      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

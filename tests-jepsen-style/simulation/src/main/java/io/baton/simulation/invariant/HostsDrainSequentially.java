@@ -15,7 +15,7 @@ import java.util.Set;
  * Checks that a host drain moves one group at a time. The drain must not take a lease while another
  * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
  * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
- * unhealthy members are taken immediately. The check uses only the history.
+ * unhealthy members are taken immediately, and deleting a group cancels its moves. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
@@ -69,7 +69,7 @@ public final class HostsDrainSequentially extends Invariant {
       }
       case LEASE_STARTED -> moving.remove(slot);
       case LEASE_RELEASE_ABORTED -> moving.remove(slot);
-      case GROUP_REMOVED -> onGroupRemoved(event.group());
+      case GROUP_DELETED, GROUP_REMOVED -> onGroupRemoved(event.group());
       default -> {}
     }
   }

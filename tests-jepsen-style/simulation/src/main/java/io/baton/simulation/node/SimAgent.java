@@ -358,10 +358,10 @@ public final class SimAgent implements SimMachine {
           }
         });
     // This runs afterwards because an acknowledgement cannot save a lease whose deadline has just
-    // passed.
+    // passed. The agent ignores messages that were in flight when it closed the stream.
     receiver.run(
         () -> {
-          if (number == streamNumber) {
+          if (number == streamNumber && stream != null) {
             confirmations.received(message);
           }
         });
