@@ -95,7 +95,8 @@ checks:                     # At most 16 checks, keyed by name. A member is a ca
                                                        # `service` to check the server as a whole.
   space: {disk: /var/lib/reports, min-free: 2GB}       # Passes if the file system has at least this much free space.
   script: {command: [/usr/local/bin/check, --quick]}   # Passes if the command exits with 0. Runs only on members that
-                                                       # call AgentBuilder.allowSpecCommands(true).
+                                                       # call AgentBuilder.allowSpecCommands(true), or that run with
+                                                       # baton run --spec-commands.
 ---
 # ---------------------------------------------------------------------------------------------------------------------
 # An n-active group: a fixed number of members are active, and all have the same role.
