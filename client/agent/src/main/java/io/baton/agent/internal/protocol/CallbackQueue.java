@@ -37,6 +37,11 @@ final class CallbackQueue {
   /** Records that the running call was interrupted because an ended lease is waiting for it. */
   void interrupted(String reason) {
     interrupted = true;
+    markStopsForced(reason);
+  }
+
+  /** Marks the stop of every lease in the running call as forced, if that is an {@code onPassive}. */
+  void markStopsForced(String reason) {
     if (runningType == CallbackType.ON_PASSIVE) {
       running.forEach(lease -> lease.markForced(reason));
     }

@@ -12,6 +12,8 @@ import java.util.List;
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
   private static final String CLOSE_TIMED_OUT = "the work did not stop within the close timeout";
+  private static final String SHARED_CALLBACK =
+      "onPassive was interrupted for another slot that it was also stopping";
   private static final String BLOCKED_OTHER_CALLBACK =
       "onPassive was interrupted because it delayed the callback of a lease that was about to end";
 
@@ -75,6 +77,7 @@ final class ReleaseDriver {
   private void deliverInterrupt(LeaseLifecycle lease) {
     if (lease.isInterruptDue()) {
       if (callbacks.isRunning(lease)) {
+        callbacks.markStopsForced(SHARED_CALLBACK);
         effects.interrupt(lease);
       } else {
         effects.interruptTasks(lease);

@@ -46,6 +46,17 @@ class SlotReleaseTest {
   }
 
   @Test
+  void interruptingASharedOnPassiveForcesTheStopOfAllItsSlots() {
+    script.receive(script.assignment(requested(0, 30), requested(1, 31)));
+
+    script.receive(script.assignment(CoreScript.forced(30), requested(1, 31)));
+    script.onPassiveReturns(30);
+
+    assertThat(script.takeEffects()).anyMatch(line -> line.startsWith("interrupt"));
+    assertThat(script.lastReport().forced()).hasSize(2);
+  }
+
+  @Test
   void aSlotWithATaskInFlightDoesNotDelayOtherSlots() {
     script.tasks.add(30L);
 
