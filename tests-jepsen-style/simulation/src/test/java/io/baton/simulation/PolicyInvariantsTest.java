@@ -111,6 +111,21 @@ final class PolicyInvariantsTest {
   }
 
   @Test
+  void moveOffAHostEndsWhenTheLeaseIsRevokedForAnotherReason() {
+    hostDrains.onEvent(
+        event(HistoryEvent.Type.LEASE_RELEASE_REQUESTED, "m1", ChangeCause.DRAINED), "h1", cluster);
+    hostDrains.onEvent(
+        event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.REVOKED), "h1", cluster);
+
+    hostDrains.onEvent(
+        eventInGroup("group-2", HistoryEvent.Type.LEASE_REVOKED, ChangeCause.DRAINED),
+        "h1",
+        cluster);
+
+    assertThat(hostDrains.violation()).isNull();
+  }
+
+  @Test
   void moveOffAHostEndsWhenTheSuccessorStartsOrFails() {
     hostDrains.onEvent(
         event(HistoryEvent.Type.LEASE_REVOKED, "m1", ChangeCause.DRAINED), "h1", cluster);

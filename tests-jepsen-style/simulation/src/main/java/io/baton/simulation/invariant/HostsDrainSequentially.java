@@ -15,7 +15,8 @@ import java.util.Set;
  * Checks that a host drain moves one group at a time. The drain must not take a lease while another
  * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
  * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
- * unhealthy members are taken immediately, and deleting a group cancels its moves. The check uses only the history.
+ * unhealthy members are taken immediately. A move is cancelled if its group is deleted, or if its
+ * lease is revoked for another reason. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
@@ -53,6 +54,8 @@ public final class HostsDrainSequentially extends Invariant {
             && event.cause() == ChangeCause.DRAINED
             && !host.isEmpty()) {
           checkMove(event, slot, host, cluster);
+        } else if (event.cause() != ChangeCause.DRAINED) {
+          moving.remove(slot, host);
         }
       }
       case LEASE_ENDED -> {
