@@ -40,7 +40,9 @@ final class CallbackQueue {
     markStopsForced(reason);
   }
 
-  /** Marks the stop of every lease in the running call as forced, if that is an {@code onPassive}. */
+  /**
+   * Marks the stop of every lease in the running call as forced, if that is an {@code onPassive}.
+   */
   void markStopsForced(String reason) {
     if (runningType == CallbackType.ON_PASSIVE) {
       running.forEach(lease -> lease.markForced(reason));
