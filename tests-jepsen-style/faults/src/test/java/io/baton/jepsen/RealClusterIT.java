@@ -113,7 +113,7 @@ final class RealClusterIT {
   @Test
   @Order(1)
   void aMemberThatWaitedForItsGroupIsGrantedTheLease() throws InterruptedException {
-    assertThat(baton("group", "create", GROUP, "--ttl", TTL_MILLIS + "ms")).isZero();
+    runSuccessfully("group", "create", GROUP, "--ttl", TTL_MILLIS + "ms");
 
     AgentEvent granted =
         Await.value("a grant", TIMEOUT, () -> active.active().or(() -> standby.active()));
@@ -149,7 +149,7 @@ final class RealClusterIT {
     awaitReady(standby);
     int position = active.position();
 
-    assertThat(baton("switchover", GROUP, "--to", standby.member(), "--wait")).isZero();
+    runSuccessfully("switchover", GROUP, "--to", standby.member(), "--wait");
 
     AgentEvent stopped = active.await(Kind.PASSIVE, TIMEOUT, position);
     AgentEvent started = standby.await(Kind.ACTIVATING, TIMEOUT, 0);
@@ -182,7 +182,7 @@ final class RealClusterIT {
     int before = active.position() + standby.position();
 
     cluster.kill9(follower);
-    assertThat(baton("group", "create", "made-meanwhile")).isZero();
+    runSuccessfully("group", "create", "made-meanwhile");
     cluster.start(follower);
     cluster.awaitServing(follower, TIMEOUT);
 
@@ -202,12 +202,12 @@ final class RealClusterIT {
     int leader = cluster.awaitLeader(TIMEOUT);
     cluster.kill9(leader);
     cluster.awaitLeader(TIMEOUT);
-    assertThat(baton("group", "create", "made-under-another-leader")).isZero();
+    runSuccessfully("group", "create", "made-under-another-leader");
     cluster.start(leader);
     cluster.awaitServing();
 
     assertThat(active.position() + standby.position()).isEqualTo(before);
-    assertThat(baton("status")).isZero();
+    runSuccessfully("status");
   }
 
   @Test
@@ -253,11 +253,11 @@ final class RealClusterIT {
     awaitReady(standby);
     int position = active.position();
 
-    assertThat(baton("drain", GROUP, active.member())).isZero();
+    runSuccessfully("drain", GROUP, active.member());
 
     assertThat(holders()).containsExactly(standby.member());
     active.await(Kind.PASSIVE, TIMEOUT, position);
-    assertThat(baton("undrain", GROUP, active.member())).isZero();
+    runSuccessfully("undrain", GROUP, active.member());
     swap();
   }
 
@@ -340,6 +340,12 @@ final class RealClusterIT {
 
   private String endpoints() {
     return String.join(",", cluster.endpoints());
+  }
+
+  /** Runs a command with a timeout that a slow disk does not reach, and expects exit code 0. */
+  private void runSuccessfully(String... arguments) {
+    Stream<String> timeout = Stream.of("--timeout", TIMEOUT.toSeconds() + "s");
+    assertThat(baton(Stream.concat(Stream.of(arguments), timeout).toArray(String[]::new))).isZero();
   }
 
   /** Runs the CLI in this process and returns its exit code. */
