@@ -176,7 +176,7 @@ final class SimulationTest {
     assertThat(result.coverage().faults()).isEqualTo(9);
   }
 
-  /** The simulation once counted an acknowledgement that the agent had correctly ignored. */
+  /** In this seed, an acknowledgement arrives after the agent has closed its stream. */
   @Test
   void acknowledgementOnAClosedStreamDoesNotConfirmALease() {
     Simulation.RunResult result =

@@ -16,7 +16,7 @@ import java.util.Set;
  * group's lease is still moving off the same host. A move lasts until the lease has ended and, if
  * the drain passes the slot to a successor, until the successor is active or has failed. Leases of
  * unhealthy members are taken immediately. A move is cancelled if its group is deleted, or if its
- * lease is revoked for another reason. The check uses only the history.
+ * lease is revoked or released for another reason. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedMembers = new HashSet<>();
