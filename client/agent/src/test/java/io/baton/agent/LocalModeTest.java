@@ -96,6 +96,8 @@ final class LocalModeTest {
 
       assertThat(agent.awaitActive("jobs", WAIT)).isPresent();
       assertThat(agent.runIfActive("jobs", Lease::assertActive)).isTrue();
+      // The view of the group is a separate message, which follows the grant.
+      await().atMost(WAIT).until(() -> agent.activeMember("jobs").isPresent());
       assertThat(agent.activeMember("jobs")).map(ActiveMember::member).contains("a");
       assertThat(agent.isConnected()).isTrue();
       assertThat(agent.problem()).isEmpty();
