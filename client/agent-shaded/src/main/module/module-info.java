@@ -18,6 +18,7 @@ module io.baton.agent {
 
   exports io.baton.agent;
   exports io.baton.agent.health;
+  exports io.baton.agent.job;
   exports io.baton.agent.lock;
   exports io.baton.agent.metrics;
   exports io.baton.agent.runtime;

@@ -2,6 +2,7 @@ package io.baton.agent;
 
 import io.baton.agent.internal.identity.HostName;
 import io.baton.agent.internal.identity.MemberIds;
+import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -306,6 +307,16 @@ public interface Agent extends AutoCloseable {
   }
 
   /**
+   * Returns the group's jobs, which run once per due time on any of its members, regardless of
+   * their roles. {@link #close} waits for running jobs.
+   *
+   * @param group the group's name
+   */
+  default Jobs jobs(String group) {
+    throw new UnsupportedOperationException("jobs");
+  }
+
+  /**
    * Returns the group's active members, ordered by slot, according to the agent's latest view of
    * the group.
    *
@@ -433,6 +444,11 @@ public interface Agent extends AutoCloseable {
   /** Calls {@link #locks(String)} for the agent's only group. */
   default Locks locks() {
     return locks(onlyGroup());
+  }
+
+  /** Calls {@link #jobs(String)} for the agent's only group. */
+  default Jobs jobs() {
+    return jobs(onlyGroup());
   }
 
   /** Calls {@link #resign(String)} for the agent's only group. */

@@ -25,6 +25,15 @@ public interface HeldLock extends AutoCloseable {
   boolean isHeld();
 
   /**
+   * Returns how long the lock stays valid without another renewal, or zero if it is not valid. No
+   * other caller gets the lock within that time, even if an operator releases it meanwhile. Use it
+   * to arm a timer that stops the work by force.
+   */
+  default Duration remaining() {
+    return Duration.ZERO;
+  }
+
+  /**
    * Verifies that the lock is currently valid.
    *
    * @throws LockLostException if the lock is not valid

@@ -56,7 +56,8 @@ public record RuntimeThreads(
         named(name));
   }
 
-  private static ExecutorService onDemand(int maxThreads, String name) {
+  /** Returns a pool whose threads are started when needed, and exit when idle. */
+  public static ExecutorService onDemand(int maxThreads, String name) {
     ThreadPoolExecutor pool = pool(maxThreads, name);
     pool.allowCoreThreadTimeOut(true);
     return pool;

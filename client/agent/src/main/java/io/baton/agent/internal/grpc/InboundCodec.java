@@ -110,7 +110,8 @@ public final class InboundCodec {
         claim.hasRefused()
             ? new LockClaim.Refusal(
                 refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, describe(refused))
-            : null);
+            : null,
+        claim.hasJob() ? JobCodec.decode(claim.getJob()) : null);
   }
 
   private static InboundMessage.Assignment assignment(Assignment assignment) {

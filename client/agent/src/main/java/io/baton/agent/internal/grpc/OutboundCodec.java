@@ -111,28 +111,32 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
 
   @Override
   public AgentMessage acquire(OutboundMessage.Acquire message) {
-    return AgentMessage.newBuilder()
-        .setAcquire(
-            Acquire.newBuilder()
-                .setGroup(message.group())
-                .setJoinRevision(message.joinRevision())
-                .setNumber(message.number())
-                .setName(message.name())
-                .setPermits(message.permits())
-                .setRestMillis(message.minHoldMillis())
-                .setWaits(message.waits()))
-        .build();
+    Acquire.Builder acquire =
+        Acquire.newBuilder()
+            .setGroup(message.group())
+            .setJoinRevision(message.joinRevision())
+            .setNumber(message.number())
+            .setName(message.name())
+            .setPermits(message.permits())
+            .setRestMillis(message.minHoldMillis())
+            .setWaits(message.waits());
+    if (message.job() != null) {
+      acquire.setJob(JobCodec.encode(message.job()));
+    }
+    return AgentMessage.newBuilder().setAcquire(acquire).build();
   }
 
   @Override
   public AgentMessage release(OutboundMessage.Release message) {
-    return AgentMessage.newBuilder()
-        .setRelease(
-            Release.newBuilder()
-                .setGroup(message.group())
-                .setNumber(message.number())
-                .setRestMillis(message.minHoldMillis()))
-        .build();
+    Release.Builder release =
+        Release.newBuilder()
+            .setGroup(message.group())
+            .setNumber(message.number())
+            .setRestMillis(message.minHoldMillis());
+    if (message.result() != null) {
+      release.setResult(JobCodec.encode(message.result()));
+    }
+    return AgentMessage.newBuilder().setRelease(release).build();
   }
 
   @Override

@@ -28,9 +28,9 @@ public final class LocalCoordinator {
   private final LocalLocks locks = new LocalLocks();
 
   /** Handles a message from the agent, and returns the responses in order. */
-  public List<InboundMessage> receive(OutboundMessage message, long nowNanos) {
+  public List<InboundMessage> receive(OutboundMessage message, long nowNanos, long wallMillis) {
     List<InboundMessage> responses = new ArrayList<>(tick(nowNanos));
-    responses.addAll(message.accept(new Handler(nowNanos)));
+    responses.addAll(message.accept(new Handler(nowNanos, wallMillis)));
     return responses;
   }
 
@@ -46,9 +46,11 @@ public final class LocalCoordinator {
 
   private final class Handler implements OutboundMessage.Handler<List<InboundMessage>> {
     private final long nowNanos;
+    private final long wallMillis;
 
-    Handler(long nowNanos) {
+    Handler(long nowNanos, long wallMillis) {
       this.nowNanos = nowNanos;
+      this.wallMillis = wallMillis;
     }
 
     @Override
@@ -94,12 +96,12 @@ public final class LocalCoordinator {
 
     @Override
     public List<InboundMessage> acquire(OutboundMessage.Acquire message) {
-      return List.of(locks.acquire(message));
+      return List.of(locks.acquire(message, wallMillis));
     }
 
     @Override
     public List<InboundMessage> release(OutboundMessage.Release message) {
-      return locks.release(message, nowNanos);
+      return locks.release(message, nowNanos, wallMillis);
     }
 
     @Override

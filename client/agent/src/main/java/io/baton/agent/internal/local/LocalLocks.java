@@ -3,6 +3,7 @@ package io.baton.agent.internal.local;
 import static io.baton.agent.internal.local.LocalCoordinator.SESSION;
 
 import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.protocol.OutboundMessage;
 import java.util.ArrayList;
@@ -15,8 +16,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of an agent in local mode. The rules are those of a cluster: claims are granted in
- * order of arrival, and the smallest number of permits among the holders applies.
+ * The locks and job runs of an agent in local mode. The rules are those of a cluster: claims are
+ * granted in order of arrival, and the smallest number of permits among the holders applies.
  */
 final class LocalLocks {
   private static final LockClaim.Refusal TAKEN = new LockClaim.Refusal(true, "the lock is taken");
@@ -34,6 +35,7 @@ final class LocalLocks {
     final OutboundMessage.Acquire request;
     long epoch;
     long expiresNanos;
+    @Nullable JobStatus jobStatus;
 
     Entry(OutboundMessage.Acquire request) {
       this.request = request;
@@ -45,7 +47,7 @@ final class LocalLocks {
 
     InboundMessage.ClaimState state() {
       return new InboundMessage.ClaimState(
-          SESSION, request.group(), request.number(), true, epoch, null);
+          SESSION, request.group(), request.number(), true, epoch, null, jobStatus);
     }
   }
 
@@ -53,15 +55,25 @@ final class LocalLocks {
   private final Map<ClaimId, Entry> claims = new LinkedHashMap<>();
   private final PriorityQueue<Entry> released =
       new PriorityQueue<>(Comparator.comparingLong(entry -> entry.expiresNanos));
+  private final Map<LockId, LocalJobRecord> jobs = new HashMap<>();
   private long lastEpoch;
 
-  InboundMessage acquire(OutboundMessage.Acquire request) {
+  InboundMessage acquire(OutboundMessage.Acquire request, long wallMillis) {
     ClaimId id = new ClaimId(request.group(), request.number());
     Entry repeated = claims.get(id);
     if (repeated != null) {
       return repeated.state();
     }
     Entry entry = new Entry(request);
+    if (request.job() != null) {
+      LocalJobRecord record = jobOf(entry);
+      boolean granted = record.apply(request.job(), !queues.containsKey(entry.lock()), wallMillis);
+      entry.jobStatus = record.status(wallMillis);
+      if (!granted) {
+        return new InboundMessage.ClaimState(
+            SESSION, id.group(), id.number(), false, 0, null, entry.jobStatus);
+      }
+    }
     List<Entry> queue = queues.computeIfAbsent(entry.lock(), any -> new ArrayList<>());
     queue.add(entry);
     if (grant(queue).isEmpty() && !request.waits()) {
@@ -72,10 +84,17 @@ final class LocalLocks {
     return entry.state();
   }
 
-  List<InboundMessage> release(OutboundMessage.Release request, long nowNanos) {
+  private LocalJobRecord jobOf(Entry entry) {
+    return jobs.computeIfAbsent(entry.lock(), any -> new LocalJobRecord());
+  }
+
+  List<InboundMessage> release(OutboundMessage.Release request, long nowNanos, long wallMillis) {
     ClaimId id = new ClaimId(request.group(), request.number());
     List<InboundMessage> responses = new ArrayList<>(List.of(absent(id, null)));
     Entry entry = claims.remove(id);
+    if (entry != null && request.result() != null) {
+      jobOf(entry).finish(request.result(), wallMillis);
+    }
     if (entry != null && entry.epoch != 0 && request.minHoldMillis() > 0) {
       entry.expiresNanos = nowNanos + request.minHoldMillis() * NANOS_PER_MILLI;
       released.add(entry);

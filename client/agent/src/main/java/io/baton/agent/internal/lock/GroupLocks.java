@@ -10,7 +10,6 @@ import io.baton.agent.lock.NamedLock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link Locks} for one group. Each call submits a claim to the protocol core, and waits
@@ -48,7 +47,7 @@ public final class GroupLocks implements Locks {
       }
       if (engine.isClosing()
           || (waited >= timeoutNanos && grant.responseTimeLeft(startNanos) <= 0)) {
-        throw new LocksUnavailableException(request.name(), unavailableReason(refusal));
+        throw new LocksUnavailableException(request.name(), grant.unavailableReason());
       }
       if (refusal != null) {
         TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
@@ -77,15 +76,6 @@ public final class GroupLocks implements Locks {
 
   private static boolean hasResponse(LockClaim claim) {
     return claim.phase() != LockClaim.Phase.OPEN || claim.isQueued();
-  }
-
-  private String unavailableReason(LockClaim.@Nullable Refusal refusal) {
-    if (engine.isClosing()) {
-      return "the agent is closed";
-    }
-    return refusal != null
-        ? refusal.reason()
-        : engine.problem().orElse("no coordinator has responded");
   }
 
   @Override

@@ -25,15 +25,20 @@ final class LockGrant implements HeldLock {
 
   /** Submits a claim for the lock. */
   LockGrant(AgentEngine engine, String group, LockRequest request) {
-    this.engine = engine;
-    this.group = group;
-    LockClaim.Terms terms =
+    this(
+        engine,
+        group,
         new LockClaim.Terms(
             request.name(),
             request.permits(),
             nanos(request.atMost()),
             nanos(request.atLeast()),
-            !request.waitTimeout().isZero());
+            !request.waitTimeout().isZero()));
+  }
+
+  LockGrant(AgentEngine engine, String group, LockClaim.Terms terms) {
+    this.engine = engine;
+    this.group = group;
     this.claim = engine.driveAndGet((core, now) -> core.claim(now, group, terms, changes::release));
   }
 
@@ -79,6 +84,17 @@ final class LockGrant implements HeldLock {
         - Math.max(System.nanoTime() - startNanos, engine.outageNanos(group));
   }
 
+  /** Returns why the claim was not granted. */
+  String unavailableReason() {
+    if (engine.isClosing()) {
+      return "the agent is closed";
+    }
+    LockClaim.Refusal refusal = claim.refusal();
+    return refusal != null
+        ? refusal.reason()
+        : engine.problem().orElse("no coordinator has responded");
+  }
+
   /** Releases or withdraws the claim, without waiting for the cluster. */
   void releaseAsync() {
     if (claim.phase() != LockClaim.Phase.OVER) {
@@ -99,6 +115,11 @@ final class LockGrant implements HeldLock {
   @Override
   public boolean isHeld() {
     return claim.isValidAt(engine.clock().nanos());
+  }
+
+  @Override
+  public Duration remaining() {
+    return Duration.ofNanos(claim.remainingNanos(engine.clock().nanos()));
   }
 
   @Override

@@ -209,6 +209,7 @@ public sealed interface InboundMessage {
    *
    * @param epoch the lock's epoch, or 0 unless the claim is held
    * @param refused why the claim does not exist, if this is the response to a rejected request
+   * @param job the job's record, if the claim is a request about a job
    */
   record ClaimState(
       long session,
@@ -216,8 +217,20 @@ public sealed interface InboundMessage {
       long number,
       boolean exists,
       long epoch,
-      LockClaim.@Nullable Refusal refused)
+      LockClaim.@Nullable Refusal refused,
+      @Nullable JobStatus job)
       implements InboundMessage {
+    /** Creates the state of a claim on a plain lock. */
+    public ClaimState(
+        long session,
+        String group,
+        long number,
+        boolean exists,
+        long epoch,
+        LockClaim.@Nullable Refusal refused) {
+      this(session, group, number, exists, epoch, refused, null);
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.claimState(this);

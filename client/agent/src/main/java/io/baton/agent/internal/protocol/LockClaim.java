@@ -32,9 +32,25 @@ public final class LockClaim {
    *
    * @param atMostNanos the maximum hold time, or {@code Long.MAX_VALUE} for no limit
    * @param waits whether to join the queue if the lock is taken
+   * @param job the request about the job of this name, or null for a plain lock
    */
   public record Terms(
-      String name, int permits, long atMostNanos, long atLeastNanos, boolean waits) {}
+      String name,
+      int permits,
+      long atMostNanos,
+      long atLeastNanos,
+      boolean waits,
+      @Nullable JobRequest job) {
+    /** Creates the terms of a plain lock. */
+    public Terms(String name, int permits, long atMostNanos, long atLeastNanos, boolean waits) {
+      this(name, permits, atMostNanos, atLeastNanos, waits, null);
+    }
+
+    /** Returns the terms of a request about a job. */
+    public static Terms ofJob(String name, JobRequest request) {
+      return new Terms(name, 1, Long.MAX_VALUE, 0, false, request);
+    }
+  }
 
   /**
    * The reason why a claim was not granted.
@@ -53,6 +69,8 @@ public final class LockClaim {
   private volatile @Nullable LockValidityWindow validity;
   private volatile long endsAt = NanoTimes.DISTANT_PAST;
   private volatile @Nullable Refusal refusal;
+  private volatile @Nullable JobStatus jobStatus;
+  private volatile @Nullable JobResult jobResult;
   private long minHoldUntil = NanoTimes.DISTANT_PAST;
   private long joinRevision;
 
@@ -104,6 +122,27 @@ public final class LockClaim {
     return window != null && now < endsAt && window.coversAt(now);
   }
 
+  /** Returns how long the lock stays valid without another renewal, or 0 if it is not valid. */
+  public long remainingNanos(long now) {
+    LockValidityWindow window = validity;
+    long end = window == null ? now : Math.min(endsAt, window.validUntil());
+    return end > now ? end - now : 0;
+  }
+
+  /** Returns the job's record from the response, or null if there is none. */
+  public @Nullable JobStatus jobStatus() {
+    return jobStatus;
+  }
+
+  /** Sets the result that the release reports. Call this before releasing a run. */
+  public void setJobResult(JobResult result) {
+    jobResult = result;
+  }
+
+  void setJobStatus(JobStatus status) {
+    jobStatus = status;
+  }
+
   long number() {
     return number;
   }
@@ -129,12 +168,14 @@ public final class LockClaim {
         terms.name(),
         terms.permits(),
         ceilMillis(terms.atLeastNanos()),
-        terms.waits());
+        terms.waits(),
+        terms.job());
   }
 
   OutboundMessage.Release releaseMessage(String group, long now) {
+    JobResult result = terms.job() != null && !wasHeld() ? JobResult.NOT_STARTED : jobResult;
     return new OutboundMessage.Release(
-        group, number, minHoldUntil > now ? ceilMillis(minHoldUntil - now) : 0);
+        group, number, minHoldUntil > now ? ceilMillis(minHoldUntil - now) : 0, result);
   }
 
   private static long ceilMillis(long nanos) {

@@ -148,6 +148,9 @@ final class LockClaims {
 
   void onClaimState(InboundMessage.ClaimState state) {
     LockClaim claim = byNumber.get(state.number());
+    if (claim != null && claim.phase() == Phase.OPEN && state.job() != null) {
+      claim.setJobStatus(state.job());
+    }
     if (claim == null) {
       if (state.exists()) {
         LockClaim stray = new LockClaim(state.number(), STRAY_TERMS, () -> {});

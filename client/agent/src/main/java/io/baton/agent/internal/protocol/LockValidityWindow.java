@@ -3,7 +3,7 @@ package io.baton.agent.internal.protocol;
 /**
  * A period during which a membership was confirmed without a gap. All locks that are granted during
  * the period share this object, so the cost of a renewal does not depend on their number. Any
- * thread may call {@link #coversAt}. The other methods belong to the core.
+ * thread may call {@link #coversAt} and {@link #validUntil}. The other methods belong to the core.
  */
 final class LockValidityWindow {
   private final long joinRevision;
@@ -17,6 +17,10 @@ final class LockValidityWindow {
 
   long joinRevision() {
     return joinRevision;
+  }
+
+  long validUntil() {
+    return validUntil;
   }
 
   boolean coversAt(long now) {

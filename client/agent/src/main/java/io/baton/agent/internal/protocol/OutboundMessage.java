@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A message from the agent on the session stream. */
 public sealed interface OutboundMessage {
@@ -137,6 +138,7 @@ public sealed interface OutboundMessage {
    *
    * @param minHoldMillis the minimum hold time, during which no other claim is granted if the
    *     session ends while the lock is held
+   * @param job the request about the job of this name, or null for a plain lock
    */
   record Acquire(
       String group,
@@ -145,7 +147,8 @@ public sealed interface OutboundMessage {
       String name,
       int permits,
       long minHoldMillis,
-      boolean waits)
+      boolean waits,
+      @Nullable JobRequest job)
       implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -153,8 +156,18 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /** Releases a lock, or stops waiting for it. */
-  record Release(String group, long number, long minHoldMillis) implements OutboundMessage {
+  /**
+   * Releases a lock, or stops waiting for it.
+   *
+   * @param result the result of a job's run, or null for a plain lock
+   */
+  record Release(String group, long number, long minHoldMillis, @Nullable JobResult result)
+      implements OutboundMessage {
+    /** Creates the release of a plain lock. */
+    public Release(String group, long number, long minHoldMillis) {
+      this(group, number, minHoldMillis, null);
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.release(this);

@@ -54,6 +54,11 @@ final class AgentShutdown {
     shutdownHook = hook;
   }
 
+  /** Runs an action, which must not block, once the agent's resources have been freed. */
+  void whenClosed(Runnable action) {
+    var unused = freed.thenRun(action);
+  }
+
   /** Begins the shutdown, with the close timeout unless one has begun before. Does not wait. */
   void begin() {
     engine.close(choose(AgentCore::close, false));

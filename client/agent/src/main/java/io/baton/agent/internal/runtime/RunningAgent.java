@@ -10,7 +10,10 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
 import io.baton.agent.internal.identity.StateDirectory;
+import io.baton.agent.internal.job.GroupJobs;
+import io.baton.agent.internal.lock.ClusterJobStore;
 import io.baton.agent.internal.lock.GroupLocks;
+import io.baton.agent.job.Jobs;
 import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +30,7 @@ public final class RunningAgent implements Agent {
   private final AgentEngine engine;
   private final AgentShutdown shutdown;
   private final Map<String, Locks> locks = new ConcurrentHashMap<>();
+  private final Map<String, Jobs> jobs = new ConcurrentHashMap<>();
 
   private RunningAgent(AgentEngine engine, AgentShutdown shutdown) {
     this.engine = engine;
@@ -197,6 +201,18 @@ public final class RunningAgent implements Agent {
   public Locks locks(String group) {
     String own = engine.groupRuntimes().get(group).settings().group();
     return locks.computeIfAbsent(own, name -> new GroupLocks(engine, name));
+  }
+
+  @Override
+  public Jobs jobs(String group) {
+    String own = engine.groupRuntimes().get(group).settings().group();
+    return jobs.computeIfAbsent(own, this::createJobs);
+  }
+
+  private Jobs createJobs(String group) {
+    GroupJobs created = new GroupJobs(new ClusterJobStore(engine, group));
+    shutdown.whenClosed(created::shutDown);
+    return created;
   }
 
   @Override

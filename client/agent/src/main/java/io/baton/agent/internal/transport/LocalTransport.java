@@ -38,7 +38,7 @@ public final class LocalTransport implements SessionTransport {
   @Override
   public void send(long number, OutboundMessage message) {
     if (number == stream) {
-      deliver(coordinator.receive(message, clock.nanos()));
+      deliver(coordinator.receive(message, clock.nanos(), System.currentTimeMillis()));
     }
   }
 

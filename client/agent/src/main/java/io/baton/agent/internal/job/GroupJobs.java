@@ -1,0 +1,65 @@
+package io.baton.agent.internal.job;
+
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.job.Job;
+import io.baton.agent.job.JobTask;
+import io.baton.agent.job.Jobs;
+import io.baton.agent.job.RunResult;
+import io.baton.agent.job.Schedule;
+import io.baton.agent.job.ScheduledJob;
+import java.time.Instant;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * Implements {@link Jobs} for one group. It has its own threads, so that no job delays the renewal
+ * of the session. They are started on demand.
+ */
+public final class GroupJobs implements Jobs {
+  private static final int MAX_THREADS = 64;
+
+  private final JobStore store;
+  private final JobLog log = new JobLog();
+  private final ExecutorService workers = RuntimeThreads.onDemand(MAX_THREADS, "baton-job");
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(RuntimeThreads.named("baton-job-timer"));
+
+  public GroupJobs(JobStore store) {
+    this.store = store;
+  }
+
+  @Override
+  public ScheduledJob schedule(Job job, Schedule schedule, JobTask task) {
+    return schedule(job, schedule, task, workers);
+  }
+
+  @Override
+  public ScheduledJob schedule(Job job, Schedule schedule, JobTask task, Executor executor) {
+    ScheduleLoop loop = new ScheduleLoop(driver(job, task), schedule, log, timer, executor);
+    loop.scheduleStep(0);
+    return loop;
+  }
+
+  @Override
+  public RunResult runOnce(Job job, Instant dueTime, JobTask task) throws InterruptedException {
+    return new SingleRun(driver(job, task), null, dueTime).run(Thread::sleep);
+  }
+
+  @Override
+  public RunResult runOnce(Job job, Schedule schedule, Instant dueTime, JobTask task)
+      throws InterruptedException {
+    return new SingleRun(driver(job, task), schedule, dueTime).run(Thread::sleep);
+  }
+
+  private JobDriver driver(Job job, JobTask task) {
+    return new JobDriver(store, log, job, task);
+  }
+
+  /** Lets the threads exit. Running tasks are not interrupted. */
+  public void shutDown() {
+    var unused = timer.shutdownNow();
+    workers.shutdown();
+  }
+}

@@ -1,0 +1,36 @@
+package io.baton.agent.internal.job;
+
+import io.baton.agent.internal.protocol.JobRequest;
+import io.baton.agent.internal.protocol.JobResult;
+import io.baton.agent.internal.protocol.JobStatus;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The run records of one group. The coordinators keep them, or the test kit's fake. */
+public interface JobStore {
+  /** Sends a request about a job, and waits a few seconds at most for the response. */
+  Response send(String name, JobRequest request) throws InterruptedException;
+
+  /** Returns whether all further requests will fail, because the agent is closing. */
+  boolean isClosed();
+
+  /**
+   * The response to a request.
+   *
+   * @param status the job's record, or null if the request failed
+   * @param claim the granted claim, which the caller must finish, or null
+   * @param reason why the request failed or was rejected, or an empty string
+   */
+  record Response(@Nullable JobStatus status, @Nullable Claim claim, String reason) {}
+
+  /** A granted claim on a due time. */
+  interface Claim {
+    long epoch();
+
+    /** Returns how long the claim stays valid without another renewal. */
+    Duration remaining();
+
+    /** Reports the result, and releases the claim. */
+    void finish(JobResult result);
+  }
+}

@@ -1,0 +1,94 @@
+package io.baton.agent.internal.job;
+
+import io.baton.agent.internal.protocol.JobOutcome;
+import io.baton.agent.internal.protocol.JobRequest;
+import io.baton.agent.internal.protocol.JobRequest.Action;
+import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.job.Job;
+import io.baton.agent.job.RunResult.Status;
+import io.baton.agent.job.Schedule;
+import java.time.Instant;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Decides one member's next step for a single due time that the caller has computed. */
+public final class SingleRunPlanner {
+  private final Job job;
+  private final @Nullable DueTimes dueTimes;
+  private final JobView view;
+  private final long dueMillis;
+  private final long startByMillis;
+
+  public SingleRunPlanner(Job job, @Nullable Schedule schedule, Instant dueTime, JobView view) {
+    if (dueTime.isBefore(Instant.ofEpochMilli(1)) || !dueTime.isBefore(DueTimes.END)) {
+      throw new IllegalArgumentException(
+          "dueTime: must be after the Unix epoch and before the year 10000, but is " + dueTime);
+    }
+    this.job = job;
+    this.dueTimes = schedule == null ? null : new DueTimes(schedule);
+    this.view = view;
+    this.dueMillis = dueTime.toEpochMilli();
+    if (dueTimes != null && dueTimes.isFixedDelay()) {
+      throw new IllegalArgumentException("runOnce does not support a fixed delay; use schedule");
+    }
+    long following = dueTimes == null ? DueTimes.NONE : dueTimes.after(dueMillis);
+    long limit = dueMillis + job.maxLateness().toMillis();
+    this.startByMillis = following == DueTimes.NONE ? limit : Math.min(limit, following);
+  }
+
+  public JobStep next(long localMillis) {
+    JobStatus status = view.status();
+    if (status != null && status.lastRun().dueMillis() > dueMillis) {
+      return new JobStep.Done(Status.SUPERSEDED);
+    }
+    if (status != null && status.lastRun().dueMillis() == dueMillis) {
+      return afterClaim(status.lastRun(), localMillis);
+    }
+    if (localMillis < dueMillis) {
+      return new JobStep.Wait(dueMillis - localMillis);
+    }
+    if (localMillis > startByMillis && view.lastRequestFailed()) {
+      return new JobStep.GiveUp();
+    }
+    if (status == null && job.maxAttempts() > 1) {
+      // A claim without knowledge of the record could retry a failed run before its retry delay.
+      return view.send(JobRequest.READ, localMillis);
+    }
+    // Reaching the following due time only ends the waiting. The first claim is still made.
+    boolean firstClaimInTime =
+        !view.lastRequestWas(Action.CLAIM)
+            && !view.lastRequestWas(Action.SKIP)
+            && localMillis - dueMillis <= job.maxLateness().toMillis();
+    if (localMillis <= startByMillis || firstClaimInTime) {
+      return view.send(request(Action.CLAIM), localMillis);
+    }
+    if (status == null || !view.lastRequestWas(Action.SKIP)) {
+      return new JobStep.Send(request(Action.SKIP));
+    }
+    return status.missedDueMillis() >= dueMillis
+        ? new JobStep.Done(Status.MISSED)
+        : new JobStep.GiveUp();
+  }
+
+  /** Decides the step for a due time that some member has claimed. */
+  private JobStep afterClaim(JobStatus.LastRun last, long localMillis) {
+    if (last.outcome() == JobOutcome.RUNNING && last.attempts() < job.maxAttempts()) {
+      return view.lastRequestFailed() && view.ageMillis(localMillis) > job.maxLateness().toMillis()
+          ? new JobStep.GiveUp()
+          : view.send(JobRequest.READ, localMillis);
+    }
+    OptionalLong untilRetry = view.millisUntilRetry(job, localMillis);
+    if (untilRetry.isEmpty()) {
+      return new JobStep.Done(last.attempts() == 0 ? Status.MISSED : Status.ALREADY_RUN);
+    }
+    return untilRetry.getAsLong() > 0
+        ? new JobStep.Wait(untilRetry.getAsLong())
+        : view.send(request(Action.CLAIM), localMillis);
+  }
+
+  private JobRequest request(Action action) {
+    return dueTimes == null
+        ? new JobRequest(action, dueMillis, job.maxAttempts(), null)
+        : dueTimes.request(action, job, dueMillis);
+  }
+}

@@ -1,0 +1,77 @@
+package io.baton.agent.internal.lock;
+
+import io.baton.agent.internal.job.JobStore;
+import io.baton.agent.internal.protocol.JobRequest;
+import io.baton.agent.internal.protocol.JobResult;
+import io.baton.agent.internal.protocol.JobStatus;
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.runtime.AgentEngine;
+import java.time.Duration;
+
+/** Sends job requests to the coordinators, each as a request for the lock of the job's name. */
+public final class ClusterJobStore implements JobStore {
+  private final AgentEngine engine;
+  private final String group;
+
+  public ClusterJobStore(AgentEngine engine, String group) {
+    this.engine = engine;
+    this.group = group;
+  }
+
+  @Override
+  public Response send(String name, JobRequest request) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    LockGrant grant = new LockGrant(engine, group, LockClaim.Terms.ofJob(name, request));
+    LockClaim claim = grant.claim();
+    boolean granted = false;
+    try {
+      grant.awaitResponse(each -> each.phase() != LockClaim.Phase.OPEN, System.nanoTime());
+      LockClaim.Phase phase = claim.phase();
+      JobStatus status = claim.jobStatus();
+      LockClaim.Refusal refusal = claim.refusal();
+      if (status != null && phase == LockClaim.Phase.HELD) {
+        granted = true;
+        return new Response(status, new GrantedClaim(grant), "");
+      }
+      if (status != null && phase == LockClaim.Phase.OVER && claim.epoch() == 0) {
+        return new Response(status, null, refusal == null ? "" : refusal.reason());
+      }
+      return new Response(
+          null,
+          null,
+          phase == LockClaim.Phase.HELD
+              ? "the leader runs a version that does not support jobs; upgrade the coordinators"
+              : grant.unavailableReason());
+    } finally {
+      if (!granted) {
+        claim.setJobResult(JobResult.NOT_STARTED);
+        grant.releaseAsync();
+      }
+    }
+  }
+
+  @Override
+  public boolean isClosed() {
+    return engine.isClosing();
+  }
+
+  private record GrantedClaim(LockGrant grant) implements Claim {
+    @Override
+    public long epoch() {
+      return grant.epoch();
+    }
+
+    @Override
+    public Duration remaining() {
+      return grant.remaining();
+    }
+
+    @Override
+    public void finish(JobResult result) {
+      grant.claim().setJobResult(result);
+      grant.close();
+    }
+  }
+}

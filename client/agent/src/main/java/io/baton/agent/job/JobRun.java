@@ -1,0 +1,48 @@
+package io.baton.agent.job;
+
+import io.baton.agent.lock.LockLostException;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * One attempt to run a job for a due time. Thread-safe.
+ *
+ * <p>A run holds the job's lock, and loses it if the member is partitioned or paused for longer
+ * than the group's TTL, or if an operator releases the lock. The task is not interrupted then, so a
+ * long task should call {@link #assertHeld} between its steps.
+ */
+public interface JobRun {
+  /** Returns the job's name. */
+  String name();
+
+  /** Returns the time for which this run was scheduled. It is the same for every attempt. */
+  Instant dueTime();
+
+  /** Returns the number of this attempt at the due time, starting at 1. */
+  int attempt();
+
+  /**
+   * Returns the fencing token, which is greater than that of every earlier attempt of this job. It
+   * is not comparable with the epoch of a lease.
+   */
+  long epoch();
+
+  /** Returns how long the run's lock stays valid without another renewal, or zero if it is lost. */
+  Duration remaining();
+
+  /** Returns whether the run's lock is currently valid. */
+  default boolean isHeld() {
+    return !remaining().isZero();
+  }
+
+  /**
+   * Verifies that the run's lock is currently valid.
+   *
+   * @throws LockLostException if the lock is not valid
+   */
+  default void assertHeld() {
+    if (!isHeld()) {
+      throw new LockLostException(name(), epoch());
+    }
+  }
+}
