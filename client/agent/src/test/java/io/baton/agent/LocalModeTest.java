@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.job.Job;
+import io.baton.agent.job.RunResult;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
 import io.baton.agent.runtime.AgentRuntime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -171,6 +174,18 @@ final class LocalModeTest {
         HeldLock second = agent.locks().acquire(request).orElseThrow()) {
       assertThat(agent.locks().acquire(request)).isEmpty();
       assertThat(second.epoch()).isGreaterThan(first.epoch());
+    }
+  }
+
+  @Test
+  void aDueTimeOfAJobRunsOnce() throws Exception {
+    Job job = Job.named("report").maxAttempts(2);
+    Instant due = Instant.now();
+    try (Agent agent = active()) {
+      assertThat(agent.jobs().runOnce(job, due, run -> {}).status())
+          .isEqualTo(RunResult.Status.SUCCEEDED);
+      assertThat(agent.jobs().runOnce(job, due, run -> {}).status())
+          .isEqualTo(RunResult.Status.ALREADY_RUN);
     }
   }
 

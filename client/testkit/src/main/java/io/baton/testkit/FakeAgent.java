@@ -13,6 +13,7 @@ import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
 import io.baton.agent.lock.Locks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class FakeAgent implements Agent {
   private final List<RoleListener> listeners = new ArrayList<>();
   private final List<ActiveObserver> observers = new ArrayList<>();
   private final FakeLocks locks = new FakeLocks();
+  private final FakeJobs jobs = new FakeJobs(Instant.now());
   private @Nullable FakeLease lease;
   private @Nullable Thread worker;
   private boolean workerInterrupted;
@@ -350,6 +352,18 @@ public final class FakeAgent implements Agent {
   }
 
   @Override
+  public FakeJobs jobs(String name) {
+    requireOwnGroup(name);
+    return jobs;
+  }
+
+  /** Returns the agent's jobs, whose manual clock starts at the time of the agent's creation. */
+  @Override
+  public FakeJobs jobs() {
+    return jobs;
+  }
+
+  @Override
   public List<ActiveMember> activeMembers(String name) {
     return lease(name).stream()
         .map(held -> new ActiveMember(0, held.epoch(), member, "", Map.of(), true))
@@ -382,6 +396,7 @@ public final class FakeAgent implements Agent {
   @Override
   public synchronized CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     closed = true;
+    jobs.close();
     CompletableFuture<Void> released = locks.close();
     passivate(Cause.CLOSING);
     notifyAll();

@@ -1,0 +1,68 @@
+package io.baton.testkit;
+
+import io.baton.agent.internal.job.JobStore;
+import io.baton.agent.internal.local.LocalJobRecord;
+import io.baton.agent.internal.protocol.JobRequest;
+import io.baton.agent.internal.protocol.JobResult;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Keeps the run records of a {@link FakeJobs} in memory, guarded by that object's monitor. */
+final class FakeJobStore implements JobStore {
+  private static final Duration TTL = Duration.ofSeconds(5);
+
+  private final Map<String, LocalJobRecord> records = new HashMap<>();
+  private final Clock clock;
+  private long lastEpoch;
+  private volatile boolean closed;
+
+  FakeJobStore(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public Response send(String name, JobRequest request) {
+    LocalJobRecord record = records.computeIfAbsent(name, any -> new LocalJobRecord());
+    boolean granted = record.apply(request, true, clock.millis());
+    return new Response(
+        record.status(clock.millis()), granted ? new FakeClaim(record, ++lastEpoch) : null, "");
+  }
+
+  @Override
+  public boolean isClosed() {
+    return closed;
+  }
+
+  void close() {
+    closed = true;
+  }
+
+  private final class FakeClaim implements Claim {
+    private final LocalJobRecord record;
+    private final long epoch;
+    private volatile boolean finished;
+
+    FakeClaim(LocalJobRecord record, long epoch) {
+      this.record = record;
+      this.epoch = epoch;
+    }
+
+    @Override
+    public long epoch() {
+      return epoch;
+    }
+
+    @Override
+    public Duration remaining() {
+      return finished ? Duration.ZERO : TTL;
+    }
+
+    @Override
+    public void finish(JobResult result) {
+      finished = true;
+      record.finish(result, clock.millis());
+    }
+  }
+}
