@@ -18,6 +18,8 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
+import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.baton.proto.v1.WatchGroupResponse;
@@ -139,6 +141,20 @@ public interface GroupAdmin {
    * Operator#locks}.
    */
   ListLocksResponse locks(ListLocksRequest request);
+
+  /**
+   * Takes a lock from its holders, and ends its minimum hold time. The lock is not granted again
+   * until the holders' deadlines have passed. This method does not wait for that.
+   *
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if the lock has no claims, or with
+   *     {@link ExitCode#PRECONDITION} if the cluster is below feature level 3
+   */
+  default ReleaseLockResponse releaseLock(String group, String name) {
+    return releaseLock(ReleaseLockRequest.newBuilder().setGroup(group).setName(name).build());
+  }
+
+  /** Releases a lock like {@link #releaseLock(String, String)}. */
+  ReleaseLockResponse releaseLock(ReleaseLockRequest request);
 
   /**
    * Delivers a snapshot of a group and then its changes, on the calling thread. If a coordinator

@@ -6,6 +6,7 @@ import io.baton.operator.Drain;
 import io.baton.operator.EventHistory;
 import io.baton.operator.FailoverAdmin;
 import io.baton.operator.GroupAdmin;
+import io.baton.operator.JobAdmin;
 import io.baton.operator.Operator;
 import io.baton.operator.Switchover;
 import io.baton.proto.v1.AbortHandoverRequest;
@@ -83,6 +84,11 @@ public final class ClusterOperator implements Operator {
   @Override
   public EventHistory history() {
     return new EventHistoryClient(clients);
+  }
+
+  @Override
+  public JobAdmin jobs() {
+    return new JobAdminClient(clients, this::withActor);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.baton.operator.internal;
 
 import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.JobOutcome;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
@@ -9,6 +10,7 @@ import io.baton.proto.v1.StopKind;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +19,13 @@ import java.util.stream.Stream;
  * CAUSE_}.
  */
 public final class EnumNames {
+  /**
+   * Matches control characters, including the 8-bit ones, line separators, and overrides of the
+   * writing direction.
+   */
+  private static final Pattern CONTROLS =
+      Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]+");
+
   private EnumNames() {}
 
   public static String of(Cause cause) {
@@ -58,6 +67,10 @@ public final class EnumNames {
     return strip(stop.name(), "STOP_KIND_");
   }
 
+  public static String of(JobOutcome outcome) {
+    return strip(outcome.name(), "JOB_OUTCOME_");
+  }
+
   public static String of(Mode mode) {
     return strip(mode.name(), "MODE_").toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -72,9 +85,7 @@ public final class EnumNames {
    * terminal.
    */
   public static String printable(String text) {
-    return text.codePoints().anyMatch(Character::isISOControl)
-        ? text.replaceAll("\\p{Cntrl}+", " ")
-        : text;
+    return CONTROLS.matcher(text).replaceAll(" ");
   }
 
   private static String strip(String name, String prefix) {

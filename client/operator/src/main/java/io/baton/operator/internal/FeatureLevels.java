@@ -6,6 +6,7 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.OnDemoteDeadline;
 import java.util.Collection;
+import java.util.function.Supplier;
 
 /**
  * The feature levels of a cluster, as reported by its leader.
@@ -42,6 +43,28 @@ public record FeatureLevels(int current, int latest) {
       throw new CommandFailure(
           ExitCode.PRECONDITION,
           "cannot set on-demote-deadline: " + levels.releaseRequestsMissing());
+    }
+  }
+
+  /**
+   * Makes a call that was added with feature level 3, and explains the failure if the coordinator
+   * is too old to know it.
+   *
+   * @param action what the call does, such as "list jobs"
+   */
+  static <T> T callAtLevel3(String action, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (CommandFailure failure) {
+      if (!failure.isUnknownRequest()) {
+        throw failure;
+      }
+      throw new CommandFailure(
+          ExitCode.PRECONDITION,
+          "cannot "
+              + action
+              + ": this requires coordinators newer than 0.2.0; upgrade them, then run"
+              + " baton cluster raise-level");
     }
   }
 

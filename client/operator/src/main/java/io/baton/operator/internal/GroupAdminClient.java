@@ -16,6 +16,8 @@ import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.baton.proto.v1.WatchGroupResponse;
@@ -80,6 +82,15 @@ final class GroupAdminClient implements GroupAdmin {
   @Override
   public ListLocksResponse locks(ListLocksRequest request) {
     return new PagedLister(clients.get(), request.getLocal()).locks(request);
+  }
+
+  @Override
+  public ReleaseLockResponse releaseLock(ReleaseLockRequest request) {
+    ReleaseLockRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return FeatureLevels.callAtLevel3(
+        "release a lock",
+        () -> clients.get().command((stub, id) -> stub.releaseLock(complete.setId(id).build())));
   }
 
   @Override

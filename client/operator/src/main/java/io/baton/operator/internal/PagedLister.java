@@ -6,6 +6,8 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListLocksRequest;
@@ -110,6 +112,20 @@ public final class PagedLister {
           ListLocksRequest request =
               first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
           ListLocksResponse response = cluster.read(local, stub -> stub.listLocks(request));
+          all.mergeFrom(response);
+          return response.getNext();
+        });
+    return all.clearNext().build();
+  }
+
+  /** Returns all pages of the list as one response. */
+  ListJobsResponse jobs(ListJobsRequest first) {
+    ListJobsResponse.Builder all = ListJobsResponse.newBuilder();
+    Pagination.readAll(
+        page -> {
+          ListJobsRequest request =
+              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
+          ListJobsResponse response = cluster.read(local, stub -> stub.listJobs(request));
           all.mergeFrom(response);
           return response.getNext();
         });
