@@ -36,10 +36,13 @@ import io.baton.cli.command.group.GroupDescribeCommand;
 import io.baton.cli.command.group.GroupDiffCommand;
 import io.baton.cli.command.group.GroupEditCommand;
 import io.baton.cli.command.group.GroupSetCommand;
+import io.baton.cli.command.group.JobDeleteCommand;
+import io.baton.cli.command.group.LockReleaseCommand;
 import io.baton.cli.command.inspect.DoctorCommand;
 import io.baton.cli.command.inspect.ExplainCommand;
 import io.baton.cli.command.inspect.GroupsCommand;
 import io.baton.cli.command.inspect.HistoryCommand;
+import io.baton.cli.command.inspect.JobsCommand;
 import io.baton.cli.command.inspect.LeasesCommand;
 import io.baton.cli.command.inspect.LocksCommand;
 import io.baton.cli.command.inspect.MembersCommand;
@@ -97,6 +100,7 @@ public final class BatonCommand implements Runnable {
           "apply",
           "leases",
           "locks",
+          "jobs",
           "watch",
           "history",
           "timeline",
@@ -183,10 +187,14 @@ public final class BatonCommand implements Runnable {
     }
     CommandLine line = new CommandLine(root);
     for (String name : named.isEmpty() ? SUBCOMMANDS : named) {
-      line.addSubcommand(name, createSubcommand(name, context));
+      line.addSubcommand(name, createSubcommand(name, context, words));
     }
+    return configureParser(line)
+        .setUsageHelpWidth(named.isEmpty() || wantsHelp ? helpWidth(streams) : MIN_HELP_WIDTH);
+  }
+
+  private static CommandLine configureParser(CommandLine line) {
     return line.setExpandAtFiles(false)
-        .setUsageHelpWidth(named.isEmpty() || wantsHelp ? helpWidth(streams) : MIN_HELP_WIDTH)
         .registerConverter(Duration.class, BatonCommand::duration)
         .registerConverter(Instant.class, BatonCommand::instant)
         .registerConverter(OutputFormat.class, BatonCommand::format)
@@ -197,7 +205,7 @@ public final class BatonCommand implements Runnable {
     return Math.max(MIN_HELP_WIDTH, Math.min(streams.display().columns(), MAX_HELP_WIDTH));
   }
 
-  private static Object createSubcommand(String name, CliContext context) {
+  private static Object createSubcommand(String name, CliContext context, List<String> words) {
     return switch (name) {
       case "status" -> new StatusCommand(context);
       case "doctor" -> new DoctorCommand(context);
@@ -207,7 +215,8 @@ public final class BatonCommand implements Runnable {
       case "group" -> group(context);
       case "apply" -> new ApplyCommand(context);
       case "leases" -> new LeasesCommand(context);
-      case "locks" -> new LocksCommand(context);
+      case "locks" -> locks(context, words);
+      case "jobs" -> jobs(context);
       case "watch" -> new WatchCommand(context);
       case "history" -> new HistoryCommand(context);
       case "timeline" -> new TimelineCommand(context);
@@ -245,6 +254,36 @@ public final class BatonCommand implements Runnable {
         .addSubcommand("edit", new GroupEditCommand(context))
         .addSubcommand("diff", new GroupDiffCommand(context))
         .addSubcommand("delete", new GroupDeleteCommand(context));
+  }
+
+  private static CommandLine locks(CliContext context, List<String> words) {
+    CommandLine locks = new CommandLine(new LocksCommand(context));
+    return words.contains("release") && isLockListing(context, words)
+        ? locks
+        : locks.addSubcommand("release", new LockReleaseCommand(context));
+  }
+
+  /**
+   * Returns whether the arguments are a complete {@code baton locks [GROUP]}. A group may be called
+   * "release", which picocli would always take for the subcommand.
+   */
+  private static boolean isLockListing(CliContext context, List<String> words) {
+    CommandLine listing =
+        new CommandLine(new BatonCommand()).addSubcommand(new LocksCommand(context));
+    try {
+      return configureParser(listing)
+          .parseArgs(words.toArray(String[]::new))
+          .asCommandLineList()
+          .stream()
+          .noneMatch(CommandLine::isUsageHelpRequested);
+    } catch (CommandLine.ParameterException otherCommand) {
+      return false;
+    }
+  }
+
+  private static CommandLine jobs(CliContext context) {
+    return new CommandLine(new JobsCommand(context))
+        .addSubcommand("delete", new JobDeleteCommand(context));
   }
 
   private static CommandLine coordinator(CliContext context) {

@@ -27,10 +27,10 @@ public record Display(int columns, boolean coloured) {
 
   private static String colourOf(String word) {
     return switch (word) {
-      case "ACTIVE", "OK", "READY", "LEADER" -> WrappedText.GREEN;
-      case "WARNING", "STARTING", "STOPPING", "SYNCING", "SUSPECT", "DELETING" ->
+      case "ACTIVE", "OK", "READY", "LEADER", "SUCCEEDED" -> WrappedText.GREEN;
+      case "WARNING", "STARTING", "STOPPING", "SYNCING", "SUSPECT", "DELETING", "INTERRUPTED" ->
           WrappedText.YELLOW;
-      case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO" -> WrappedText.RED;
+      case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO", "FAILED" -> WrappedText.RED;
       case "GONE", "PASSIVE", "SKIPPED" -> WrappedText.FAINT;
       default ->
           word.startsWith("REVOKED") || word.startsWith("RELEASING") ? WrappedText.YELLOW : "";

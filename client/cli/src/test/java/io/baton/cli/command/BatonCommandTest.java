@@ -20,8 +20,8 @@ class BatonCommandTest {
 
   @Test
   void loadsAllSubcommandsForHelpOrAnUnknownName() {
-    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(33);
-    assertThat(subcommands("--help", "status")).hasSize(33);
+    assertThat(subcommands("stauts")).contains("status", "members", "group", "server").hasSize(34);
+    assertThat(subcommands("--help", "status")).hasSize(34);
   }
 
   @Test
