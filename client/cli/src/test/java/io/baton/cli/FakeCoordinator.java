@@ -15,6 +15,8 @@ import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DeleteGroupResponse;
+import io.baton.proto.v1.DeleteJobRequest;
+import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.ErrorCode;
@@ -38,12 +40,18 @@ import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
+import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.RevokeRequest;
@@ -280,6 +288,27 @@ final class FakeCoordinator implements AutoCloseable {
     @Override
     public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> observer) {
       answer(request, ListGroupsResponse.class, observer);
+    }
+
+    @Override
+    public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> observer) {
+      answer(request, ListJobsResponse.class, observer);
+    }
+
+    @Override
+    public void deleteJob(DeleteJobRequest request, StreamObserver<DeleteJobResponse> observer) {
+      answer(request, DeleteJobResponse.class, observer);
+    }
+
+    @Override
+    public void releaseLock(
+        ReleaseLockRequest request, StreamObserver<ReleaseLockResponse> observer) {
+      answer(request, ReleaseLockResponse.class, observer);
+    }
+
+    @Override
+    public void listLocks(ListLocksRequest request, StreamObserver<ListLocksResponse> observer) {
+      answer(request, ListLocksResponse.class, observer);
     }
 
     @Override

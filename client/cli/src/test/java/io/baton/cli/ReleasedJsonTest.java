@@ -50,9 +50,15 @@ class ReleasedJsonTest {
           "watch --from-revision=1",
           "watch g --snapshot");
 
-  /** Subcommands that were added in release 0.2.0. */
+  /** Subcommands that were added after the first release. */
   private static final List<String> LATER_CALLS =
-      List.of("access list", "cluster raise-level", "locks");
+      List.of(
+          "access list",
+          "cluster raise-level",
+          "jobs",
+          "jobs delete g j",
+          "locks",
+          "locks release g l");
 
   private final Set<String> offered = new TreeSet<>();
 

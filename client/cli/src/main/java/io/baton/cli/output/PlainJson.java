@@ -34,12 +34,12 @@ public final class PlainJson {
   private PlainJson() {}
 
   public static String pretty(JsonElement json) {
-    return PRETTY.toJson(json);
+    return JsonEscapes.escapeControls(PRETTY.toJson(json));
   }
 
   /** Formats the JSON on one line, for streaming output. */
   public static String line(JsonElement json) {
-    return LINE.toJson(json);
+    return JsonEscapes.escapeControls(LINE.toJson(json));
   }
 
   public static JsonArray of(Collection<? extends Message> messages) {

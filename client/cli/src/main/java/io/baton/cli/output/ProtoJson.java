@@ -26,7 +26,7 @@ public final class ProtoJson {
 
   private static String print(JsonFormat.Printer printer, MessageOrBuilder message) {
     try {
-      return printer.print(message);
+      return JsonEscapes.escapeControls(printer.print(message));
     } catch (InvalidProtocolBufferException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -1,0 +1,174 @@
+package io.baton.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.baton.proto.v1.DeleteJobRequest;
+import io.baton.proto.v1.DeleteJobResponse;
+import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobRecord;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.ListLocksResponse;
+import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ReleaseLockResponse;
+import io.grpc.Status;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code baton jobs} and {@code baton locks} with their subcommands. */
+@Timeout(120)
+final class JobsAndLocksTest {
+  private static final JobRecord FAILED =
+      JobRecord.newBuilder()
+          .setGroup("g")
+          .setName("report")
+          .setDueMillis(3_600_000)
+          .setOutcome(JobOutcome.JOB_OUTCOME_FAILED)
+          .setAttempts(2)
+          .setMember("a")
+          .setStartedMillis(3_601_000)
+          .setEndedMillis(3_603_500)
+          .setDetail("disk full")
+          .setMissedDueMillis(7_200_000)
+          .setNextDueMillis(10_800_000)
+          .build();
+  private static final String CONTROLS = "a\033[2J\2332J\r\u202eb";
+
+  @AutoClose private final FakeCoordinator coordinator = new FakeCoordinator();
+
+  @Test
+  void listsTheLastRunOfEachJobFromAllPages() {
+    JobRecord.Builder running =
+        FAILED.toBuilder()
+            .setName("sync")
+            .setOutcome(JobOutcome.JOB_OUTCOME_RUNNING)
+            .setDueMillis(7_200_000)
+            .setAttempts(1)
+            .clearEndedMillis()
+            .clearDetail();
+    coordinator
+        .replies(ListJobsResponse.newBuilder().addJobs(FAILED).setNext("more").build())
+        .replies(ListJobsResponse.newBuilder().addJobs(running).build());
+
+    assertThat(run("jobs").out().replaceAll(" {2,}", "|").lines())
+        .containsExactly(
+            "GROUP|JOB|LAST RUN|OUTCOME|DURATION|RUNNER|NEXT DUE|NOTE",
+            "g|report|1970-01-01T01:00:00Z|FAILED|2.50 s|a|1970-01-01T03:00:00Z|"
+                + "OVERDUE: missed 1970-01-01T02:00:00Z; attempt 2; disk full",
+            "g|sync|1970-01-01T02:00:00Z|RUNNING|a|1970-01-01T03:00:00Z");
+  }
+
+  @Test
+  void sendsTheGroupAndTheFilter() {
+    coordinator.replies(ListJobsResponse.getDefaultInstance());
+
+    assertThat(run("jobs --problems -- delete").code()).isZero();
+
+    ListJobsRequest request = coordinator.requests(ListJobsRequest.class).get(0);
+    assertThat(request.getGroup()).isEqualTo("delete");
+    assertThat(request.getOnlyProblems()).isTrue();
+  }
+
+  @Test
+  void jsonKeepsTheExactTextAndSaysWhetherAJobIsOverdue() {
+    replyWithControls();
+
+    JsonObject job =
+        JsonParser.parseString(run("jobs -o json=v2").out())
+            .getAsJsonArray()
+            .get(0)
+            .getAsJsonObject();
+
+    assertThat(job.get("detail").getAsString()).isEqualTo(CONTROLS);
+    assertThat(job.get("overdue").getAsBoolean()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"table", "json", "json=v2", "yaml"})
+  void aFailureReasonCannotControlTheTerminal(String format) {
+    replyWithControls();
+
+    assertThat(run("jobs -o " + format).out())
+        .contains("report")
+        .doesNotContain("\033", "\233", "\r");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"locks release", "locks release --local", "locks --local release -o wide"})
+  void listsTheLocksOfAGroupNamedRelease(String line) {
+    coordinator.replies(ListLocksResponse.getDefaultInstance());
+
+    assertThat(run(line).code()).isZero();
+    assertThat(coordinator.requests(ListLocksRequest.class))
+        .extracting(ListLocksRequest::getGroup)
+        .containsOnly("release");
+  }
+
+  @Test
+  void releasesALockOfAGroupNamedRelease() {
+    coordinator.replies(ReleaseLockResponse.getDefaultInstance());
+
+    assertThat(run("locks release release jobs --reason stuck").out())
+        .startsWith("Released lock jobs of group release.");
+    assertThat(coordinator.requests(ReleaseLockRequest.class).get(0))
+        .extracting(
+            ReleaseLockRequest::getGroup,
+            ReleaseLockRequest::getName,
+            request -> request.getActor().getReason())
+        .containsExactly("release", "jobs", "stuck");
+  }
+
+  @Test
+  void deletesARecordAfterConfirmation() {
+    coordinator.replies(DeleteJobResponse.getDefaultInstance());
+
+    assertThat(answering("y\n", "jobs delete g report --reason retired").code()).isZero();
+    assertThat(coordinator.requests(DeleteJobRequest.class).get(0))
+        .extracting(
+            DeleteJobRequest::getGroup,
+            DeleteJobRequest::getName,
+            request -> request.getActor().getReason())
+        .containsExactly("g", "report", "retired");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jobs delete", "locks release"})
+  void sendsNothingWithoutANameOrAConfirmation(String command) {
+    assertThat(run(command + " --help").out()).contains("GROUP NAME");
+    assertThat(run(command + " g").err()).contains("Missing required parameter: 'NAME'");
+    assertThat(answering("n\n", command + " g report").err()).contains("nothing was");
+    assertThat(coordinator.requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jobs", "jobs delete g report", "locks release g report"})
+  void explainsThatAnOlderClusterMustBeUpgraded(String line) {
+    coordinator.fails(Status.UNIMPLEMENTED);
+
+    CommandRun run = run(line);
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains("newer than 0.2.0", "baton cluster raise-level");
+  }
+
+  private void replyWithControls() {
+    coordinator.replies(
+        ListJobsResponse.newBuilder().addJobs(FAILED.toBuilder().setDetail(CONTROLS)).build());
+  }
+
+  private CommandRun run(String line) {
+    return answering("", line);
+  }
+
+  private CommandRun answering(String typed, String line) {
+    return CommandRun.answering(
+        typed, ("--timeout 1m -e " + coordinator.address() + " " + line).split(" "));
+  }
+}
