@@ -99,6 +99,12 @@ public final class BackupFormatter {
                     "Waiting:   "
                         + names
                         + ", in which failover is not automatic; run: baton failover GROUP"));
+    if (state.jobs().size() > 0) {
+      lines.add(
+          "Jobs:      "
+              + state.jobs().size()
+              + " run records; runs in progress become interrupted, and runs since the backup may be repeated");
+    }
     if (state.cluster().featureLevel() < FeatureLevel.SECOND) {
       lines.add("Level:     will be raised to " + FeatureLevel.SECOND);
     }

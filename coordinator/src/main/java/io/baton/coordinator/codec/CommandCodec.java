@@ -15,7 +15,8 @@ final class CommandCodec {
           AgentCommandCodec::decode,
           LeaderCommandCodec::decode,
           AccessCodec::decode,
-          LockCodec::decode);
+          LockCodec::decode,
+          StoredJobCodec::decode);
 
   private CommandCodec() {}
 
@@ -34,7 +35,8 @@ final class CommandCodec {
             new AgentCommandCodec(request),
             new LeaderCommandCodec(request),
             new AccessCodec(request),
-            new LockCodec(request)));
+            new LockCodec(request),
+            new StoredJobCodec(request)));
   }
 
   /** Returns the command in a log request. */

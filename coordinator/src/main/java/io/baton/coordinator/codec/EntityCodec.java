@@ -10,6 +10,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
@@ -67,6 +68,7 @@ public final class EntityCodec {
       case ACCESS -> image.setAccess(AccessCodec.encode((AccessControl) entity));
       case CLAIM -> image.setClaim(LockCodec.encode((LockClaimState) entity));
       case LOCK_EPOCH -> image.setLockEpoch(((LockEpoch) entity).last());
+      case JOB -> image.setJob(StoredJobCodec.encode((JobState) entity));
     }
     return image.build().toByteArray();
   }
@@ -100,6 +102,7 @@ public final class EntityCodec {
       case ACCESS -> AccessCodec.decode(image.getAccess());
       case CLAIM -> LockCodec.decode(image.getClaim());
       case LOCK_EPOCH -> new LockEpoch(image.getLockEpoch());
+      case JOB -> StoredJobCodec.decode(image.getJob());
       case ENTITY_NOT_SET -> throw new CorruptDataException("stored entity has an unknown kind");
     };
   }

@@ -50,6 +50,7 @@ final class EntityKeyCodec {
       case ACCESS -> 12;
       case CLAIM -> 13;
       case LOCK_EPOCH -> 14;
+      case JOB -> 15;
     };
   }
 }

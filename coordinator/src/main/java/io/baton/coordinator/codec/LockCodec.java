@@ -5,7 +5,9 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.disk.v1.AcquireCommand;
 import io.baton.disk.v1.ClaimImage;
+import io.baton.disk.v1.FreeLockCommand;
 import io.baton.disk.v1.LogRequest;
+import io.baton.disk.v1.NameInGroup;
 import io.baton.disk.v1.ReleaseCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -13,26 +15,12 @@ import org.jspecify.annotations.Nullable;
 record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogRequest.Builder> {
   @Override
   public LogRequest.Builder acquire(LockCommand.Acquire command) {
-    return request.setAcquire(
-        AcquireCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setJoinRevision(command.joinRevision())
-            .setNumber(command.number())
-            .setName(command.name())
-            .setPermits(command.permits())
-            .setRestMillis(command.restMillis())
-            .setWaits(command.waits()));
+    return request.setAcquire(encode(command));
   }
 
   @Override
   public LogRequest.Builder release(LockCommand.Release command) {
-    return request.setRelease(
-        ReleaseCommand.newBuilder()
-            .setSession(command.session())
-            .setGroup(command.group())
-            .setNumber(command.number())
-            .setRestMillis(command.restMillis()));
+    return request.setRelease(encode(command));
   }
 
   @Override
@@ -40,29 +28,54 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     return request.setRested(command.epoch());
   }
 
+  @Override
+  public LogRequest.Builder revoke(LockCommand.RevokeLock command) {
+    return request.setRevokeLock(
+        NameInGroup.newBuilder().setGroup(command.group()).setName(command.name()));
+  }
+
+  @Override
+  public LogRequest.Builder free(LockCommand.FreeLock command) {
+    return request.setFreeLock(
+        FreeLockCommand.newBuilder()
+            .setEpoch(command.epoch())
+            .setSpecRevision(command.specRevision()));
+  }
+
   /** Returns the request's lock command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) {
     return switch (request.getCommandCase()) {
-      case ACQUIRE -> {
-        var c = request.getAcquire();
-        yield new LockCommand.Acquire(
-            c.getSession(),
-            c.getGroup(),
-            c.getJoinRevision(),
-            c.getNumber(),
-            c.getName(),
-            c.getPermits(),
-            c.getRestMillis(),
-            c.getWaits());
-      }
-      case RELEASE -> {
-        var c = request.getRelease();
-        yield new LockCommand.Release(
-            c.getSession(), c.getGroup(), c.getNumber(), c.getRestMillis());
-      }
+      case ACQUIRE -> decode(request.getAcquire());
+      case RELEASE -> decode(request.getRelease());
       case RESTED -> new LockCommand.Rested(request.getRested());
+      case REVOKE_LOCK ->
+          new LockCommand.RevokeLock(
+              request.getRevokeLock().getGroup(), request.getRevokeLock().getName());
+      case FREE_LOCK ->
+          new LockCommand.FreeLock(
+              request.getFreeLock().getEpoch(), request.getFreeLock().getSpecRevision());
       default -> null;
     };
+  }
+
+  static AcquireCommand.Builder encode(LockCommand.Acquire command) {
+    return AcquireCommand.newBuilder()
+        .setSession(command.session())
+        .setGroup(command.group())
+        .setJoinRevision(command.joinRevision())
+        .setNumber(command.number())
+        .setName(command.name())
+        .setPermits(command.permits())
+        .setRestMillis(command.restMillis())
+        .setWaits(command.waits());
+  }
+
+  static ReleaseCommand.Builder encode(LockCommand.Release command) {
+    return ReleaseCommand.newBuilder()
+        .setSession(command.session())
+        .setGroup(command.group())
+        .setNumber(command.number())
+        .setRestMillis(command.restMillis());
   }
 
   static ClaimImage.Builder encode(LockClaimState claim) {
@@ -80,7 +93,24 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
               case WAITING -> ClaimImage.Phase.PHASE_WAITING;
               case HELD -> ClaimImage.Phase.PHASE_HELD;
               case RESTING -> ClaimImage.Phase.PHASE_RESTING;
+              case REVOKED -> ClaimImage.Phase.PHASE_REVOKED;
             });
+  }
+
+  static LockCommand.Acquire decode(AcquireCommand c) {
+    return new LockCommand.Acquire(
+        c.getSession(),
+        c.getGroup(),
+        c.getJoinRevision(),
+        c.getNumber(),
+        c.getName(),
+        c.getPermits(),
+        c.getRestMillis(),
+        c.getWaits());
+  }
+
+  static LockCommand.Release decode(ReleaseCommand c) {
+    return new LockCommand.Release(c.getSession(), c.getGroup(), c.getNumber(), c.getRestMillis());
   }
 
   static LockClaimState decode(ClaimImage image) throws CorruptDataException {
@@ -97,6 +127,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
           case PHASE_WAITING -> LockClaimState.Phase.WAITING;
           case PHASE_HELD -> LockClaimState.Phase.HELD;
           case PHASE_RESTING -> LockClaimState.Phase.RESTING;
+          case PHASE_REVOKED -> LockClaimState.Phase.REVOKED;
           case PHASE_UNSPECIFIED, UNRECOGNIZED ->
               throw new CorruptDataException("stored lock claim has an unknown phase");
         });

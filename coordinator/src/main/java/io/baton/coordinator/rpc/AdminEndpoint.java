@@ -6,6 +6,7 @@ import io.baton.coordinator.rpc.query.ClusterQueries;
 import io.baton.coordinator.rpc.query.EventQueries;
 import io.baton.coordinator.rpc.query.ExplainQuery;
 import io.baton.coordinator.rpc.query.GroupQueries;
+import io.baton.coordinator.rpc.query.JobQueries;
 import io.baton.coordinator.rpc.query.LeaseQueries;
 import io.baton.coordinator.rpc.query.LocalRead;
 import io.baton.coordinator.rpc.query.LockQueries;
@@ -29,6 +30,8 @@ import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DeleteGroupResponse;
+import io.baton.proto.v1.DeleteJobRequest;
+import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.ExplainRequest;
@@ -50,6 +53,8 @@ import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
 import io.baton.proto.v1.ListLocksRequest;
@@ -60,6 +65,8 @@ import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.PauseResponse;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
+import io.baton.proto.v1.ReleaseLockRequest;
+import io.baton.proto.v1.ReleaseLockResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorResponse;
 import io.baton.proto.v1.RevokeRequest;
@@ -436,6 +443,41 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> readForGroup(request.getLocal(), request.getGroup(), LockQueries.list(request), out));
+  }
+
+  @Override
+  public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> out) {
+    parse(
+        out,
+        () -> readForGroup(request.getLocal(), request.getGroup(), JobQueries.list(request), out));
+  }
+
+  @Override
+  public void deleteJob(DeleteJobRequest request, StreamObserver<DeleteJobResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.deleteJob(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        DeleteJobResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  @Override
+  public void releaseLock(ReleaseLockRequest request, StreamObserver<ReleaseLockResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.releaseLock(request),
+                out,
+                applied ->
+                    UnaryResponse.send(
+                        out,
+                        ReleaseLockResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
   private <T> void readForGroup(

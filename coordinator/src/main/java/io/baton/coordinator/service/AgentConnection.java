@@ -7,13 +7,14 @@ import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.decision.JobDecisions;
 import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.state.model.ChangeCause;
-import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import io.baton.coordinator.state.spec.GroupMode;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -129,7 +130,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
             core.driftPermille(),
             state.cluster().defaultTtlMillis(),
             core.hint()));
-    ToAgent.CompleteSet set = AssignmentBuilder.completeSet(state, welcomed);
+    ToAgent.CompleteSet set = AssignmentBuilder.completeSet(state, welcomed, core.wallMillis());
     set.assignments().forEach(a -> sentJoinRevisions.put(a.group(), a.joinRevision()));
     stream.send(set);
     welcomed.memberships().keySet().forEach(this::sendView);
@@ -171,6 +172,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     } else if (message instanceof FromAgent.Release release) {
       proposeLockCommand(
           new ClaimRef(session, release.group(), release.number()), release.command(session));
+    } else if (message instanceof FromAgent.RequestJob request) {
+      proposeJobRequest(request.command(session));
+    } else if (message instanceof FromAgent.FinishJob finish) {
+      proposeLockCommand(
+          new ClaimRef(session, finish.lock().group(), finish.lock().number()),
+          finish.command(session, core.state().cluster().featureLevel()));
     } else if (message instanceof FromAgent.Close) {
       enqueueCommands(List.of(new AgentCommand.CloseSession(session)));
     }
@@ -246,7 +253,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
    * Proposes a lock command. It is rejected here if the cluster's feature level is too low, because
    * an older coordinator would exit on reading it from the log.
    */
-  private void proposeLockCommand(ClaimRef ref, LockCommand command) {
+  private void proposeLockCommand(ClaimRef ref, Command command) {
     if (command.neededLevel() > core.state().cluster().featureLevel()) {
       sendClaimState(ref, LOCKS_NOT_ENABLED);
       return;
@@ -256,11 +263,29 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     core.propose(List.of(CommandRequest.of(command)), List.of(reply));
   }
 
+  private void proposeJobRequest(JobCommand.RequestJob command) {
+    LockCommand.Acquire lock = command.lock();
+    ClaimRef ref = new ClaimRef(session, lock.group(), lock.number());
+    if (command.neededLevel() > core.state().cluster().featureLevel()) {
+      sendClaimState(ref, JobDecisions.NOT_ENABLED);
+      return;
+    }
+    core.propose(
+        List.of(CommandRequest.of(command)),
+        List.of(reply(outcome -> sendJobResponse(ref, lock.name(), outcome))));
+  }
+
+  private void sendJobResponse(ClaimRef ref, String name, Outcome outcome) {
+    if (!closed) {
+      stream.send(
+          AssignmentBuilder.jobResponse(core.state(), ref, name, outcome, core.wallMillis()));
+    }
+  }
+
   /** Sends the state of a lock claim as of the end of the round. */
   void sendClaimState(ClaimRef ref, Outcome.@Nullable Rejected refused) {
     if (!closed) {
-      LockClaimState claim = core.state().claim(ref);
-      stream.send(new ToAgent.ClaimState(ref, claim, claim == null ? refused : null));
+      stream.send(AssignmentBuilder.claimState(core.state(), ref, refused, core.wallMillis()));
     }
   }
 

@@ -48,6 +48,8 @@ final class AgentStreamRegistry {
 
     int driftPermille();
 
+    long wallMillis();
+
     /** See {@link CoreSettings#createsGroups}. */
     boolean createsGroups();
 

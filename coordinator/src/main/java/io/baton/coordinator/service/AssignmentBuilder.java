@@ -4,8 +4,10 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.Member;
@@ -30,17 +32,48 @@ final class AssignmentBuilder {
    * Returns the assignments and lock claims for all of a session's groups. This includes ended
    * memberships that still hold a lease that must be stopped.
    */
-  static ToAgent.CompleteSet completeSet(ClusterState state, Session session) {
+  static ToAgent.CompleteSet completeSet(ClusterState state, Session session, long wallMillis) {
     List<ToAgent.Assignment> all = new ArrayList<>();
     List<ToAgent.ClaimState> claims = new ArrayList<>();
     for (String group : session.groups()) {
       all.add(assignment(state, session.id(), group, 0));
       for (LockClaimState claim : state.claims(session, group)) {
         claims.add(
-            new ToAgent.ClaimState(new ClaimRef(session.id(), group, claim.number()), claim, null));
+            claimState(state, new ClaimRef(session.id(), group, claim.number()), null, wallMillis));
       }
     }
     return new ToAgent.CompleteSet(session.id(), state.revision(), all, claims);
+  }
+
+  /** Returns the state of a claim, with the run record if the claim is a run. */
+  static ToAgent.ClaimState claimState(
+      ClusterState state, ClaimRef ref, Outcome.@Nullable Rejected refused, long wallMillis) {
+    LockClaimState claim = state.claim(ref);
+    if (claim == null) {
+      return new ToAgent.ClaimState(ref, null, refused);
+    }
+    JobState job = state.jobs().runningUnder(claim);
+    return new ToAgent.ClaimState(
+        ref, claim, null, job == null ? null : new ToAgent.JobStatus(job, wallMillis));
+  }
+
+  /**
+   * Returns the response to a job request. It has the record if the request was accepted or met a
+   * conflict.
+   */
+  static ToAgent.ClaimState jobResponse(
+      ClusterState state, ClaimRef ref, String name, Outcome outcome, long wallMillis) {
+    Outcome.Rejected refused = outcome instanceof Outcome.Rejected why ? why : null;
+    if (state.claim(ref) != null || (refused != null && refused.code() != Outcome.Code.CONFLICT)) {
+      return claimState(state, ref, refused, wallMillis);
+    }
+    JobState job = state.jobs().get(ref.group(), name);
+    return new ToAgent.ClaimState(
+        ref,
+        null,
+        refused,
+        new ToAgent.JobStatus(
+            job == null ? JobState.empty(ref.group(), name, "") : job, wallMillis));
   }
 
   /**

@@ -156,7 +156,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       bootstrap();
     }
     if (!state.cluster().id().isEmpty()) {
-      leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos);
+      leaderTasks.run(state, now, clock.nanos(), readyLeaseNanos, ports.wallMillis().getAsLong());
     }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
     rounds.propose(now, batchDelayNanos());
@@ -502,6 +502,11 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     @Override
     public int driftPermille() {
       return settings.driftPermille();
+    }
+
+    @Override
+    public long wallMillis() {
+      return ports.wallMillis().getAsLong();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PendingDelay;
@@ -238,6 +239,25 @@ final class ExpiryScanner {
                 info.specRevision()));
       }
     }
+  }
+
+  /**
+   * Returns up to {@code limit} commands that remove revoked lock claims whose holders' deadlines
+   * have certainly passed (protocol rule 16).
+   */
+  List<Command> expiredRevokedClaims(ClusterState state, long leaseNanos, int limit) {
+    List<Command> expired = new ArrayList<>();
+    for (RenewalTimes.RevokedClaim claim : renewalTimes.revokedClaims()) {
+      if (expired.size() == limit) {
+        break;
+      }
+      GroupInfo group = state.requireGroup(claim.group()).info();
+      if (leaseNanos - claim.atNanos() > timing.expiryNanos(group.spec().ttlMillis())
+          && haveOldTtlsElapsed(group, leaseNanos)) {
+        expired.add(new LockCommand.FreeLock(claim.epoch(), group.specRevision()));
+      }
+    }
+    return expired;
   }
 
   private void addTtlSettlements(ClusterState state, long leaseNanos, List<Command> due) {

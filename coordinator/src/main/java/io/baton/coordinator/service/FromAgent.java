@@ -1,13 +1,18 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.ReplicationProgress;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed and validated message from an agent's stream. The first message of a stream is an {@link
@@ -176,7 +181,7 @@ public sealed interface FromAgent {
       long restMillis,
       boolean waits)
       implements FromAgent {
-    LockCommand command(long session) {
+    LockCommand.Acquire command(long session) {
       return new LockCommand.Acquire(
           session, group, joinRevision, number, name, permits, restMillis, waits);
     }
@@ -184,8 +189,31 @@ public sealed interface FromAgent {
 
   /** Releases a lock, or stops waiting for it. */
   record Release(String group, long number, long restMillis) implements FromAgent {
-    LockCommand command(long session) {
+    LockCommand.Release command(long session) {
       return new LockCommand.Release(session, group, number, restMillis);
+    }
+  }
+
+  /** Reads or changes a run record; see {@link JobCommand.RequestJob}. */
+  record RequestJob(
+      Acquire lock,
+      JobCommand.Action action,
+      long dueMillis,
+      int maxAttempts,
+      @Nullable JobTiming schedule)
+      implements FromAgent {
+    JobCommand.RequestJob command(long session) {
+      return new JobCommand.RequestJob(
+          lock.command(session), action, dueMillis, maxAttempts, schedule);
+    }
+  }
+
+  /** Releases the lock of a run, and reports the result. */
+  record FinishJob(Release lock, JobAttempt.Result result) implements FromAgent {
+    /** Returns the command for a session, which is a plain release at a level without jobs. */
+    Command command(long session, int featureLevel) {
+      Command finish = new JobCommand.FinishJob(lock.command(session), result);
+      return finish.neededLevel() <= featureLevel ? finish : lock.command(session);
     }
   }
 

@@ -2,12 +2,14 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RenewalResult;
 import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.JobState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -83,11 +85,15 @@ final class LeaderTasks {
   }
 
   /** Proposes the commands that are due. */
-  void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
+  void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos, long wallMillis) {
     List<Command> due = expiryScanner.due(state, leaseNanos, readyNanos);
     due.addAll(retentionScanner.due(state, leaseNanos));
-    // Use only half of the limit, so that there is always room for expiry commands.
+    // Use only a part of the limit, so that there is always room for expiry commands.
     due.addAll(lockHoldTimes.due(leaseNanos, MAX_PENDING / 2));
+    due.addAll(expiryScanner.expiredRevokedClaims(state, leaseNanos, MAX_PENDING / 10));
+    for (JobState job : state.jobs().pastDeadline(wallMillis, MAX_PENDING / 10)) {
+      due.add(new JobCommand.MissJob(job.group(), job.name(), job.schedule().nextDueMillis()));
+    }
     if (due.isEmpty()) {
       return;
     }

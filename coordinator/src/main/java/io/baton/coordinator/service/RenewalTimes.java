@@ -12,6 +12,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.Slot;
 import java.util.HashMap;
@@ -44,6 +45,9 @@ final class RenewalTimes {
   /** A revoked lease, identified by its epoch, and the time at which the revocation was applied. */
   record Revocation(String group, int slot, long epoch, long atNanos) {}
 
+  /** A revoked lock claim, and the time at which the revocation was applied. */
+  record RevokedClaim(String group, long epoch, long atNanos) {}
+
   private record HoldKey(String group, long specRevision) {}
 
   /**
@@ -56,6 +60,7 @@ final class RenewalTimes {
   private final LinkedHashMap<Long, LastRenewal> renewed = new LinkedHashMap<>();
 
   private final LinkedHashMap<Long, Revocation> revoked = new LinkedHashMap<>();
+  private final Map<Long, RevokedClaim> revokedClaims = new LinkedHashMap<>();
   private final Map<HoldKey, Long> holds = new HashMap<>();
   private final Map<Entity.Key, DelayStart> waits = new HashMap<>();
   private final Map<Long, Long> disconnected = new HashMap<>();
@@ -71,6 +76,7 @@ final class RenewalTimes {
       observe(event, state, leaseNanos);
     }
     result.touched().forEach((key, value) -> trackDelay(key, state, leaseNanos));
+    result.touched().forEach((key, value) -> trackClaim(key, value.orElse(null), leaseNanos));
     List<CommandRequest> requests = result.round().requests();
     for (int i = 0; i < requests.size(); i++) {
       if (requests.get(i).command() instanceof AgentCommand.Join join
@@ -102,6 +108,15 @@ final class RenewalTimes {
       case GROUP_CHANGED, TTL_SETTLED, GROUP_REMOVED ->
           trackTtlReductions(event.group(), state.group(event.group()), leaseNanos);
       default -> {}
+    }
+  }
+
+  private void trackClaim(Entity.Key key, @Nullable Entity value, long leaseNanos) {
+    if (value instanceof LockClaimState claim && claim.phase() == LockClaimState.Phase.REVOKED) {
+      revokedClaims.putIfAbsent(
+          claim.epoch(), new RevokedClaim(claim.group(), claim.epoch(), leaseNanos));
+    } else if (key.kind() == Entity.Kind.CLAIM) {
+      revokedClaims.remove(key.number());
     }
   }
 
@@ -156,6 +171,8 @@ final class RenewalTimes {
       }
     }
     adoptRevocations(state, leaseNanos);
+    revokedClaims.keySet().removeIf(epoch -> state.locks().claim(epoch) == null);
+    state.locks().claims().forEach(claim -> trackClaim(claim.key(), claim, leaseNanos));
     waits.keySet().removeIf(k -> state.pendingDelay(k) == null);
     state.pendingDelays().forEach(w -> trackDelay(w.key(), state, leaseNanos));
     holds.keySet().removeIf(k -> !isStillPending(k, state.group(k.group())));
@@ -184,6 +201,11 @@ final class RenewalTimes {
   /** Returns the last renewal of a session, or null if the session is unknown. */
   @Nullable LastRenewal renewed(long session) {
     return renewed.get(session);
+  }
+
+  /** Returns the revoked lock claims, oldest revocation first. */
+  Iterable<RevokedClaim> revokedClaims() {
+    return revokedClaims.values();
   }
 
   /** Returns the revoked leases, oldest revocation first. */

@@ -6,9 +6,11 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.model.JobTiming;
 import io.baton.coordinator.state.model.StopRecord;
 import io.baton.coordinator.state.spec.GroupCheck;
 import io.baton.coordinator.state.spec.GroupSpec;
@@ -54,6 +56,12 @@ final class RequestSize {
     }
     if (command instanceof LockCommand.Acquire acquire) {
       return acquire.name().length();
+    }
+    if (command instanceof LockCommand.RevokeLock revoke) {
+      return revoke.name().length();
+    }
+    if (command instanceof JobCommand job) {
+      return job.accept(new JobTextLength());
     }
     if (command instanceof GroupCommand.CreateGroup create) {
       return textLength(create.spec());
@@ -118,5 +126,30 @@ final class RequestSize {
   private static int textLength(GroupCheck check) {
     int target = check.target().stream().mapToInt(part -> part.length() + 4).sum();
     return check.name().length() + target + 16;
+  }
+
+  private static final class JobTextLength implements JobCommand.Handler<Integer> {
+    @Override
+    public Integer request(JobCommand.RequestJob command) {
+      JobTiming schedule = command.schedule();
+      return command.lock().group().length()
+          + command.lock().name().length()
+          + (schedule == null ? 0 : schedule.description().length());
+    }
+
+    @Override
+    public Integer finish(JobCommand.FinishJob command) {
+      return command.result().detail().length();
+    }
+
+    @Override
+    public Integer miss(JobCommand.MissJob command) {
+      return command.name().length();
+    }
+
+    @Override
+    public Integer delete(JobCommand.DeleteJob command) {
+      return command.name().length();
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.command.ClaimRef;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.ChangeCause;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.coordinator.state.spec.FailoverPolicy;
@@ -36,10 +37,23 @@ public sealed interface ToAgent {
    *
    * @param claim the claim, or null if the session has no such claim
    * @param refused the rejection, if the agent has just requested the claim and it was rejected
+   * @param job the state of the job, if this responds to a job request or the claim is a run
    */
   record ClaimState(
-      ClaimRef ref, @Nullable LockClaimState claim, Outcome.@Nullable Rejected refused)
-      implements ToAgent {}
+      ClaimRef ref,
+      @Nullable LockClaimState claim,
+      Outcome.@Nullable Rejected refused,
+      @Nullable JobStatus job)
+      implements ToAgent {
+    /** Creates a state without a run record. */
+    public ClaimState(
+        ClaimRef ref, @Nullable LockClaimState claim, Outcome.@Nullable Rejected refused) {
+      this(ref, claim, refused, null);
+    }
+  }
+
+  /** A run record, and the leader's wall clock at the time of sending. */
+  record JobStatus(JobState record, long leaderMillis) {}
 
   /**
    * The complete current state of one membership, including an order for each of its leases.

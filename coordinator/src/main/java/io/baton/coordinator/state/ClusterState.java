@@ -16,6 +16,7 @@ import io.baton.coordinator.state.decision.ClusterDecisions;
 import io.baton.coordinator.state.decision.Decision;
 import io.baton.coordinator.state.decision.FollowUpDecisions;
 import io.baton.coordinator.state.decision.GroupDecisions;
+import io.baton.coordinator.state.decision.JobDecisions;
 import io.baton.coordinator.state.decision.LeaderDecisions;
 import io.baton.coordinator.state.decision.LockDecisions;
 import io.baton.coordinator.state.decision.OperatorDecisions;
@@ -65,6 +66,11 @@ public final class ClusterState {
   private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
   private final TreeMap<String, HistoryRetention> historyRetentions = new TreeMap<>();
   private final LockTable locks = new LockTable();
+  private final JobTable jobs = new JobTable();
+
+  /** The time of the round that is being applied. It is an input, and not part of the state. */
+  private long roundAtMillis;
+
   private final Command.Handlers<Decision> deciders =
       new Command.Handlers<>(
           new ClusterDecisions(this),
@@ -73,7 +79,8 @@ public final class ClusterState {
           new AgentDecisions(this),
           new LeaderDecisions(this),
           new AccessDecisions(this),
-          new LockDecisions(this));
+          new LockDecisions(this),
+          new JobDecisions(this, () -> roundAtMillis));
   private final FollowUpDecisions followUps = new FollowUpDecisions(this);
   private ClusterInfo cluster = ClusterInfo.INITIAL;
   private AccessControl access = AccessControl.NONE;
@@ -118,6 +125,7 @@ public final class ClusterState {
    * nothing.
    */
   public RoundResult apply(Round round) {
+    roundAtMillis = round.atMillis();
     EventApplier applier = new EventApplier(this, round.atMillis());
     List<RenewalResult> renewals = new ArrayList<>(round.renewals().size());
     for (Renewal renewal : round.renewals()) {
@@ -303,6 +311,11 @@ public final class ClusterState {
     return locks;
   }
 
+  /** Returns the run records of all groups. */
+  public JobTable jobs() {
+    return jobs;
+  }
+
   /** Returns the referenced claim, or null if its session no longer owns it. */
   public @Nullable LockClaimState claim(ClaimRef ref) {
     Session session = sessions.get(ref.session());
@@ -434,6 +447,7 @@ public final class ClusterState {
       case AGREEMENT -> agreements.get(key.name());
       case ACCESS -> access.equals(AccessControl.NONE) ? null : access;
       case CHRONICLE -> historyRetentions.get(key.name());
+      case JOB -> jobs.get(key.name(), key.part());
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };

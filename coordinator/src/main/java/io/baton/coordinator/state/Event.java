@@ -6,7 +6,14 @@ package io.baton.coordinator.state;
  * session, a membership or an epoch), the identifier is the revision of that event.
  */
 public sealed interface Event
-    permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, ReleaseEvent, AgreementEvent {
+    permits ClusterEvent,
+        GroupEvent,
+        MemberEvent,
+        LeaseEvent,
+        ReleaseEvent,
+        AgreementEvent,
+        JobEvent,
+        LockRevoked {
   /**
    * Describes this event for the history.
    *

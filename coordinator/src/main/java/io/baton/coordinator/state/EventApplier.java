@@ -27,15 +27,17 @@ final class EventApplier {
   private final ReleaseChanges releases;
   private final AgreementChanges agreements;
   private final LockChanges locks;
+  private final JobChanges jobs;
 
   EventApplier(ClusterState state, long atMillis) {
     this.state = state;
     this.changes = new RoundChanges(state, atMillis);
     FailoverCounter failovers = new FailoverCounter(changes);
-    this.locks = new LockChanges(state, changes);
+    this.jobs = new JobChanges(state, changes);
+    this.locks = new LockChanges(state, changes, jobs);
     this.releases = new ReleaseChanges(state, changes);
     this.cluster = new ClusterChanges(state, changes, locks, releases);
-    this.groups = new GroupChanges(state, changes, locks, releases);
+    this.groups = new GroupChanges(state, changes, jobs, locks, releases);
     this.members = new MemberChanges(state, changes, failovers, locks, releases);
     this.agreements = new AgreementChanges(state, changes);
     this.leases = new LeaseChanges(state, changes, failovers, agreements, releases);
@@ -62,6 +64,7 @@ final class EventApplier {
    * the state produces no more of them.
    */
   void settle(FollowUpDecisions followUps) {
+    jobs.takeInterruptions().forEach(this::applyEvent);
     TreeSet<String> settled = new TreeSet<>();
     List<Event> drains = List.of();
     do {
@@ -189,5 +192,9 @@ final class EventApplier {
 
   AgreementChanges agreements() {
     return agreements;
+  }
+
+  JobChanges jobs() {
+    return jobs;
   }
 }

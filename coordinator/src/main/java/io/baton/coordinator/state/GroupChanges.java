@@ -14,13 +14,19 @@ import java.util.List;
 final class GroupChanges {
   private final ClusterState state;
   private final RoundChanges changes;
+  private final JobChanges jobs;
   private final LockChanges locks;
   private final ReleaseChanges releases;
 
   GroupChanges(
-      ClusterState state, RoundChanges changes, LockChanges locks, ReleaseChanges releases) {
+      ClusterState state,
+      RoundChanges changes,
+      JobChanges jobs,
+      LockChanges locks,
+      ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
+    this.jobs = jobs;
     this.locks = locks;
     this.releases = releases;
   }
@@ -125,6 +131,7 @@ final class GroupChanges {
   void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.requireGroup(event.group());
     locks.dropMinHoldClaims(event.group());
+    jobs.removeAll(event.group());
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.formerMembers().forEach(m -> changes.touch(m.key()));

@@ -17,19 +17,21 @@ import java.util.Set;
 final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;
+  private final JobChanges jobs;
   private final Set<LockName> unsettled = new LinkedHashSet<>();
   private final List<ClaimRef> claimsToNotify = new ArrayList<>();
 
   private record LockName(String group, String name) {}
 
-  LockChanges(ClusterState state, RoundChanges changes) {
+  LockChanges(ClusterState state, RoundChanges changes, JobChanges jobs) {
     this.state = state;
     this.changes = changes;
+    this.jobs = jobs;
   }
 
   void claimed(LockEvent.Claimed event) {
     LockCommand.Acquire command = event.command();
-    LockEpoch epoch = new LockEpoch(state.locks().epoch().next(changes.atMillis()));
+    LockEpoch epoch = new LockEpoch(state.locks().nextEpoch(changes.atMillis()));
     state.locks().put(epoch);
     changes.touch(epoch.key());
     LockClaimState claim =
@@ -52,15 +54,42 @@ final class LockChanges {
     notifyAgent(event.claim());
   }
 
-  void ended(LockEvent.Ended event) {
-    LockClaimState claim = event.claim();
+  void jobStored(LockEvent.JobStored event) {
+    jobs.put(event.job());
+  }
+
+  /**
+   * Revokes the held claims of a lock. Their agents are notified before any later acknowledgement
+   * (protocol rule 13), so no renewal extends a revoked claim.
+   */
+  void revoked(LockRevoked event) {
+    List<LockClaimState> queue = List.copyOf(state.locks().queue(event.group(), event.name()));
+    drop(queue, LockClaimState.Phase.RESTING);
+    for (LockClaimState claim : queue) {
+      if (claim.phase() == LockClaimState.Phase.HELD) {
+        detach(claim, "an operator released the lock");
+        notifyAgent(claim);
+        put(claim.revoked());
+      }
+    }
+  }
+
+  private void detach(LockClaimState claim, String reason) {
     Session session = state.session(claim.session());
     if (session != null) {
       session.unclaim(claim);
       changes.unsettleSession(session.id());
-      if (!event.releasedByAgent()) {
-        notifyAgent(claim);
-      }
+    }
+    jobs.claimEnded(claim, reason);
+  }
+
+  void ended(LockEvent.Ended event) {
+    LockClaimState claim = event.claim();
+    if (event.releasedByAgent()) {
+      detach(claim, "the lock was released without a result");
+    } else if (claim.isAttached()) {
+      detach(claim, "the member was lost before it reported a result");
+      notifyAgent(claim);
     }
     if (event.minHoldMillis() > 0) {
       long end =

@@ -1,6 +1,7 @@
 package io.baton.coordinator.state;
 
 import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.LockClaimState;
 
 /**
@@ -38,6 +39,14 @@ public sealed interface LockEvent {
     @Override
     public void applyTo(LockChanges changes) {
       changes.ended(this);
+    }
+  }
+
+  /** Stores the run record that belongs to a job's lock. */
+  record JobStored(JobState job) implements LockEvent {
+    @Override
+    public void applyTo(LockChanges changes) {
+      changes.jobStored(this);
     }
   }
 }

@@ -23,8 +23,8 @@ public final class LockTable {
   /**
    * The number of claims in a group.
    *
-   * @param owned the number of claims that belong to a session, which excludes those that only
-   *     serve out their minimum hold time
+   * @param owned the number of claims that belong to a session or were revoked from one, which
+   *     excludes those that only serve out their minimum hold time
    */
   public record Count(int all, int owned) {}
 
@@ -71,6 +71,11 @@ public final class LockTable {
   /** Returns the claims on all locks of a group. */
   List<LockClaimState> claimsIn(String group) {
     return names(group).stream().flatMap(name -> queue(group, name).stream()).toList();
+  }
+
+  /** Returns the epoch that the next claim gets in a round with the given time. */
+  public long nextEpoch(long atMillis) {
+    return epoch.next(atMillis);
   }
 
   LockEpoch epoch() {

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.model.Entity;
 import io.baton.coordinator.state.model.GroupInfo;
 import io.baton.coordinator.state.model.HistoryRetention;
 import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
@@ -63,6 +64,7 @@ final class StateImage {
     state.entity(AccessControl.KEY).ifPresent(all::add);
     all.addAll(state.locks().claims());
     state.entity(LockEpoch.KEY).ifPresent(all::add);
+    state.jobs().all().forEach(all::add);
     return all.stream();
   }
 
@@ -96,6 +98,8 @@ final class StateImage {
             state.locks().put(claim);
           } else if (entity instanceof LockEpoch epoch) {
             state.locks().put(epoch);
+          } else if (entity instanceof JobState job) {
+            state.jobs().put(job);
           } else if (entity instanceof Slot slot) {
             slots.add(slot);
           } else if (entity instanceof Member member) {
@@ -108,7 +112,7 @@ final class StateImage {
     restoreMembers(members);
     state.responses().restore(responses);
     state.locks().claims().stream()
-        .filter(claim -> claim.session() != 0)
+        .filter(LockClaimState::isAttached)
         .forEach(claim -> state.requireSession(claim.session()).claim(claim));
   }
 

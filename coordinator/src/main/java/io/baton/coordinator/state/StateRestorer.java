@@ -106,6 +106,7 @@ public final class StateRestorer {
     kept.addAll(old.hostDrains().values());
     kept.addAll(old.historyRetentions().values());
     kept.add(old.access());
+    old.jobs().all().forEach(kept::add);
     old.entity(LockEpoch.KEY).ifPresent(any -> kept.add(old.locks().epoch().restored()));
     return ClusterState.restore(kept.stream());
   }

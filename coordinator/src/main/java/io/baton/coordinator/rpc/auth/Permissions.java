@@ -39,6 +39,7 @@ public final class Permissions {
             "ListMembers",
             "ListLeases",
             "ListLocks",
+            "ListJobs",
             "ListEvents",
             "Explain",
             "ListCoordinators")
@@ -55,6 +56,8 @@ public final class Permissions {
             "ForceHandover",
             "AbortHandover",
             "Pause",
+            "ReleaseLock",
+            "DeleteJob",
             "Acknowledge")
         .forEach(name -> needed.put(ADMIN + name, Account.Role.OPERATOR));
     needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);

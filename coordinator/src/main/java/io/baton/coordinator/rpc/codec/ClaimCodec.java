@@ -20,21 +20,25 @@ final class ClaimCodec {
    * invalid name is rejected later, without ending the stream.
    */
   static FromAgent decode(Acquire message) {
-    return new FromAgent.Acquire(
-        FieldValidation.name("acquire.group", message.getGroup()),
-        FieldValidation.number("acquire.join_revision", message.getJoinRevision()),
-        FieldValidation.positive("acquire.number", message.getNumber()),
-        FieldValidation.text("acquire.name", message.getName(), StateLimits.MAX_TEXT_CHARS),
-        Math.max(1, FieldValidation.number("acquire.permits", message.getPermits())),
-        FieldValidation.number("acquire.rest_millis", message.getRestMillis()),
-        message.getWaits());
+    FromAgent.Acquire lock =
+        new FromAgent.Acquire(
+            FieldValidation.name("acquire.group", message.getGroup()),
+            FieldValidation.number("acquire.join_revision", message.getJoinRevision()),
+            FieldValidation.positive("acquire.number", message.getNumber()),
+            FieldValidation.text("acquire.name", message.getName(), StateLimits.MAX_TEXT_CHARS),
+            Math.max(1, FieldValidation.number("acquire.permits", message.getPermits())),
+            FieldValidation.number("acquire.rest_millis", message.getRestMillis()),
+            message.getWaits());
+    return message.hasJob() ? JobCodec.decode(lock, message.getJob()) : lock;
   }
 
   static FromAgent decode(Release message) {
-    return new FromAgent.Release(
-        FieldValidation.name("release.group", message.getGroup()),
-        FieldValidation.positive("release.number", message.getNumber()),
-        FieldValidation.number("release.rest_millis", message.getRestMillis()));
+    FromAgent.Release lock =
+        new FromAgent.Release(
+            FieldValidation.name("release.group", message.getGroup()),
+            FieldValidation.positive("release.number", message.getNumber()),
+            FieldValidation.number("release.rest_millis", message.getRestMillis()));
+    return message.hasResult() ? JobCodec.decode(lock, message.getResult()) : lock;
   }
 
   static ClaimState encode(ToAgent.ClaimState state) {
@@ -51,6 +55,10 @@ final class ClaimCodec {
       wire.setPhase(ClaimPhase.CLAIM_PHASE_WAITING);
     } else if (refused != null) {
       wire.setRefused(GrpcErrors.detail(refused));
+    }
+    ToAgent.JobStatus job = state.job();
+    if (job != null) {
+      wire.setJob(JobCodec.encode(job));
     }
     return wire.build();
   }

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc.codec;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HandoverRecord;
 import io.baton.coordinator.state.model.HistoryEvent;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +160,9 @@ public final class EventText {
               + " is confirmed to be passive"
               + causeClause(event.cause())
               + ".";
+      case JOB_MISSED -> jobRun(event, "was missed");
+      case JOB_FAILED -> jobRun(event, "failed on " + member);
+      case JOB_INTERRUPTED -> jobRun(event, "was interrupted on " + member);
       default -> fromTemplate(event);
     };
   }
@@ -176,6 +180,19 @@ public final class EventText {
       sentence = sentence.replace("{" + detail.getKey() + "}", detail.getValue());
     }
     return sentence;
+  }
+
+  private static String jobRun(HistoryEvent event, String outcome) {
+    Instant due =
+        Instant.ofEpochMilli(Long.parseLong(event.details().getOrDefault("due_millis", "0")));
+    String reason = event.details().get("reason");
+    return "The run of job %s of group %s due at %s %s%s."
+        .formatted(
+            detail(event, "job"),
+            event.group(),
+            due,
+            outcome,
+            reason == null ? "" : " (" + reason + ")");
   }
 
   private static String handover(HistoryEvent event) {

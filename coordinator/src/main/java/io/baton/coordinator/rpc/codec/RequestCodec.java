@@ -4,6 +4,8 @@ import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.JobCommand;
+import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.RequestId;
 import io.baton.coordinator.state.model.Actor;
@@ -15,10 +17,12 @@ import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DeleteGroupRequest;
+import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.PauseRequest;
+import io.baton.proto.v1.ReleaseLockRequest;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
@@ -133,6 +137,24 @@ public final class RequestCodec {
           throw InvalidRequestException.field(
               "selector", "is missing; specify a slot, a member or a host");
     };
+  }
+
+  public static CommandRequest deleteJob(DeleteJobRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new JobCommand.DeleteJob(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.requiredText("name", request.getName())));
+  }
+
+  public static CommandRequest releaseLock(ReleaseLockRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new LockCommand.RevokeLock(
+            FieldValidation.name("group", request.getGroup()),
+            FieldValidation.requiredText("name", request.getName())));
   }
 
   public static CommandRequest pause(PauseRequest request) {

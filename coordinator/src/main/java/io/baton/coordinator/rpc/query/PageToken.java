@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc.query;
 
 import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.state.spec.StateLimits;
+import java.util.function.Predicate;
 
 /**
  * A page token that identifies the last item of the previous page by its group and its key within
@@ -11,12 +12,21 @@ import io.baton.coordinator.state.spec.StateLimits;
 record PageToken(String group, String key) {
   private static final String FIELD = "page.token";
 
+  /** Parses a token whose key is free text, such as the name of a job. */
+  static PageToken parseWithAnyKey(String token) {
+    return parse(token, key -> !key.isEmpty());
+  }
+
   static PageToken parse(String token) {
+    return parse(token, StateLimits::isName);
+  }
+
+  private static PageToken parse(String token, Predicate<String> isKey) {
     int slash = token.indexOf('/');
     String group = slash < 0 ? token : token.substring(0, slash);
     String key = slash < 0 ? "" : token.substring(slash + 1);
     boolean valid =
-        token.isEmpty() || (StateLimits.isName(group) && (slash < 0 || StateLimits.isName(key)));
+        token.isEmpty() || (StateLimits.isName(group) && (slash < 0 || isKey.test(key)));
     if (!valid) {
       throw InvalidRequestException.field(
           FIELD, "is not a valid page token; use the 'next' value of the previous page");

@@ -13,7 +13,8 @@ public sealed interface Command
         AgentCommand,
         LeaderCommand,
         AccessCommand,
-        LockCommand {
+        LockCommand,
+        JobCommand {
   /** Calls the method for this command on the handler of its family. */
   <R> R accept(Handlers<R> handlers);
 
@@ -33,5 +34,6 @@ public sealed interface Command
       AgentCommand.Handler<R> agents,
       LeaderCommand.Handler<R> duties,
       AccessCommand.Handler<R> access,
-      LockCommand.Handler<R> locks) {}
+      LockCommand.Handler<R> locks,
+      JobCommand.Handler<R> jobs) {}
 }

@@ -2,7 +2,10 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** A command that changes a lock. Lock commands create no history events and no revisions. */
+/**
+ * A command that changes a lock. Acquiring and releasing a plain lock creates no history event and
+ * no revision.
+ */
 public sealed interface LockCommand extends Command {
   /** Calls the method of {@code handler} for this command. */
   <R> R accept(Handler<R> handler);
@@ -61,6 +64,37 @@ public sealed interface LockCommand extends Command {
     }
   }
 
+  /** Takes a lock from its holders, and ends its minimum hold time, at an operator's request. */
+  record RevokeLock(String group, String name) implements LockCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.revoke(this);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+  }
+
+  /**
+   * Reports that the holder of a revoked claim has certainly passed its deadline (protocol rule
+   * 16). Proposed by the leader.
+   *
+   * @param specRevision the revision of the spec whose TTL the leader has waited for
+   */
+  record FreeLock(long epoch, long specRevision) implements LockCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.free(this);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+  }
+
   /** A visitor with one method per command, so that the compiler reports an unhandled command. */
   interface Handler<R> {
     R acquire(Acquire command);
@@ -68,5 +102,9 @@ public sealed interface LockCommand extends Command {
     R release(Release command);
 
     R minHoldElapsed(Rested command);
+
+    R revoke(RevokeLock command);
+
+    R free(FreeLock command);
   }
 }

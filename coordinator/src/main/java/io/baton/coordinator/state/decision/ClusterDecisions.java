@@ -54,6 +54,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
             StateRestorer.firstRevision(state.revision(), command.unixSeconds()),
             StateRestorer.holdMillis(state)));
     command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
+    events.addAll(JobDecisions.interruptRestoredRuns(state));
     return Decision.accept(Outcome.Done.DONE, events);
   }
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.state.decision;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.LockEvent;
+import io.baton.coordinator.state.LockRevoked;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.StateRestorer;
 import io.baton.coordinator.state.command.ClaimRef;
@@ -49,6 +50,9 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
       return Decision.noChange();
     }
     Collection<LockClaimState> queue = state.locks().queue(command.group(), command.name());
+    if (wasRevoked(command, queue)) {
+      return Decision.reject(Code.CONFLICT, "name", "an operator has released this claim");
+    }
     Decision rejection = checkCanClaim(member, queue);
     if (rejection != null) {
       return rejection;
@@ -59,6 +63,20 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     return command.waits()
         ? Decision.ofLocks(new LockEvent.Claimed(command, Phase.WAITING))
         : Decision.reject(Code.CONFLICT, "name", "the lock is taken");
+  }
+
+  /**
+   * Returns whether the command repeats the request for a revoked claim. A new claim with the same
+   * number would hide the revocation from the agent.
+   */
+  private static boolean wasRevoked(LockCommand.Acquire command, Collection<LockClaimState> queue) {
+    return queue.stream()
+        .takeWhile(claim -> claim.phase() != Phase.WAITING)
+        .anyMatch(
+            claim ->
+                claim.phase() == Phase.REVOKED
+                    && claim.session() == command.session()
+                    && claim.number() == command.number());
   }
 
   private @Nullable Decision checkCanClaim(Member member, Collection<LockClaimState> queue) {
@@ -120,6 +138,41 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     return claim == null || claim.phase() != Phase.RESTING
         ? Decision.obsolete("the claim is not waiting for its minimum hold time to end")
         : Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
+  }
+
+  @Override
+  public Decision revoke(LockCommand.RevokeLock command) {
+    if (state.cluster().featureLevel() < command.neededLevel()) {
+      return Decision.reject(
+          Code.PRECONDITION,
+          "",
+          "releasing a lock requires feature level 3; run baton cluster raise-level");
+    }
+    if (state.group(command.group()) == null) {
+      return GroupDecisions.noGroup("group", command.group());
+    }
+    Collection<LockClaimState> queue = state.locks().queue(command.group(), command.name());
+    if (queue.isEmpty()) {
+      return Decision.reject(
+          Code.NOT_FOUND,
+          "name",
+          "there is no lock " + command.name() + " in group " + command.group());
+    }
+    return queue.stream()
+            .anyMatch(claim -> claim.phase() == Phase.HELD || claim.phase() == Phase.RESTING)
+        ? Decision.accept(new LockRevoked(command.group(), command.name()))
+        : Decision.noChange();
+  }
+
+  @Override
+  public Decision free(LockCommand.FreeLock command) {
+    LockClaimState claim = state.locks().claim(command.epoch());
+    if (claim == null
+        || claim.phase() != Phase.REVOKED
+        || state.requireGroup(claim.group()).info().specRevision() != command.specRevision()) {
+      return Decision.obsolete("the claim is not revoked, or the spec has changed");
+    }
+    return Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
   }
 
   /**

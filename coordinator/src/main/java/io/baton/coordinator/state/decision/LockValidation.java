@@ -32,7 +32,7 @@ final class LockValidation {
         : null;
   }
 
-  private static Outcome.Rejected invalid(String field, String message) {
+  static Outcome.Rejected invalid(String field, String message) {
     return new Outcome.Rejected(Outcome.Code.INVALID, field, message);
   }
 }

@@ -18,7 +18,8 @@ public sealed interface Entity
         HistoryRetention,
         AccessControl,
         LockClaimState,
-        LockEpoch {
+        LockEpoch,
+        JobState {
   /** Returns the key of this entity. */
   Key key();
 
@@ -37,14 +38,15 @@ public sealed interface Entity
     CHRONICLE,
     ACCESS,
     CLAIM,
-    LOCK_EPOCH
+    LOCK_EPOCH,
+    JOB
   }
 
   /**
    * The key of an entity. Components that the kind does not use are empty or 0.
    *
    * @param name the group, coordinator, host or client
-   * @param part the member within a group, or the kind of a delay
+   * @param part the member or job within a group, or the kind of a delay
    * @param number the slot, session, request sequence number, delay number or claim epoch
    */
   record Key(Kind kind, String name, String part, long number) implements Comparable<Key> {

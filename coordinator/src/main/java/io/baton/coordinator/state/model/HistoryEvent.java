@@ -175,7 +175,17 @@ public record HistoryEvent(
     /** Planned handovers now wait for a member to finish its work. */
     RELEASE_REQUESTS_ENABLED(
         ViewPart.MEMBER,
-        "Planned handovers now wait for member {member} of group {group} to finish its work.");
+        "Planned handovers now wait for member {member} of group {group} to finish its work."),
+    /** A due time of a job was not claimed in time, or was passed over. */
+    JOB_MISSED,
+    /** A member reported that its run of a job failed. */
+    JOB_FAILED,
+    /** A run of a job was stopped, or its claim ended without a result. */
+    JOB_INTERRUPTED,
+    /** An operator deleted the run record of a job. */
+    JOB_DELETED("The run record of job {job} of group {group} was deleted."),
+    /** An operator released a lock. */
+    LOCK_REVOKED("Lock {lock} of group {group} was released by an operator.");
 
     private final ViewPart viewPart;
     private final String sentence;

@@ -32,7 +32,12 @@ public record LockClaimState(
     /** The member holds the lock for as long as its membership is confirmed. */
     HELD,
     /** The claim has no owner, but keeps its place until its minimum hold time has passed. */
-    RESTING
+    RESTING,
+    /**
+     * An operator has taken the claim from its session, which may since have ended. It keeps its
+     * place until the holder's deadline has certainly passed.
+     */
+    REVOKED
   }
 
   @Override
@@ -55,5 +60,14 @@ public record LockClaimState(
 
   public LockClaimState inMinHold(long millis, long endMillis) {
     return new LockClaimState(group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING);
+  }
+
+  public LockClaimState revoked() {
+    return new LockClaimState(group, name, epoch, session, number, permits, 0, 0, Phase.REVOKED);
+  }
+
+  /** Returns whether the claim is among the claims of its session. */
+  public boolean isAttached() {
+    return phase == Phase.WAITING || phase == Phase.HELD;
   }
 }

@@ -15,7 +15,9 @@ public final class FeatureLevel {
   /** The level of version 0.2.0. Its features are listed in docs/operations/upgrading.md. */
   public static final int SECOND = 2;
 
-  /** The level of version 0.3.0, which adds planned handovers that wait for the holder. */
+  /**
+   * The level of version 0.3.0, which adds planned handovers that wait for the holder, and jobs.
+   */
   public static final int THIRD = 3;
 
   /** The highest level that this version supports. */

@@ -139,6 +139,21 @@ public final class StateLimits {
    */
   public static final int MAX_CLAIMS = 200_000;
 
+  /** The maximum number of run records in a group. */
+  public static final int MAX_JOBS_PER_GROUP = 50_000;
+
+  /** The maximum number of run records in a cluster. */
+  public static final int MAX_JOBS = 200_000;
+
+  /** The maximum length of the description of a job's schedule. */
+  public static final int MAX_SCHEDULE_CHARS = 255;
+
+  /** How far a claimed or skipped due time may be ahead of the leader's wall clock. */
+  public static final long MAX_DUE_AHEAD_MILLIS = 60_000;
+
+  /** The maximum of a job's times and durations: the end of the year 9999. Sums cannot overflow. */
+  public static final long MAX_JOB_MILLIS = 253_402_300_799_999L;
+
   private StateLimits() {}
 
   /** Returns whether {@code name} is a valid name for a group, a member or a coordinator. */

@@ -1,0 +1,148 @@
+package io.baton.coordinator.codec;
+
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.JobCommand;
+import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.JobTiming;
+import io.baton.disk.v1.FinishJobCommand;
+import io.baton.disk.v1.JobImage;
+import io.baton.disk.v1.JobOutcome;
+import io.baton.disk.v1.JobSchedule;
+import io.baton.disk.v1.LogRequest;
+import io.baton.disk.v1.MissJobCommand;
+import io.baton.disk.v1.NameInGroup;
+import io.baton.disk.v1.RequestJobCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes and decodes stored run records, and job commands in log requests. */
+record StoredJobCodec(LogRequest.Builder request)
+    implements JobCommand.Handler<LogRequest.Builder> {
+  private static final EnumCodec<JobCommand.Action, RequestJobCommand.Action> ACTION =
+      new EnumCodec<>(JobCommand.Action.class, RequestJobCommand.Action.class, "ACTION_");
+  private static final EnumCodec<JobAttempt.Status, JobOutcome> OUTCOME =
+      new EnumCodec<>(JobAttempt.Status.class, JobOutcome.class, "JOB_OUTCOME_");
+
+  @Override
+  public LogRequest.Builder request(JobCommand.RequestJob command) {
+    RequestJobCommand.Builder stored =
+        RequestJobCommand.newBuilder()
+            .setLock(LockCodec.encode(command.lock()))
+            .setAction(ACTION.encode(command.action()))
+            .setDueMillis(command.dueMillis())
+            .setMaxAttempts(command.maxAttempts());
+    JobTiming schedule = command.schedule();
+    return request.setRequestJob(schedule == null ? stored : stored.setSchedule(encode(schedule)));
+  }
+
+  @Override
+  public LogRequest.Builder finish(JobCommand.FinishJob command) {
+    return request.setFinishJob(
+        FinishJobCommand.newBuilder()
+            .setLock(LockCodec.encode(command.lock()))
+            .setOutcome(OUTCOME.encode(command.result().status()))
+            .setDetail(command.result().detail())
+            .setNotStarted(command.result().notStarted()));
+  }
+
+  @Override
+  public LogRequest.Builder miss(JobCommand.MissJob command) {
+    return request.setMissJob(
+        MissJobCommand.newBuilder()
+            .setGroup(command.group())
+            .setName(command.name())
+            .setDueMillis(command.dueMillis()));
+  }
+
+  @Override
+  public LogRequest.Builder delete(JobCommand.DeleteJob command) {
+    return request.setDeleteJob(
+        NameInGroup.newBuilder().setGroup(command.group()).setName(command.name()));
+  }
+
+  static JobImage.Builder encode(JobState job) {
+    JobAttempt last = job.last();
+    return JobImage.newBuilder()
+        .setGroup(job.group())
+        .setName(job.name())
+        .setDueMillis(last.dueMillis())
+        .setAttempts(last.attempts())
+        .setMember(last.member())
+        .setEpoch(last.epoch())
+        .setStartedMillis(last.startedMillis())
+        .setEndedMillis(last.endedMillis())
+        .setDetail(last.detail())
+        .setSucceededDueMillis(job.succeededDueMillis())
+        .setMissedDueMillis(job.missedDueMillis())
+        .setScheduledMillis(job.scheduledMillis())
+        .setOutcome(OUTCOME.encode(last.status()))
+        .setSchedule(encode(job.schedule()))
+        .setAccount(job.account());
+  }
+
+  private static JobSchedule.Builder encode(JobTiming schedule) {
+    return JobSchedule.newBuilder()
+        .setDescription(schedule.description())
+        .setNextDueMillis(schedule.nextDueMillis())
+        .setMaxLatenessMillis(schedule.maxLatenessMillis())
+        .setFixedDelayMillis(schedule.fixedDelayMillis());
+  }
+
+  /** Returns the request's job command, or null if it has another kind of command. */
+  static @Nullable Command decode(LogRequest request) throws CorruptDataException {
+    return switch (request.getCommandCase()) {
+      case REQUEST_JOB -> {
+        var c = request.getRequestJob();
+        yield new JobCommand.RequestJob(
+            LockCodec.decode(c.getLock()),
+            ACTION.decode(c.getAction()),
+            c.getDueMillis(),
+            c.getMaxAttempts(),
+            c.hasSchedule() ? decode(c.getSchedule()) : null);
+      }
+      case FINISH_JOB -> {
+        var c = request.getFinishJob();
+        yield new JobCommand.FinishJob(
+            LockCodec.decode(c.getLock()),
+            new JobAttempt.Result(
+                OUTCOME.decode(c.getOutcome()), c.getDetail(), c.getNotStarted()));
+      }
+      case MISS_JOB -> {
+        var c = request.getMissJob();
+        yield new JobCommand.MissJob(c.getGroup(), c.getName(), c.getDueMillis());
+      }
+      case DELETE_JOB ->
+          new JobCommand.DeleteJob(
+              request.getDeleteJob().getGroup(), request.getDeleteJob().getName());
+      default -> null;
+    };
+  }
+
+  static JobState decode(JobImage image) throws CorruptDataException {
+    return new JobState(
+        image.getGroup(),
+        image.getName(),
+        image.getAccount(),
+        new JobAttempt(
+            image.getDueMillis(),
+            OUTCOME.decode(image.getOutcome()),
+            image.getAttempts(),
+            image.getMember(),
+            image.getEpoch(),
+            image.getStartedMillis(),
+            image.getEndedMillis(),
+            image.getDetail()),
+        image.getSucceededDueMillis(),
+        image.getMissedDueMillis(),
+        decode(image.getSchedule()),
+        image.getScheduledMillis());
+  }
+
+  private static JobTiming decode(JobSchedule stored) {
+    return new JobTiming(
+        stored.getDescription(),
+        stored.getNextDueMillis(),
+        stored.getMaxLatenessMillis(),
+        stored.getFixedDelayMillis());
+  }
+}

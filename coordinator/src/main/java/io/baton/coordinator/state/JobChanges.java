@@ -1,0 +1,69 @@
+package io.baton.coordinator.state;
+
+import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobState;
+import io.baton.coordinator.state.model.LockClaimState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Applies changes to run records during one round. */
+final class JobChanges {
+  private final ClusterState state;
+  private final RoundChanges changes;
+  private final List<EndedClaim> endedClaims = new ArrayList<>();
+
+  private record EndedClaim(LockClaimState claim, String reason) {}
+
+  JobChanges(ClusterState state, RoundChanges changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  void missed(JobEvent.Missed event) {
+    put(
+        Objects.requireNonNull(state.jobs().get(event.group(), event.name()))
+            .missed(event.dueMillis()));
+  }
+
+  void unsuccessful(JobEvent.Unsuccessful event) {
+    put(event.job().ended(event.result(), changes.atMillis()));
+  }
+
+  /**
+   * Notes the end of a claim, which interrupts its run unless the same command records a result.
+   */
+  void claimEnded(LockClaimState claim, String reason) {
+    endedClaims.add(new EndedClaim(claim, reason));
+  }
+
+  /**
+   * Returns the events for runs that lost their claims without a result. They are applied after the
+   * command's own events, whose revisions its decider may have predicted.
+   */
+  List<Event> takeInterruptions() {
+    List<Event> events = new ArrayList<>();
+    for (EndedClaim ended : endedClaims) {
+      JobState job = state.jobs().runningUnder(ended.claim());
+      if (job != null) {
+        events.add(new JobEvent.Unsuccessful(job, JobAttempt.Result.interrupted(ended.reason())));
+      }
+    }
+    endedClaims.clear();
+    return events;
+  }
+
+  void put(JobState job) {
+    state.jobs().put(job);
+    changes.touch(job.key());
+  }
+
+  void remove(JobState job) {
+    state.jobs().remove(job);
+    changes.touch(job.key());
+  }
+
+  void removeAll(String group) {
+    List.copyOf(state.jobs().in(group).values()).forEach(this::remove);
+  }
+}

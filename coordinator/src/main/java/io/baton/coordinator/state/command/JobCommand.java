@@ -1,0 +1,84 @@
+package io.baton.coordinator.state.command;
+
+import io.baton.coordinator.state.model.JobAttempt;
+import io.baton.coordinator.state.model.JobTiming;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import org.jspecify.annotations.Nullable;
+
+/** A command that reads or changes the run record of a job. */
+public sealed interface JobCommand extends Command {
+  /** Calls the method of {@code handler} for this command. */
+  <R> R accept(Handler<R> handler);
+
+  @Override
+  default <R> R accept(Handlers<R> handlers) {
+    return accept(handlers.jobs());
+  }
+
+  @Override
+  default int neededLevel() {
+    return FeatureLevel.THIRD;
+  }
+
+  /** What a member asks for. See {@code JobAction} in session.proto. */
+  enum Action {
+    READ,
+    REGISTER,
+    CLAIM,
+    SKIP
+  }
+
+  /**
+   * A member's request about a job.
+   *
+   * @param lock identifies the member and the job; it is executed only by an accepted claim
+   * @param schedule the schedule to register, or null to keep the current one
+   */
+  record RequestJob(
+      LockCommand.Acquire lock,
+      Action action,
+      long dueMillis,
+      int maxAttempts,
+      @Nullable JobTiming schedule)
+      implements JobCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.request(this);
+    }
+  }
+
+  /** Releases a claim, and records the result if the claim is a run. */
+  record FinishJob(LockCommand.Release lock, JobAttempt.Result result) implements JobCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.finish(this);
+    }
+  }
+
+  /** Reports that the expected due time was not claimed in time. Proposed by the leader. */
+  record MissJob(String group, String name, long dueMillis) implements JobCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.miss(this);
+    }
+  }
+
+  /** Deletes a run record at an operator's request. */
+  record DeleteJob(String group, String name) implements JobCommand {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.delete(this);
+    }
+  }
+
+  /** A visitor with one method per command, so that the compiler reports an unhandled command. */
+  interface Handler<R> {
+    R request(RequestJob command);
+
+    R finish(FinishJob command);
+
+    R miss(MissJob command);
+
+    R delete(DeleteJob command);
+  }
+}
