@@ -1,5 +1,6 @@
 package io.baton.operator;
 
+import io.baton.health.JobHealth;
 import io.baton.proto.v1.DeleteJobRequest;
 import io.baton.proto.v1.DeleteJobResponse;
 import io.baton.proto.v1.JobRecord;
@@ -30,7 +31,7 @@ public interface JobAdmin {
    * claimed since.
    */
   static boolean isOverdue(JobRecord job) {
-    return job.getMissedDueMillis() > job.getDueMillis();
+    return JobHealth.isOverdue(job);
   }
 
   /**

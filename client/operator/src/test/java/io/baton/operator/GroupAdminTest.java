@@ -159,6 +159,18 @@ final class GroupAdminTest {
   }
 
   @Test
+  void releasingALockTakesItFromItsHolderButDoesNotFreeItYet() throws InterruptedException {
+    groups.create("pay", ttl(60_000));
+    try (HeldLock lock = cluster.join("pay", "a").locks().tryLock("report").orElseThrow()) {
+      groups.releaseLock("pay", "report");
+
+      assertThat(operator.locks("pay")).extracting(LockClaim::getPhase).containsExactly("REVOKED");
+      eventually(() -> !lock.isHeld());
+    }
+    assertFails(ExitCode.NOT_FOUND, "baton locks", () -> groups.releaseLock("pay", "other"));
+  }
+
+  @Test
   void watchDeliversASnapshotAndThenChanges() {
     groups.create("pay", DEFAULTS);
     List<WatchGroupResponse> messages = new ArrayList<>();

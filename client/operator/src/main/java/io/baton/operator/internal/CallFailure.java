@@ -216,6 +216,12 @@ public record CallFailure(
     if (detail.getField().equals("revoke")) {
       return "baton access list";
     }
+    if (message().startsWith("there is no job ")) {
+      return "baton jobs";
+    }
+    if (message().startsWith("there is no lock ")) {
+      return "baton locks";
+    }
     return detail.getField().equals("id")
         ? "baton coordinator list"
         : "baton groups or baton members";
