@@ -6,15 +6,19 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Page;
 import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -66,6 +70,23 @@ final class LocalStateReader {
           response.getMembersList().forEach(consumer);
           return response.getNext();
         });
+  }
+
+  /**
+   * Returns the overdue, failed and interrupted jobs of one group, or of all groups if {@code
+   * group} is empty.
+   */
+  List<JobRecord> problemJobs(String group) {
+    ListJobsRequest.Builder request =
+        ListJobsRequest.newBuilder().setLocal(true).setGroup(group).setOnlyProblems(true);
+    List<JobRecord> jobs = new ArrayList<>();
+    readAllPages(
+        page -> {
+          var response = call(AdminServiceGrpc.getListJobsMethod(), request.setPage(page).build());
+          jobs.addAll(response.getJobsList());
+          return response.getNext();
+        });
+    return jobs;
   }
 
   void leases(Consumer<Lease> consumer) {

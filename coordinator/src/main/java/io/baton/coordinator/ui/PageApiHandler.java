@@ -9,6 +9,7 @@ import io.baton.http.RouteRequest;
 import io.baton.http.RouteResponse;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListJobsRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Page;
 import io.grpc.MethodDescriptor;
@@ -48,6 +49,8 @@ final class PageApiHandler {
               PageApiHandler::limitMembers);
       case "ListLeases" ->
           read(AdminServiceGrpc.getListLeasesMethod(), request, caller, apiRequest -> apiRequest);
+      case "ListJobs" ->
+          read(AdminServiceGrpc.getListJobsMethod(), request, caller, PageApiHandler::limitJobs);
       case "ListEvents" ->
           read(
               AdminServiceGrpc.getListEventsMethod(), request, caller, PageApiHandler::limitEvents);
@@ -72,6 +75,13 @@ final class PageApiHandler {
   }
 
   private static ListMembersRequest limitMembers(ListMembersRequest apiRequest) {
+    Page page = apiRequest.getPage();
+    return apiRequest.toBuilder()
+        .setPage(page.toBuilder().setLimit(capLimit(page.getLimit())))
+        .build();
+  }
+
+  private static ListJobsRequest limitJobs(ListJobsRequest apiRequest) {
     Page page = apiRequest.getPage();
     return apiRequest.toBuilder()
         .setPage(page.toBuilder().setLimit(capLimit(page.getLimit())))

@@ -8,11 +8,13 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.StopKind;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +48,11 @@ final class PageJson {
    * Serializes a group's row. It contains no elapsed times, so that it stays identical while
    * nothing changes.
    */
-  static String row(Group group, List<Member> members, long atMillis) {
+  static String row(Group group, List<Member> members, List<JobRecord> problemJobs, long atMillis) {
+    List<Problem> problems = new ArrayList<>(GroupProblems.of(group, members, atMillis));
+    if (!group.getDeleting()) {
+      problems.addAll(JobProblems.of(group.getName(), problemJobs));
+    }
     Map<String, List<Lease>> leases =
         group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));
     List<Map<String, Object>> listed =
@@ -69,8 +75,9 @@ final class PageJson {
                 "present", group.getMembersPresent(),
                 "members", listed,
                 "more", members.size() - listed.size(),
-                "concerns", GroupProblems.of(group, members, atMillis)));
+                "concerns", problems));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
+    row.put("problemJobs", problemJobs.size());
     return GSON.toJson(row);
   }
 

@@ -4,6 +4,7 @@ import io.baton.coordinator.rpc.InProcessApi;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.Member;
 import io.grpc.Status;
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
 /**
  * Builds successive {@link PageState}s, which all subscribers share. It follows the history to find
  * the groups that have changed and reads only those again. It also rereads all groups periodically,
- * to pick up changes that have no event. Not thread-safe; calls block.
+ * to pick up changes that have no event, such as the successful run of a job. Not thread-safe;
+ * calls block.
  */
 final class PageStateReader {
   /** The number of changed groups above which it is cheaper to read all groups. */
@@ -96,11 +98,14 @@ final class PageStateReader {
         "",
         member ->
             members.computeIfAbsent(member.getGroup(), none -> new ArrayList<>()).add(member));
+    Map<String, List<JobRecord>> jobs =
+        reader.problemJobs("").stream().collect(Collectors.groupingBy(JobRecord::getGroup));
     SortedMap<String, String> all = new TreeMap<>();
     reader.groups(
         group -> {
           List<Member> own = members.getOrDefault(group.getName(), List.of());
-          all.put(group.getName(), PageJson.row(group, own, System.currentTimeMillis()));
+          List<JobRecord> ownJobs = jobs.getOrDefault(group.getName(), List.of());
+          all.put(group.getName(), PageJson.row(group, own, ownJobs, System.currentTimeMillis()));
         });
     rows = all;
     long now = System.nanoTime();
@@ -114,7 +119,8 @@ final class PageStateReader {
     try {
       List<Member> members = new ArrayList<>();
       reader.members(name, members::add);
-      rows.put(name, PageJson.row(reader.group(name), members, System.currentTimeMillis()));
+      List<JobRecord> jobs = reader.problemJobs(name);
+      rows.put(name, PageJson.row(reader.group(name), members, jobs, System.currentTimeMillis()));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
         throw e;

@@ -4,6 +4,7 @@ import { ApiError, read } from './api.js';
 import { countdown } from './countdown.js';
 import { button, h, pill, table } from './dom.js';
 import { healthPill } from './groups.js';
+import { loadProblemJobs, problemJobsSection } from './jobs.js';
 import { handoverUrl } from './lanes.js';
 import { now, state } from './live.js';
 import { confirmDrain, confirmSwitchover } from './orders.js';
@@ -23,13 +24,14 @@ async function load(group, previous) {
   const row = rowOf(group);
   // The history is expensive to read, and rarely changes while the group's row stays the same.
   const unchanged = previous && previous.row === row;
-  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }] = await Promise.all([
+  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }, jobs] = await Promise.all([
     read('ListMembers', { group, page: { limit: MAX_MEMBERS } }),
     unchanged ? previous : read('Explain', { group }).catch(ignoreNotFound),
     unchanged ? previous : read('ListEvents', { group, newestFirst: true, limit: MAX_EVENTS }),
     row?.releasing > 0 ? read('ListLeases', { group }) : {},
+    row?.problemJobs > 0 ? loadProblemJobs(group) : {},
   ]);
-  return { row, members, next, rules, events, leases, knownAt: performance.now() };
+  return { row, members, next, rules, events, leases, jobs, knownAt: performance.now() };
 }
 
 function ignoreNotFound(failure) {
@@ -50,6 +52,7 @@ function draw(name, loaded) {
       h('span', { class: 'gap' }),
       mayOperate && movable && button('Switch over…', () => confirmSwitchover(group, loaded.members), { class: 'primary' })),
     h('ul', { class: 'rows' }, group.concerns.map((concern) => concernLine(concern))),
+    ...problemJobsSection(loaded.jobs),
     h('h3', null, 'Members'),
     loaded.members.length === 0
       ? h('p', { class: 'muted' }, 'No member has joined.')

@@ -6,6 +6,8 @@ import com.google.gson.JsonParser;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.JobOutcome;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.PendingRelease;
@@ -42,9 +44,37 @@ final class PageJsonTest {
             .setRelease(PendingRelease.getDefaultInstance());
     List<Member> members = List.of(Member.newBuilder().setId("a").build());
 
-    assertThat(PageJson.row(Group.newBuilder().addLeases(lease).build(), members, 0))
+    assertThat(PageJson.row(Group.newBuilder().addLeases(lease).build(), members, List.of(), 0))
         .contains(
             "\"state\":\"stopping\"", "\"releasing\":1", "a is finishing work for a handover");
+  }
+
+  @Test
+  void eachKindOfJobProblemIsOneConcernUnlessTheGroupIsBeingDeleted() {
+    List<JobRecord> jobs =
+        List.of(
+            job("a", JobOutcome.JOB_OUTCOME_FAILED, 10),
+            job("b", JobOutcome.JOB_OUTCOME_FAILED, 11),
+            job("c", JobOutcome.JOB_OUTCOME_INTERRUPTED, 0));
+    Group.Builder group = Group.newBuilder().setName("g");
+
+    assertThat(PageJson.row(group.build(), List.of(), jobs, 0))
+        .contains(
+            "overdue job: b",
+            "failed jobs: a and 1 more",
+            "interrupted job: c",
+            "baton jobs --problems g");
+    assertThat(PageJson.row(group.setDeleting(true).build(), List.of(), jobs, 0))
+        .doesNotContain("baton jobs");
+  }
+
+  private static JobRecord job(String name, JobOutcome outcome, long missedDueMillis) {
+    return JobRecord.newBuilder()
+        .setName(name)
+        .setOutcome(outcome)
+        .setDueMillis(10)
+        .setMissedDueMillis(missedDueMillis)
+        .build();
   }
 
   private static long beganMillis(long detectedMillis, long freedMillis, long silentMillis) {
