@@ -272,3 +272,60 @@ tests:
         eval_time: 3m30s
         exp_samples:
           - {labels: '{alertname="BatonCommandDown", instance="dead", group="g", member="a"}', value: 1}
+
+  - name: BatonJobOverdue fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="missed"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="missed"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="missed"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobOverdue", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobOverdue", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobOverdue", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}
+
+  - name: BatonJobFailed fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="failed"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="failed"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="failed"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobFailed", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobFailed", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobFailed", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}
+
+  - name: BatonJobInterrupted fires while the problem lasts, and for ten minutes after one that no scrape saw
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="lasting", problem="interrupted"}', values: 0 0 1x13 0x4}
+      - {series: 'baton_group_jobs_with_problem{instance="n1", group="brief", problem="interrupted"}', values: 0x20}
+      - {series: 'baton_group_last_job_problem_timestamp_seconds{instance="n1", group="brief", problem="interrupted"}', values: 0 0 100x18}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="BatonJobInterrupted", group="brief"}', value: 1}
+          - {labels: '{alertname="BatonJobInterrupted", group="lasting"}', value: 1}
+      - expr: *firing
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="BatonJobInterrupted", group="lasting"}', value: 1}
+      - {expr: *firing, eval_time: 17m}

@@ -142,6 +142,37 @@ groups:
           summary: "Automatic failover for group {{ $labels.group }} has been paused for more than four hours."
           action: "Resume it with: baton resume {{ $labels.group }}. If the whole cluster is paused, run: baton resume --cluster"
 
+  # These alerts fire while a job has the problem, and for at least ten minutes. They therefore also report a problem that
+  # began and ended between two scrapes.
+  - name: baton-jobs
+    rules:
+      - alert: BatonJobOverdue
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="missed"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="missed"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A job of group {{ $labels.group }} missed a due time."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check that a member schedules it. If the job was retired, delete its record."
+
+      - alert: BatonJobFailed
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="failed"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="failed"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A run of a job of group {{ $labels.group }} failed."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check the runner's log."
+
+      - alert: BatonJobInterrupted
+        expr: |
+          max by (cluster, group) (baton_group_jobs_with_problem{problem="interrupted"}) > 0
+          or time() - max by (cluster, group) (baton_group_last_job_problem_timestamp_seconds{problem="interrupted"} > 0) < 600
+        labels: {severity: warning}
+        annotations:
+          summary: "A run of a job of group {{ $labels.group }} was interrupted, so its work may be incomplete."
+          action: "Find the job with: baton jobs {{ $labels.group }} --problems, or baton history {{ $labels.group }}. Check what the run left undone."
+
   - name: baton-members
     rules:
       - alert: BatonTooManyActives

@@ -45,7 +45,8 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     sources.environmentMeters().accept(meters);
     ReplicaMeters node = new ReplicaMeters(meters);
     GroupMeters groups = new GroupMeters(meters);
-    refresh = () -> update(node, groups);
+    JobMeters jobs = new JobMeters(meters);
+    refresh = () -> update(node, groups, jobs);
   }
 
   @Override
@@ -53,7 +54,7 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     refresh.run();
   }
 
-  private void update(ReplicaMeters node, GroupMeters groups) {
+  private void update(ReplicaMeters node, GroupMeters groups, JobMeters jobs) {
     Optional<CoordinatorStats> stats =
         sources
             .core()
@@ -63,7 +64,9 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     Optional<GroupStatsCollector> groupStats = isLeader ? groupStats() : Optional.empty();
     node.update(
         sources.status().get(), isLeader && groupStats.isEmpty() ? Optional.empty() : stats);
-    groups.update(groupStats, sources.wallMillis().getAsLong());
+    long nowMillis = sources.wallMillis().getAsLong();
+    groups.update(groupStats, nowMillis);
+    jobs.update(groupStats.map(GroupStatsCollector::jobs), nowMillis);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.JobTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,13 +19,14 @@ final class GroupStatsCollector {
   static final int PAGE_SIZE = 2_000;
 
   /**
-   * How long a failover raises a group's priority for having its own series. The failover alert
-   * covers a shorter period.
+   * How long a failover or a job's problem raises a group's priority for having its own series. The
+   * alerts cover a shorter period.
    */
-  private static final long RECENT_MILLIS = TimeUnit.MINUTES.toMillis(15);
+  static final long RECENT_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   private final HandoverCounters handovers;
   private final List<GroupStats> groups = new ArrayList<>();
+  private final List<JobStats> jobs = new ArrayList<>();
   private String lastGroupName = "";
 
   GroupStatsCollector(HandoverCounters handovers) {
@@ -45,9 +47,22 @@ final class GroupStatsCollector {
       visited += 1 + group.members().size() + group.slots().size();
       if (!group.info().deleting()) {
         groups.add(GroupStats.of(state, group, handovers.failoversOf(lastGroupName)));
+        readJobs(state, lastGroupName);
       }
     }
     return true;
+  }
+
+  private void readJobs(ClusterState state, String group) {
+    JobTable.Count count = state.jobs().count(group);
+    if (count.all() > 0) {
+      jobs.add(new JobStats(group, count, handovers.jobs().reportedMillisOf(group)));
+    }
+  }
+
+  /** Returns the statistics of the groups that have jobs, ordered by name. */
+  List<JobStats> jobs() {
+    return List.copyOf(jobs);
   }
 
   int size() {

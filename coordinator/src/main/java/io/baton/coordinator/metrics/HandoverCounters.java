@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
  * Counts completed handovers from the journal's new events. Only the coordinator that is the leader
  * at the time counts a handover, so the sum over all coordinators includes each one once. Every
  * coordinator records the time of each group's last failover, so that a new leader can report it.
- * Updated by the core thread.
+ * The events are also passed to {@link StopCounters} and {@link JobCounters}. Updated by the core
+ * thread.
  */
 public final class HandoverCounters {
   private static final int BUFFERED_SAMPLES = 256;
@@ -53,6 +54,7 @@ public final class HandoverCounters {
 
   private final RaftLogCounters log;
   private final StopCounters stops = new StopCounters();
+  private final JobCounters jobs = new JobCounters();
   private final Map<ChangeCause, Long> byCause = new ConcurrentHashMap<>();
   private final Map<HandoverPhase, DurationRecorder> failovers = phases();
   private final Map<HandoverPhase, DurationRecorder> planned = phases();
@@ -79,6 +81,7 @@ public final class HandoverCounters {
     if (log.leading()) {
       stops.count(event);
     }
+    jobs.count(event, log.leading());
     HandoverRecord record = event.handover();
     if (record == null) {
       return;
@@ -108,7 +111,12 @@ public final class HandoverCounters {
     return byGroup.getOrDefault(group, GroupFailovers.NONE);
   }
 
+  JobCounters jobs() {
+    return jobs;
+  }
+
   void register(MeterGroup meters) {
+    jobs.register(meters);
     stops.register(meters);
     for (ChangeCause cause : ChangeCause.values()) {
       if (cause.isFailure() || cause == ChangeCause.FAILOVER) {
