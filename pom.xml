@@ -68,6 +68,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <jackson-jq.version>1.3.0</jackson-jq.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <jna.version>5.18.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jimfs.version>1.3.1</jimfs.version>
@@ -273,6 +274,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>

@@ -11,7 +11,7 @@
 
   <artifactId>baton-run</artifactId>
   <name>Baton: run</name>
-  <description>A supervisor that runs a command only while its member is active.</description>
+  <description>A supervisor that runs a command only while its member is active, or holds a lock.</description>
 
   <dependencies>
     <dependency>
@@ -33,6 +33,10 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
     </dependency>
     <dependency>
       <groupId>net.java.dev.jna</groupId>

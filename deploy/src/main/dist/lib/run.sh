@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Launcher functions for "baton run". The supervised command must inherit the signal masks, file descriptors and
-# environment that the launcher was started with. The shell and the JVM both change that state, so it is saved for the
-# supervisor (see InheritedEnvironment.java).
+# Launcher functions for "baton run", "baton once" and "baton lock". The supervised command must inherit the signal masks,
+# file descriptors and environment that the launcher was started with. The shell and the JVM both change that state, so it
+# is saved for the supervisor (see InheritedEnvironment.java).
 
 # save_inheritance SIGNAL_MASKS
 save_inheritance() {

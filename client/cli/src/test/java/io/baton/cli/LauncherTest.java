@@ -256,7 +256,9 @@ final class LauncherTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onlyTheRunSubcommandGetsTheSupervisorsJvmOptions() throws Exception {
+  void onlySupervisingSubcommandsGetTheSupervisorsJvmOptions() throws Exception {
+    assertThat(start(Map.of(), "once", "jobs", "a", "--", "true")).contains("-Xrs");
+    assertThat(start(Map.of(), "lock", "jobs", "a", "--", "true")).contains("-Xrs");
     assertThat(start(Map.of(), "run", "jobs", "--", "true")).contains("-Xrs");
     assertThat(start(Map.of(), "-e", "run", "--timeout=1s", "run", "jobs", "true"))
         .contains("-Xrs");

@@ -53,6 +53,8 @@ import io.baton.cli.command.inspect.WatchCommand;
 import io.baton.cli.command.sidecar.BalancerCommands;
 import io.baton.cli.command.sidecar.HaproxyCommand;
 import io.baton.cli.command.sidecar.KubernetesCommand;
+import io.baton.cli.command.sidecar.LockCommand;
+import io.baton.cli.command.sidecar.OnceCommand;
 import io.baton.cli.command.sidecar.ProxyCommand;
 import io.baton.cli.command.sidecar.RunCommand;
 import io.baton.cli.output.OutputFormat;
@@ -121,6 +123,8 @@ public final class BatonCommand implements Runnable {
           "snapshot",
           "recover",
           "run",
+          "once",
+          "lock",
           "proxy",
           "lb",
           "server",
@@ -237,6 +241,8 @@ public final class BatonCommand implements Runnable {
       case "snapshot" -> snapshot(context);
       case "recover" -> new RecoverCommand(context);
       case "run" -> new RunCommand(context);
+      case "once" -> new OnceCommand(context);
+      case "lock" -> new LockCommand(context);
       case "proxy" -> new ProxyCommand(context);
       case "lb" -> balancer(context);
       case "server" -> new ServerCommand();

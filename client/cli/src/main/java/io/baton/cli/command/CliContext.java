@@ -90,6 +90,15 @@ public final class CliContext {
     return options.endpoints.isEmpty() && streams.environment().containsKey(ENDPOINTS);
   }
 
+  /** Fails if no endpoints were specified, and no coordinator responds at the default address. */
+  public void requireConfiguredOrReachable() {
+    if (options.endpoints.isEmpty() && !hasEnvironmentEndpoints()) {
+      try (ClusterClient cluster = connect()) {
+        var unused = cluster.hello();
+      }
+    }
+  }
+
   public List<HostPort> parsedEndpoints() {
     if (options.endpoints.isEmpty() && !streams.environment().containsKey(ENDPOINTS)) {
       Spelling.nearest(ENDPOINTS, streams.environment().keySet())

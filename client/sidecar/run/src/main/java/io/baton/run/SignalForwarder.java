@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Receives the supervisor's signals. SIGTERM and SIGINT shut the supervisor down; the others are
  * forwarded to the command. The launcher script blocks them all before the JVM starts.
  */
-final class SignalForwarder {
+public final class SignalForwarder {
   private static final long SHUTDOWN = Signal.mask(Signal.TERM, Signal.INT);
   private static final long FORWARDED =
       Signal.mask(Signal.HUP, Signal.QUIT, Signal.USR1, Signal.USR2, Signal.WINCH);
@@ -19,7 +19,8 @@ final class SignalForwarder {
   private SignalForwarder() {}
 
   /** Starts a thread that handles signals until the process exits. */
-  static void start(InheritedEnvironment inheritance, Consumer<Signal> forward, Runnable shutDown)
+  public static void start(
+      InheritedEnvironment inheritance, Consumer<Signal> forward, Consumer<Signal> shutDown)
       throws IOException {
     // A shell script's background jobs ignore SIGINT, and must keep doing so.
     SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));
@@ -28,12 +29,13 @@ final class SignalForwarder {
     thread.start();
   }
 
-  private static void handle(SignalQueue queue, Consumer<Signal> forward, Runnable shutDown) {
+  private static void handle(
+      SignalQueue queue, Consumer<Signal> forward, Consumer<Signal> shutDown) {
     try {
       while (true) {
         Signal signal = queue.take();
         if (signal.isIn(SHUTDOWN)) {
-          shutDown.run();
+          shutDown.accept(signal);
         } else {
           forward.accept(signal);
         }

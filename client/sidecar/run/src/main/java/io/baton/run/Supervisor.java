@@ -92,7 +92,7 @@ public final class Supervisor implements AutoCloseable {
                     meters.child("group", settings.group(), "member", settings.member()),
                     listener::isCommandRunning));
     if (InheritedEnvironment.wasSavedByLauncher()) {
-      SignalForwarder.start(inheritance, listener::forward, finished::countDown);
+      SignalForwarder.start(inheritance, listener::forward, signal -> finished.countDown());
     }
   }
 
@@ -132,14 +132,7 @@ public final class Supervisor implements AutoCloseable {
       if (marker != null) {
         Files.deleteIfExists(marker.file());
       }
-      if (containment != Containment.PID_NAMESPACE) {
-        throw e;
-      }
-      throw new IOException(
-          e.getMessage()
-              + "; --containment pid-namespace needs unshare from util-linux, and either"
-              + " CAP_SYS_ADMIN or unprivileged user namespaces",
-          e);
+      throw containment.explain(e);
     }
   }
 

@@ -5,13 +5,11 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.run.RunSettings;
 import io.baton.run.Supervisor;
-import io.baton.run.guard.Containment;
 import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -54,14 +52,7 @@ public final class RunCommand implements Callable<Integer> {
               + " its first process exits with status 0.")
   boolean forking;
 
-  @Option(
-      names = "--containment",
-      paramLabel = "LEVEL",
-      description =
-          "How the command's processes are contained: subreaper or pid-namespace. With"
-              + " pid-namespace, the kernel kills the command even if all of Baton's processes are"
-              + " dead or frozen, but the command sees different PIDs. Default: subreaper.")
-  String containment = Containment.SUBREAPER.optionValue();
+  @Mixin ContainmentOption containment = new ContainmentOption();
 
   @Option(
       names = "--warm",
@@ -181,23 +172,12 @@ public final class RunCommand implements Callable<Integer> {
         member.id(context),
         command,
         forking,
-        containment(),
+        containment.level(),
         warm ? new RunSettings.Warm(onActive, onPassive, startTimeout) : null,
         new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
         epochFile);
-  }
-
-  private Containment containment() {
-    return Arrays.stream(Containment.values())
-        .filter(level -> level.optionValue().equals(containment))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.USAGE,
-                    "--containment: '" + containment + "' is not subreaper or pid-namespace"));
   }
 
   private Signal stopSignal() {

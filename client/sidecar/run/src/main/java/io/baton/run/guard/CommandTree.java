@@ -59,10 +59,22 @@ final class CommandTree {
   }
 
   void start(long id, Program program, boolean forking) throws IOException {
+    requireIdle();
+    begin(id, starter.start(program, false), forking);
+  }
+
+  void startDirect(long id, Program program) throws IOException {
+    requireIdle();
+    begin(id, starter.startDirect(program), false);
+  }
+
+  private void requireIdle() throws IOException {
     if (state != State.IDLE) {
       throw new IOException("processes of the previous command are still running");
     }
-    Child child = starter.start(program, false);
+  }
+
+  private void begin(long id, Child child, boolean forking) {
     run = new Run(id, child, forking);
     state = State.RUNNING;
     reason = Reason.NORMAL;

@@ -1,5 +1,6 @@
 package io.baton.run.guard;
 
+import java.io.IOException;
 import java.util.Locale;
 
 /** The mechanism that keeps the command's processes from outliving the lease. */
@@ -21,6 +22,17 @@ public enum Containment {
   /** Returns what this level guarantees, for the log. */
   public String guarantee() {
     return guarantee;
+  }
+
+  /** Adds this level's requirements, if it has any, to the error of a guard that did not start. */
+  public IOException explain(IOException failure) {
+    return this == PID_NAMESPACE
+        ? new IOException(
+            failure.getMessage()
+                + "; --containment pid-namespace needs unshare from util-linux, and either"
+                + " CAP_SYS_ADMIN or unprivileged user namespaces",
+            failure)
+        : failure;
   }
 
   /** Returns the name on the command line. */

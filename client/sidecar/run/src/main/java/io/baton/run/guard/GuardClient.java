@@ -131,7 +131,21 @@ public final class GuardClient implements AutoCloseable {
    */
   public CompletableFuture<ProgramExit> startCommand(Program program, boolean forking)
       throws IOException, InterruptedException {
-    Call call = send(connect(), new GuardRequest.StartCommand(program, forking));
+    return start(new GuardRequest.StartCommand(program, forking));
+  }
+
+  /**
+   * Like {@link #startCommand}, but the command gets this process's standard output and standard
+   * error instead of pipes. It therefore sees a terminal, a full disk or a closed pipe itself.
+   */
+  public CompletableFuture<ProgramExit> startDirect(Program program)
+      throws IOException, InterruptedException {
+    return start(new GuardRequest.StartDirect(program));
+  }
+
+  private CompletableFuture<ProgramExit> start(GuardRequest request)
+      throws IOException, InterruptedException {
+    Call call = send(connect(), request);
     if (await(call.started(), NO_TIMEOUT) instanceof GuardResponse.Failed failed) {
       throw new IOException(failed.message());
     }

@@ -128,6 +128,9 @@ final class GuardLoop {
     if (request instanceof GuardRequest.StartCommand start) {
       requireUnexpired();
       command.start(id, start.program(), start.forking());
+    } else if (request instanceof GuardRequest.StartDirect start) {
+      requireUnexpired();
+      command.startDirect(id, start.program());
     } else if (request instanceof GuardRequest.RunHook hook) {
       requireUnexpired();
       hooks.start(id, hook.program(), hook.check());

@@ -29,6 +29,9 @@ sealed interface GuardRequest {
   /** Starts the command. The response is its exit, sent once none of its processes is left. */
   record StartCommand(Program program, boolean forking) implements GuardRequest {}
 
+  /** Like {@link StartCommand}, but the command writes directly to the guard's output. */
+  record StartDirect(Program program) implements GuardRequest {}
+
   /**
    * Runs a hook. The response is its exit.
    *

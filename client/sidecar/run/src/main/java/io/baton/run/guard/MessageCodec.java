@@ -45,6 +45,8 @@ final class MessageCodec {
       return fields("disarm");
     } else if (request instanceof GuardRequest.StartCommand r) {
       return fields("start", r.program(), r.forking());
+    } else if (request instanceof GuardRequest.StartDirect r) {
+      return fields("start-direct", r.program());
     } else if (request instanceof GuardRequest.RunHook r) {
       return fields("run-hook", r.program(), r.check());
     } else if (request instanceof GuardRequest.KillHook r) {
@@ -68,6 +70,7 @@ final class MessageCodec {
       case "arm" -> new GuardRequest.Arm(number(in), in.hasNext() ? program(in) : null);
       case "disarm" -> new GuardRequest.Disarm();
       case "start" -> new GuardRequest.StartCommand(program(in), flag(in));
+      case "start-direct" -> new GuardRequest.StartDirect(program(in));
       case "run-hook" -> new GuardRequest.RunHook(program(in), flag(in));
       case "kill-hook" -> new GuardRequest.KillHook(number(in));
       case "kill-jobs" -> new GuardRequest.KillHookJobs(flag(in));

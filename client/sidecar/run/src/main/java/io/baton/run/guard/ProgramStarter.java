@@ -109,6 +109,17 @@ final class ProgramStarter {
     return new Child(pid, output);
   }
 
+  /** Starts a program that writes to the guard's own output, so its last lines are not kept. */
+  Child startDirect(Program program) throws IOException {
+    int pid =
+        Spawner.spawn(
+            program.arguments(),
+            inheritance.with(program.variables()),
+            Descriptor.STDOUT,
+            Descriptor.STDERR);
+    return new Child(pid, new OutputRelay());
+  }
+
   /** Waits until the output of all programs has been copied, or until the timeout. */
   void flushOutput(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();

@@ -21,6 +21,12 @@ public record ExitStatus(int waitStatus) {
     return (waitStatus & 0x7F) == signal.number() || waitStatus == (128 + signal.number()) << 8;
   }
 
+  /** Returns the exit code as a shell reports it, which for a signal is 128 plus its number. */
+  public int shellCode() {
+    int signal = waitStatus & 0x7F;
+    return signal == 0 ? (waitStatus >> 8) & 0xFF : 128 + signal;
+  }
+
   /** Returns a phrase such as "exited with status 3" or "was killed by SIGSEGV". */
   @Override
   public String toString() {

@@ -36,7 +36,7 @@ public record InheritedEnvironment(
     descriptors = List.copyOf(descriptors);
   }
 
-  /** Returns whether the launcher script started this JVM for {@code baton run}. */
+  /** Returns whether the launcher script started this JVM to supervise a command. */
   public static boolean wasSavedByLauncher() {
     return System.getenv(SAVED_STATE) != null;
   }

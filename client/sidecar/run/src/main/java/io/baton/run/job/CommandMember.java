@@ -1,0 +1,145 @@
+package io.baton.run.job;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.Readiness;
+import io.baton.run.SignalForwarder;
+import io.baton.run.guard.Containment;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.GuardMonitor;
+import io.baton.run.guard.Program;
+import io.baton.run.os.InheritedEnvironment;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A member that joins its group only to run a command under a lock. It stays SYNCING, so it never
+ * takes a lease. It owns the agent and the guard, and handles the process's signals. Thread-safe.
+ */
+public final class CommandMember implements AutoCloseable {
+  /** What {@code baton members} shows as the reason why this member is not a candidate. */
+  private static final String NOTE = "runs a command under a lock, and takes no lease";
+
+  private static final long LEAVE_TIMEOUT_SECONDS = 5;
+
+  /** What the first SIGTERM or SIGINT does to a running command. A second one always stops it. */
+  public enum OnShutdown {
+    STOP_COMMAND,
+    AWAIT_COMMAND
+  }
+
+  private final InheritedEnvironment inheritance = InheritedEnvironment.fromLauncher();
+  private final ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
+  private final CompletableFuture<Void> leaving = new CompletableFuture<>();
+  private final OnShutdown onShutdown;
+  private final Consumer<String> log;
+  private final Agent agent;
+  private final GuardClient guard;
+  private final LockedCommand command;
+  private volatile Optional<Signal> shutdownSignal = Optional.empty();
+
+  /**
+   * Starts the agent and the guard, and returns without waiting for the coordinators. The guard
+   * starts before any claim, so a machine that cannot start it leaves the work to the others.
+   *
+   * @param agentBuilder the agent's connection and identity, with the group already named
+   * @throws IOException if the guard cannot be started
+   */
+  public CommandMember(
+      AgentBuilder agentBuilder,
+      Program program,
+      Containment containment,
+      OnShutdown onShutdown,
+      Consumer<String> log)
+      throws IOException, InterruptedException {
+    this.onShutdown = onShutdown;
+    this.log = log;
+    agent = agentBuilder.readiness(Readiness.SYNCING).checksWhileActive(true).start();
+    agent.groups().forEach(group -> agent.setReadiness(group, Readiness.SYNCING, NOTE));
+    try {
+      guard = new GuardClient(inheritance, containment, "", log);
+    } catch (IOException e) {
+      agent.close();
+      throw containment.explain(e);
+    }
+    command = new LockedCommand(guard, program, log);
+    if (InheritedEnvironment.wasSavedByLauncher()) {
+      SignalForwarder.start(inheritance, this::forward, this::shutDown);
+    }
+    everySecond(new GuardMonitor(guard, log));
+  }
+
+  public Agent agent() {
+    return agent;
+  }
+
+  public LockedCommand command() {
+    return command;
+  }
+
+  /** Passes the agent's problem, or an empty string, to the observer once a second. */
+  public void observeProblem(Consumer<String> observer) {
+    everySecond(
+        () -> observer.accept(agent.problem().filter(text -> !text.endsWith(NOTE)).orElse("")));
+  }
+
+  private void everySecond(Runnable task) {
+    var unused = timers.scheduleWithFixedDelay(task, 0, 1, TimeUnit.SECONDS);
+  }
+
+  private void forward(Signal signal) {
+    if (command.isRunning()) {
+      guard.forward(signal);
+    } else if (onShutdown == OnShutdown.STOP_COMMAND
+        && signal.isIn(Signal.mask(Signal.HUP, Signal.QUIT) & ~inheritance.ignoredSignals())) {
+      // A command that waits for its lock must not start after its terminal has been closed.
+      shutDown(signal);
+    }
+  }
+
+  private void shutDown(Signal signal) {
+    boolean stop = onShutdown == OnShutdown.STOP_COMMAND || shutdownSignal.isPresent();
+    shutdownSignal = Optional.of(signal);
+    leave();
+    if (stop) {
+      command.stop();
+    } else if (command.isRunning()) {
+      log.accept("waiting for the running command; send " + signal + " again to stop it");
+    }
+  }
+
+  /** Returns the signal that requested a shutdown, if there was one. */
+  public Optional<Signal> shutdownSignal() {
+    return shutdownSignal;
+  }
+
+  /** Makes waiting and later claims fail. A held lock is renewed until it is released. */
+  public void leave() {
+    var unused = closeAgent();
+    leaving.complete(null);
+  }
+
+  /** Blocks until a signal requests a shutdown, or {@link #leave} is called. */
+  public void awaitShutdown() {
+    leaving.join();
+  }
+
+  private CompletableFuture<Void> closeAgent() {
+    // The argument applies only to work under a lease.
+    return agent.closeAsync(Duration.ofDays(1));
+  }
+
+  @Override
+  public void close() {
+    timers.shutdownNow();
+    guard.close();
+    closeAgent().completeOnTimeout(null, LEAVE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+  }
+}

@@ -1,0 +1,59 @@
+package io.baton.run.job;
+
+import io.baton.agent.job.JobRun;
+import io.baton.agent.job.JobTask;
+import io.baton.agent.lock.LockLostException;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs a command as the task of a job, and turns the command's exit into the run's outcome. */
+public final class CommandTask implements JobTask {
+  private final LockedCommand command;
+  private volatile Optional<ProgramExit> lastExit = Optional.empty();
+
+  public CommandTask(LockedCommand command) {
+    this.command = command;
+  }
+
+  @Override
+  public void run(JobRun run) throws IOException, InterruptedException {
+    lastExit = command.run(variables(run), run::remaining);
+    ProgramExit exit = lastExit.orElseThrow(() -> new LockLostException(run.name(), run.epoch()));
+    if (exit.isSuccess()) {
+      return;
+    }
+    if (command.isStopped()) {
+      throw new InterruptedException(exit.describe("baton once was stopped, and the command"));
+    }
+    throw new CommandFailedException(exit);
+  }
+
+  /** Returns the exit of the latest command, or empty if there was none or it lost its lock. */
+  public Optional<ProgramExit> lastExit() {
+    return lastExit;
+  }
+
+  private static Map<String, String> variables(JobRun run) {
+    return Map.of(
+        "BATON_JOB", run.name(),
+        "BATON_DUE_TIME", run.dueTime().toString(),
+        "BATON_DUE_MILLIS", Long.toString(run.dueTime().toEpochMilli()),
+        "BATON_ATTEMPT", Integer.toString(run.attempt()),
+        "BATON_EPOCH", Long.toString(run.epoch()));
+  }
+
+  /** Operators read this text in the run record, so it has no class name and no stack trace. */
+  @SuppressWarnings("OverrideThrowableToString")
+  private static final class CommandFailedException extends RuntimeException {
+    CommandFailedException(ProgramExit exit) {
+      super(exit.describe("the command"), null, false, false);
+    }
+
+    @Override
+    public String toString() {
+      return String.valueOf(getMessage());
+    }
+  }
+}

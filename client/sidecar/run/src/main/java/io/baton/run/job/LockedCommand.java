@@ -1,0 +1,139 @@
+package io.baton.run.job;
+
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.KernelTimer;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs a command so that none of its processes outlives a lock. If the lock is lost, the command
+ * gets SIGTERM, and the guard kills it at the lock's last known deadline.
+ *
+ * <p>One thread at a time may call {@link #run}. The other methods are thread-safe.
+ */
+public final class LockedCommand {
+  private static final long REFRESH_MILLIS = 50;
+
+  /** Smaller changes of the deadline are measurement noise, and are not sent to the guard. */
+  private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final GuardClient guard;
+  private final Program program;
+  private final Consumer<String> log;
+  private volatile boolean running;
+  private volatile boolean stopped;
+  private long deadlineNanos;
+
+  public LockedCommand(GuardClient guard, Program program, Consumer<String> log) {
+    this.guard = guard;
+    this.program = program;
+    this.log = log;
+  }
+
+  /**
+   * Runs the command. However this method ends, all of the command's processes are gone by then, so
+   * the caller may release the lock.
+   *
+   * @param variables added to the command's environment
+   * @param remaining returns how long the lock stays valid, or zero if it is lost
+   * @return the command's exit, or empty if the lock was lost first
+   * @throws IOException if the command cannot be started
+   * @throws InterruptedException if the thread is interrupted, or {@link #stop} was called earlier
+   */
+  public Optional<ProgramExit> run(Map<String, String> variables, Supplier<Duration> remaining)
+      throws IOException, InterruptedException {
+    if (stopped) {
+      throw new InterruptedException("stopped before the command had started");
+    }
+    if (!arm(remaining)) {
+      return Optional.empty();
+    }
+    Map<String, String> all = new HashMap<>(program.variables());
+    all.putAll(variables);
+    running = true;
+    try {
+      return supervise(guard.startDirect(new Program(program.arguments(), all)), remaining);
+    } catch (IOException e) {
+      if (remaining.get().isZero()) {
+        return Optional.empty();
+      }
+      throw e;
+    } finally {
+      guard.killCommand();
+      guard.disarm();
+      running = false;
+    }
+  }
+
+  private Optional<ProgramExit> supervise(
+      CompletableFuture<ProgramExit> pending, Supplier<Duration> remaining)
+      throws InterruptedException {
+    CountDownLatch exited = new CountDownLatch(1);
+    var unused = pending.whenComplete((exit, failure) -> exited.countDown());
+    boolean lost = false;
+    boolean signalled = false;
+    while (!exited.await(REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
+      lost = lost || !arm(remaining);
+      if ((lost || stopped) && !signalled) {
+        signalled = true;
+        guard.stopCommand(Signal.TERM);
+      }
+      if (KernelTimer.nowNanos() >= deadlineNanos) {
+        // The guard normally does this itself, but it may be hung.
+        lost = true;
+        guard.killCommand();
+      }
+    }
+    ProgramExit exit = pending.join();
+    if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
+      log.accept("killed the background processes that the command left behind");
+    } else if (exit.reason() == ProgramExit.Reason.GUARD_DIED) {
+      log.accept(exit.describe("the command"));
+    }
+    return lost || exit.reason() == ProgramExit.Reason.LEASE_EXPIRED
+        ? Optional.empty()
+        : Optional.of(exit);
+  }
+
+  /** Passes the lock's deadline on to the guard. Returns false if the lock is lost. */
+  private boolean arm(Supplier<Duration> remaining) {
+    // The clock is read first, so that a pause in between makes the deadline earlier, not later.
+    long nowNanos = KernelTimer.nowNanos();
+    long leftNanos = remaining.get().toNanos();
+    if (leftNanos == 0) {
+      return false;
+    }
+    long next = nowNanos + leftNanos;
+    if (!running || Math.abs(next - deadlineNanos) >= TOLERANCE_NANOS) {
+      deadlineNanos = next;
+      guard.arm(next, null);
+    }
+    return true;
+  }
+
+  /** Sends SIGTERM to a running command, and prevents further runs. Does not wait. */
+  public void stop() {
+    stopped = true;
+  }
+
+  /** Returns whether {@link #stop} has been called. */
+  boolean isStopped() {
+    return stopped;
+  }
+
+  /** Returns whether a call of {@link #run} is in progress. */
+  public boolean isRunning() {
+    return running;
+  }
+}

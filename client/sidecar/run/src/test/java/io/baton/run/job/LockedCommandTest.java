@@ -1,0 +1,125 @@
+package io.baton.run.job;
+
+import static io.baton.run.guard.ScriptDirectory.IDLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.Agent;
+import io.baton.agent.job.Job;
+import io.baton.agent.job.RunResult;
+import io.baton.run.guard.Containment;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.ScriptDirectory;
+import io.baton.run.os.InheritedEnvironment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class LockedCommandTest {
+  private static final Duration HELD = Duration.ofHours(1);
+
+  private static GuardClient guard;
+  private ScriptDirectory scripts;
+
+  @BeforeAll
+  static void startGuard() throws Exception {
+    guard =
+        new GuardClient(InheritedEnvironment.fromLauncher(), Containment.SUBREAPER, "", line -> {});
+  }
+
+  @BeforeEach
+  void createDirectory(@TempDir Path directory) {
+    scripts = new ScriptDirectory(directory);
+  }
+
+  @AfterAll
+  static void closeGuard() {
+    guard.close();
+  }
+
+  @Test
+  void returnsTheExitCodeOnceAllProcessesAreGone() throws Exception {
+    assertThat(exitCode(command(scripts.daemon("") + "exit 42"), () -> HELD)).isEqualTo(42);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void aLostLockSendsSigtermAndIsNotASuccess() throws Exception {
+    LockedCommand command = command("trap ':>term; exit 0' TERM; :>started; " + IDLE);
+
+    assertThat(command.run(Map.of(), () -> hasStarted() ? Duration.ZERO : HELD)).isEmpty();
+    assertThat(scripts.file("term")).exists();
+  }
+
+  @Test
+  void theGuardKillsTheCommandAtTheLastDeadlineWhileTheSupervisorHangs() throws Exception {
+    LockedCommand command = command("trap '' TERM; " + scripts.daemon("") + ":>started; " + IDLE);
+    boolean[] expiring = {false};
+    Supplier<Duration> remaining =
+        () -> {
+          if (expiring[0]) {
+            ScriptDirectory.until(() -> scripts.processes() == 0);
+            return Duration.ZERO;
+          }
+          expiring[0] = hasStarted();
+          return expiring[0] ? Duration.ofMillis(200) : HELD;
+        };
+
+    assertThat(command.run(Map.of(), remaining)).isEmpty();
+    assertThat(exitCode(command("true"), () -> HELD)).as("the next run").isZero();
+  }
+
+  @Test
+  void stopEndsTheCommandAndPreventsFurtherRuns() throws Exception {
+    LockedCommand command = command(IDLE);
+    Supplier<Duration> stopDuringStart =
+        () -> {
+          command.stop();
+          return HELD;
+        };
+
+    assertThat(exitCode(command, stopDuringStart)).isEqualTo(143);
+    assertThatThrownBy(() -> command.run(Map.of(), () -> HELD))
+        .isInstanceOf(InterruptedException.class);
+  }
+
+  @Test
+  void eachAttemptOfAJobGetsItsVariablesAndAFailureNamesTheExitCode() throws Exception {
+    CommandTask task =
+        new CommandTask(
+            command(
+                "echo $BATON_JOB $BATON_DUE_TIME $BATON_DUE_MILLIS $BATON_ATTEMPT >>runs; exit 3"));
+    Job job = Job.named("backup").maxAttempts(2).retryDelay(Duration.ZERO);
+    Instant due = Instant.ofEpochMilli(System.currentTimeMillis());
+
+    try (Agent agent = Agent.builder().local(true).group("batch").member("a").start()) {
+      RunResult result = agent.jobs().runOnce(job, due, task);
+      assertThat(result.failure().orElseThrow()).hasToString("the command exited with status 3");
+    }
+    String run = "backup " + due + " " + due.toEpochMilli();
+    assertThat(scripts.lines("runs")).containsExactly(run + " 1", run + " 2");
+  }
+
+  private boolean hasStarted() {
+    return Files.exists(scripts.file("started"));
+  }
+
+  private LockedCommand command(String script) {
+    return new LockedCommand(guard, scripts.program(script), line -> {});
+  }
+
+  private static int exitCode(LockedCommand command, Supplier<Duration> remaining)
+      throws Exception {
+    return command.run(Map.of(), remaining).orElseThrow().status().shellCode();
+  }
+}
