@@ -4,6 +4,7 @@ import io.baton.fence.FencedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -200,6 +201,29 @@ public final class Fence {
       }
       throw FenceTable.withRemedy(e);
     }
+  }
+
+  /**
+   * Fences the transaction like {@link #check}, and stores a job's due time in it. The due time
+   * commits or rolls back together with the job's writes, so a retry cannot repeat them. Each job
+   * needs a resource of its own.
+   *
+   * <pre>{@code
+   * fence.inTransaction(run.epoch(), connection ->
+   *     fence.recordDueTime(connection, run.epoch(), run.dueTime()) ? bill(connection) : 0);
+   * }</pre>
+   *
+   * @return false if the due time is already stored, in which case the caller must skip its work
+   * @throws FencedException if the epoch is superseded; the caller must roll back
+   * @throws SQLException as for {@link #check}, or if a later due time has committed
+   * @throws IllegalStateException if the connection is in auto-commit mode
+   */
+  public boolean recordDueTime(Connection connection, long epoch, Instant dueTime)
+      throws SQLException {
+    check(connection, epoch);
+    return table
+        .dialect(connection)
+        .bounded(connection, timeout.toMillis(), sql -> DueTimeRow.advance(sql, resource, dueTime));
   }
 
   /**

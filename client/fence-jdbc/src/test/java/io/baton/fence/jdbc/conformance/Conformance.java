@@ -18,6 +18,7 @@ abstract class Conformance
         PoolCases,
         CallerTransactionCases,
         LostClaimCases,
+        DueTimeCases,
         SetupCases,
         MixedVersionCases {
   private Server server;
