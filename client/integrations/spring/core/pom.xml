@@ -86,6 +86,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>${spring-framework-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-shedlock</artifactId>
       <version>${project.version}</version>

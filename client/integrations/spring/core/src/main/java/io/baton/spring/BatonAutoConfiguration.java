@@ -18,6 +18,7 @@ import io.baton.spring.internal.fence.FenceConfiguration;
 import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
 import io.baton.spring.internal.guard.SchedulerLockSkips;
 import io.baton.spring.internal.guard.SkippedCalls;
+import io.baton.spring.internal.jobs.JobsConfiguration;
 import io.baton.spring.internal.listeners.MessageListenersConfiguration;
 import io.baton.spring.internal.role.AgentLifecycle;
 import io.baton.spring.internal.role.ApplicationRoles;
@@ -54,6 +55,7 @@ import org.springframework.util.function.SingletonSupplier;
 @EnableConfigurationProperties({BatonProperties.class, ExtendedProperties.class})
 @Import({
   FenceConfiguration.class,
+  JobsConfiguration.class,
   SchedulerLockSkips.class,
   MessageListenersConfiguration.class,
   TestKitConfiguration.class

@@ -35,7 +35,7 @@ final class JdbcFencingTest {
     applications.close();
   }
 
-  private static void addJdbc(GenericApplicationContext beans) {
+  static void addJdbc(GenericApplicationContext beans) {
     beans.registerBean(
         "transactionManager",
         JdbcTransactionManager.class,

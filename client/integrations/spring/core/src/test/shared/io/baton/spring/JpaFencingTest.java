@@ -41,7 +41,7 @@ final class JpaFencingTest {
     applications.close();
   }
 
-  private static void addJpa(GenericApplicationContext beans) {
+  static void addJpa(GenericApplicationContext beans) {
     beans.registerBean(
         "entityManagerFactory",
         LocalContainerEntityManagerFactoryBean.class,

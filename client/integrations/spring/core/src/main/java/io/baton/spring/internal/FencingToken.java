@@ -1,6 +1,7 @@
 package io.baton.spring.internal;
 
 import io.baton.agent.Lease;
+import io.baton.agent.job.JobRun;
 import io.baton.agent.lock.HeldLock;
 
 /**
@@ -22,6 +23,16 @@ public record FencingToken(String group, String resource, long epoch) {
 
   /** Returns the token of a lock. The resource is {@code GROUP/locks/NAME}. */
   public static FencingToken of(String group, HeldLock lock) {
-    return new FencingToken(group, group + "/locks/" + lock.name(), lock.epoch());
+    return new FencingToken(group, lockResource(group, lock.name()), lock.epoch());
+  }
+
+  /** Returns the token of a run, which holds the lock of its job's name. */
+  public static FencingToken of(String group, JobRun run) {
+    return new FencingToken(group, lockResource(group, run.name()), run.epoch());
+  }
+
+  /** Returns the resource of a lock or job. */
+  public static String lockResource(String group, String name) {
+    return group + "/locks/" + name;
   }
 }

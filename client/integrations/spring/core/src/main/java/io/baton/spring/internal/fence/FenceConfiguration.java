@@ -19,6 +19,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 
 /**
  * Defines the beans that implement {@code baton.fence.enabled}. Local mode has no fence: its epochs
@@ -47,6 +48,16 @@ public final class FenceConfiguration {
   @Lazy(false)
   JdbcFencing batonJdbcFencing(FencedDataSources dataSources, ExtendedProperties properties) {
     return new JdbcFencing(dataSources.all(), properties.fence().createTable());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(ConnectionHolder.class)
+  static class SpringJdbc {
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static RunOnceFencing batonRunOnceFencing() {
+      return new RunOnceFencing();
+    }
   }
 
   @Configuration(proxyBeanMethods = false)

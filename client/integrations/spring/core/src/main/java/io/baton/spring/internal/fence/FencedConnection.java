@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,12 @@ final class FencedConnection implements InvocationHandler {
   /** The execution of one statement. */
   interface Execution {
     @Nullable Object run() throws Throwable;
+  }
+
+  /** Stores a due time in the open transaction. {@code unwrap} finds it behind other proxies. */
+  interface DueTimeStore {
+    /** Returns false if the due time has already committed. */
+    boolean record(FencingToken token, Instant dueTime) throws SQLException;
   }
 
   private final Connection target;
@@ -74,6 +81,12 @@ final class FencedConnection implements InvocationHandler {
           forgetTransaction();
         }
       }
+      case "isWrapperFor", "unwrap" -> {
+        if (DueTimeStore.class.equals(Objects.requireNonNull(arguments)[0])) {
+          DueTimeStore store = this::recordDueTime;
+          return method.getName().equals("unwrap") ? store : true;
+        }
+      }
       default -> {}
     }
     Object result = JdbcProxies.forward(proxy, target, method, arguments);
@@ -119,6 +132,14 @@ final class FencedConnection implements InvocationHandler {
     }
     target.setAutoCommit(true);
     return result;
+  }
+
+  private boolean recordDueTime(FencingToken token, Instant dueTime) throws SQLException {
+    inTransaction = true;
+    used.add(token);
+    boolean recorded = fences.of(token).recordDueTime(target, token.epoch(), dueTime);
+    checked.add(token);
+    return recorded;
   }
 
   private void beforeCommit() throws SQLException {

@@ -1,6 +1,7 @@
 package io.baton.spring.internal.guard;
 
 import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.RunOnce;
 import io.baton.spring.internal.AsyncMethods;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.ConfiguredGroups;
@@ -67,7 +68,8 @@ public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvi
   }
 
   private boolean isGuarded(Method method) {
-    return annotations.stream().anyMatch(each -> AnnotatedElementUtils.hasAnnotation(method, each));
+    return annotations.stream().anyMatch(each -> AnnotatedElementUtils.hasAnnotation(method, each))
+        && !AnnotatedElementUtils.hasAnnotation(method, RunOnce.class);
   }
 
   private void validate(Method method) {

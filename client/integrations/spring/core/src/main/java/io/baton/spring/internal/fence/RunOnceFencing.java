@@ -1,0 +1,96 @@
+package io.baton.spring.internal.fence;
+
+import io.baton.spring.RunOnce;
+import io.baton.spring.internal.RunScope;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Stores a run's due time in the transaction of its {@link RunOnce} method, and skips the method if
+ * that due time has committed before. The advice is the innermost one, so the transaction has
+ * begun.
+ *
+ * <p>A transaction that begins inside the method never stores the due time. It may be the first of
+ * several, and a retry would then skip the others.
+ */
+final class RunOnceFencing extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+  private static final Logger LOG = LoggerFactory.getLogger(RunOnceFencing.class);
+
+  RunOnceFencing() {
+    MethodInterceptor advice = RunOnceFencing::invoke;
+    advisor =
+        new DefaultPointcutAdvisor(
+            new AnnotationMatchingPointcut(null, RunOnce.class, true), advice);
+    setOrder(LOWEST_PRECEDENCE - 2);
+  }
+
+  /** Extends existing proxies only, because a bean without one has no transaction advice. */
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    return bean instanceof Advised ? super.postProcessAfterInitialization(bean, name) : bean;
+  }
+
+  private static @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+    RunScope scope = RunScope.current().orElse(null);
+    Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
+    if (scope == null
+        || !scope.enterMethod(AopUtils.getMostSpecificMethod(invocation.getMethod(), type))) {
+      return invocation.proceed();
+    }
+    try {
+      if (recordDueTime(scope)) {
+        return invocation.proceed();
+      }
+      LOG.info("Skipping {}: an earlier attempt has committed its transaction", scope.run());
+      return null;
+    } finally {
+      scope.exitMethod();
+    }
+  }
+
+  /** Stores the due time if there is a transaction. Returns false if it has committed before. */
+  private static boolean recordDueTime(RunScope scope) {
+    try {
+      FencedConnection.DueTimeStore store = storeOfTransaction();
+      if (store == null) {
+        return true;
+      }
+      boolean recorded = store.record(scope.token(), scope.run().dueTime());
+      scope.onDueTimeStored();
+      return recorded;
+    } catch (SQLException e) {
+      // Spring would commit after a checked exception.
+      throw new IllegalStateException("cannot store the due time: " + e.getMessage(), e);
+    }
+  }
+
+  private static FencedConnection.@Nullable DueTimeStore storeOfTransaction() throws SQLException {
+    if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+      return null;
+    }
+    for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+      if (resource instanceof ConnectionHolder holder) {
+        Connection connection = holder.getConnection();
+        if (!connection.getAutoCommit()
+            && connection.isWrapperFor(FencedConnection.DueTimeStore.class)) {
+          return connection.unwrap(FencedConnection.DueTimeStore.class);
+        }
+      }
+    }
+    return null;
+  }
+}

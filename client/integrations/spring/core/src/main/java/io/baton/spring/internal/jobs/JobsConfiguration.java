@@ -1,0 +1,43 @@
+package io.baton.spring.internal.jobs;
+
+import io.baton.agent.Agent;
+import io.baton.agent.job.Jobs;
+import io.baton.spring.internal.ConfiguredGroups;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
+
+/** Defines the beans that implement {@code @RunOnce}, and the {@link Jobs} bean. */
+@Configuration(proxyBeanMethods = false)
+public final class JobsConfiguration {
+  JobsConfiguration() {}
+
+  @Bean
+  static BeanDefinitionRegistryPostProcessor batonSchedulingInstaller() {
+    return RunOnceScheduling::install;
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static RunOnceValidator batonRunOnceValidator(ListableBeanFactory beans) {
+    return new RunOnceValidator(beans);
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  Jobs batonJobs(Agent agent, ConfiguredGroups groups) {
+    return agent.jobs(groups.defaultGroup().group());
+  }
+
+  @Bean
+  JobsLifecycle batonJobsLifecycle(BeanFactory beans) {
+    return new JobsLifecycle(beans);
+  }
+}

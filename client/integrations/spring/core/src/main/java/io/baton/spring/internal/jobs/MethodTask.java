@@ -1,0 +1,70 @@
+package io.baton.spring.internal.jobs;
+
+import io.baton.agent.job.JobRun;
+import io.baton.agent.job.JobTask;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.RunScope;
+import io.baton.spring.internal.TransactionFencing;
+import java.lang.reflect.Method;
+import java.lang.reflect.UndeclaredThrowableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls a job's method in a {@link RunScope}, after claiming the run's epoch in the database. */
+final class MethodTask implements JobTask {
+  private static final Logger LOG = LoggerFactory.getLogger(MethodTask.class);
+  private static final int MAX_RESOURCE_CHARS = 255;
+
+  private final Method method;
+  private final Runnable call;
+  private final String group;
+  private final TransactionFencing fencing;
+  private volatile boolean warnUnlessStored;
+
+  MethodTask(JobDefinition definition, Runnable call, String group, TransactionFencing fencing) {
+    this.method = definition.method();
+    this.call = call;
+    this.group = group;
+    this.fencing = fencing;
+    boolean fenced = !fencing.equals(TransactionFencing.DISABLED);
+    this.warnUnlessStored = fenced && definition.job().maxAttempts() > 1;
+    String resource = FencingToken.lockResource(group, definition.job().name());
+    if (fenced && resource.length() > MAX_RESOURCE_CHARS) {
+      throw new ConfigurationException(
+          method.toString(),
+          "its key in the fence table has more than 255 characters: " + resource,
+          "Give it a shorter name in @RunOnce.");
+    }
+  }
+
+  @Override
+  public void run(JobRun run) throws Exception {
+    FencingToken token = FencingToken.of(group, run);
+    try {
+      fencing.claim(token);
+      callInScope(run, token);
+    } catch (RuntimeException e) {
+      // Spring wraps checked exceptions, but the outcome depends on the original type.
+      Exception failure =
+          e instanceof UndeclaredThrowableException && e.getCause() instanceof Exception cause
+              ? cause
+              : e;
+      throw fencing.explain(failure, token).<Exception>map(fenced -> fenced).orElse(failure);
+    }
+  }
+
+  private void callInScope(JobRun run, FencingToken token) {
+    try (RunScope scope = RunScope.enter(run, method, token)) {
+      call.run();
+      if (warnUnlessStored && !scope.isDueTimeStored()) {
+        warnUnlessStored = false;
+        LOG.warn(
+            "A retry of job {} can repeat its writes, because {} has no read-write transaction of"
+                + " its own on a fenced DataSource. Make it @Transactional, unless it is idempotent",
+            run.name(),
+            method);
+      }
+    }
+  }
+}

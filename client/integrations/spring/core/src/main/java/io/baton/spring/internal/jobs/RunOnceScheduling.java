@@ -1,0 +1,134 @@
+package io.baton.spring.internal.jobs;
+
+import io.baton.spring.RunOnce;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.type.MethodMetadata;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.SchedulingConfiguration;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Replaces Spring's processor of {@code @Scheduled}, and passes {@link RunOnce} methods to {@link
+ * JobsLifecycle}. Spring schedules all other methods as usual. Advice around Spring's own calls
+ * would not be enough: those calls have no due time, and do not happen for a missed run or a retry.
+ */
+public final class RunOnceScheduling extends ScheduledAnnotationBeanPostProcessor {
+  private final ScheduledTaskRegistrar registrar;
+  private final SingletonSupplier<JobsLifecycle> lifecycle;
+  private final Set<Object> beansWithJobs =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+  private @Nullable ConfigurableApplicationContext context;
+
+  /** Creates the processor. It has no parameters, since autowiring could create beans too early. */
+  public RunOnceScheduling() {
+    this(new ScheduledTaskRegistrar());
+  }
+
+  private RunOnceScheduling(ScheduledTaskRegistrar registrar) {
+    super(registrar);
+    this.registrar = registrar;
+    this.lifecycle = SingletonSupplier.of(() -> beans().getBean(JobsLifecycle.class));
+  }
+
+  @Override
+  public void setApplicationContext(ApplicationContext owner) {
+    super.setApplicationContext(owner);
+    context = (ConfigurableApplicationContext) owner;
+  }
+
+  /** Replaces the bean that {@code @EnableScheduling} defines, but not an application's own. */
+  static void install(BeanDefinitionRegistry registry) {
+    // The bean's name differs between Spring 6 and 7.
+    for (String name : registry.getBeanDefinitionNames()) {
+      if (isSpringsProcessor(registry.getBeanDefinition(name))) {
+        RootBeanDefinition replacement = new RootBeanDefinition(RunOnceScheduling.class);
+        replacement.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
+        registry.removeBeanDefinition(name);
+        registry.registerBeanDefinition(name, replacement);
+      }
+    }
+  }
+
+  private static boolean isSpringsProcessor(BeanDefinition definition) {
+    MethodMetadata factory =
+        definition instanceof AnnotatedBeanDefinition annotated
+            ? annotated.getFactoryMethodMetadata()
+            : null;
+    return factory != null
+        && factory.getDeclaringClassName().equals(SchedulingConfiguration.class.getName())
+        && factory.getReturnTypeName().equals(ScheduledAnnotationBeanPostProcessor.class.getName());
+  }
+
+  @Override
+  protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
+    RunOnce runOnce = AnnotatedElementUtils.findMergedAnnotation(method, RunOnce.class);
+    if (runOnce == null) {
+      super.processScheduled(scheduled, method, bean);
+    } else if (scheduled.equals(JobAnnotations.schedulesOf(method).get(0))) {
+      // Spring calls this for each @Scheduled of the method, and together they are one job.
+      new JobAnnotations(method, new EmbeddedValueResolver(beans()))
+          .read(runOnce, AopProxyUtils.ultimateTargetClass(bean))
+          .ifPresent(definition -> add(definition, bean));
+    }
+  }
+
+  private void add(JobDefinition definition, Object bean) {
+    // Spring passes the object behind the proxy to the destruction callbacks.
+    Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(bean), bean);
+    jobs().add(definition, target, createRunnable(bean, definition.method(), null));
+    beansWithJobs.add(target);
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationContextEvent event) {
+    super.onApplicationEvent(event);
+    if (event.getApplicationContext().equals(context)) {
+      if (event instanceof ContextRefreshedEvent) {
+        jobs().onRefreshed(new JobSchedulers(beans(), registrar.getScheduler()));
+      } else if (event instanceof ContextClosedEvent) {
+        jobs().onClosed();
+      }
+    }
+  }
+
+  @Override
+  public boolean requiresDestruction(Object bean) {
+    return beansWithJobs.contains(bean) || super.requiresDestruction(bean);
+  }
+
+  @Override
+  public void postProcessBeforeDestruction(Object bean, String name) {
+    super.postProcessBeforeDestruction(bean, name);
+    if (beansWithJobs.remove(bean)) {
+      jobs().removeJobsOf(bean);
+    }
+  }
+
+  private ConfigurableListableBeanFactory beans() {
+    return Objects.requireNonNull(context).getBeanFactory();
+  }
+
+  private JobsLifecycle jobs() {
+    return lifecycle.obtain();
+  }
+}

@@ -1,0 +1,177 @@
+package io.baton.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.testkit.FakeAgent;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** With the fence, the transaction of a retried {@code @RunOnce} method commits exactly once. */
+@ExtendWith(OutputCaptureExtension.class)
+final class RunOnceFencingTest {
+  private final FencedApplications applications = new FencedApplications();
+  private final FakeAgent agent = new FakeAgent(Instances.GROUP, "a");
+  private final Diary diary = new Diary();
+
+  /** Writes a payment that names its attempt, and then runs the test's code. */
+  static class Payments {
+    @Autowired DataSource database;
+    @Autowired Runnable afterWrite;
+
+    @Scheduled(fixedDelayString = "1d")
+    @RunOnce(name = "pay", maxAttempts = 3, retryDelay = "0s")
+    public void pay() {
+      new JdbcTemplate(database)
+          .update("INSERT INTO payment VALUES (?)", "attempt " + CurrentRun.get().attempt());
+      afterWrite.run();
+    }
+  }
+
+  static class TransactionalPayments extends Payments {
+    @Override
+    @Scheduled(fixedDelayString = "1d")
+    @Transactional
+    public void pay() {
+      super.pay();
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    applications.close();
+  }
+
+  private static Consumer<GenericApplicationContext> job(Class<?> type, Runnable afterWrite) {
+    return beans -> {
+      beans.registerBean("afterWrite", Runnable.class, () -> afterWrite);
+      beans.registerBean(type);
+    };
+  }
+
+  private void runWithFake(Consumer<GenericApplicationContext> job) {
+    applications.start("a", job.andThen(beans -> beans.registerBean(FakeAgent.class, () -> agent)));
+    agent.jobs().advanceTime(Duration.ofMinutes(1));
+  }
+
+  private ConfigurableApplicationContext start(String member, Runnable afterWrite) {
+    return applications.start(
+        member, job(TransactionalPayments.class, afterWrite).andThen(JdbcFencingTest::addJdbc));
+  }
+
+  private static void failFirstAttempt() {
+    if (CurrentRun.get().attempt() == 1) {
+      throw new IllegalStateException("the first attempt fails");
+    }
+  }
+
+  private static void afterCommit(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            action.run();
+          }
+        });
+  }
+
+  private void assertOneCommit(Consumer<GenericApplicationContext> transactions) {
+    Runnable failBeforeAndThenAfterTheCommit =
+        () -> {
+          failFirstAttempt();
+          afterCommit(
+              () -> {
+                throw new IllegalStateException("the commit's response is lost");
+              });
+        };
+
+    runWithFake(
+        job(TransactionalPayments.class, failBeforeAndThenAfterTheCommit).andThen(transactions));
+
+    assertThat(applications.payments()).containsExactly("attempt 2");
+    assertThat(agent.jobs().attempts())
+        .extracting(each -> each.failure().isEmpty())
+        .containsExactly(false, false, true);
+  }
+
+  @Test
+  void aRetryRepeatsARolledBackRunAndSkipsACommittedOne() {
+    assertOneCommit(JdbcFencingTest::addJdbc);
+  }
+
+  @Test
+  @Tag("long")
+  void aJpaTransactionAlsoStoresTheDueTime() {
+    assertOneCommit(JpaFencingTest::addJpa);
+  }
+
+  @Test
+  @Tag("long")
+  void aMethodWithoutItsOwnTransactionIsRetriedInFull(CapturedOutput output) {
+    runWithFake(job(Payments.class, RunOnceFencingTest::failFirstAttempt));
+
+    assertThat(applications.payments()).containsExactly("attempt 1", "attempt 2");
+    assertThat(output).contains("A retry of job pay can repeat its writes");
+  }
+
+  private void pause() {
+    diary.add("paused");
+    await().atMost(Duration.ofMinutes(3)).until(() -> diary.lines().contains("resume"));
+  }
+
+  @Test
+  @Tag("long")
+  void anInstanceThatWasPausedBeforeItsCommitCannotCommit() {
+    ConfigurableApplicationContext a = start("a", this::pause);
+    diary.awaitLine("paused");
+    start("b", () -> afterCommit(() -> diary.add("b committed")));
+
+    applications.supersede();
+    diary.awaitLine("b committed");
+    diary.add("resume");
+    applications.instances.cluster.heal("a");
+    a.close();
+
+    assertThat(applications.payments()).containsExactly("attempt 2");
+  }
+
+  @Test
+  @Tag("long")
+  void aShutdownWaitsForTheRunBeforeItClosesTheDataSource() {
+    ConfigurableApplicationContext a = start("a", this::pause);
+    a.addApplicationListener(
+        event -> {
+          if (event instanceof ContextClosedEvent) {
+            diary.add("closing with " + applications.payments());
+          }
+        });
+    applications.instances.cluster.awaitActive(Instances.GROUP, "a");
+    Agent member = a.getBean(Agent.class);
+    diary.awaitLine("paused");
+
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
+    await().atMost(Diary.TIMEOUT).until(() -> !member.runIfActive(lease -> {}));
+    diary.add("resume");
+
+    assertThat(closed).succeedsWithin(Diary.TIMEOUT);
+    assertThat(diary.lines()).endsWith("resume", "closing with [attempt 1]");
+  }
+}
