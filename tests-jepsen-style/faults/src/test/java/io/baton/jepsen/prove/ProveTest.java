@@ -52,6 +52,7 @@ final class ProveTest {
             "demo",
             "demo-real",
             "doctor-faults",
+            "job-faults",
             "monitoring",
             "browser-test",
             "installation",
@@ -175,7 +176,10 @@ final class ProveTest {
     String commit = run("git", "rev-parse", "--short", "HEAD").said().strip();
     String line = "[0-9-]+T[0-9:]+Z\t%s\t[0-9a-f]{12}\t" + commit + "\t\\d+\tpassed\t\\d+\n";
     assertThat(Files.readString(repository.resolve(".prove/results.tsv")))
-        .matches(line.formatted("simulation-20") + line.formatted("simulation-handovers-20"));
+        .matches(
+            line.formatted("simulation-20")
+                + line.formatted("simulation-handovers-20")
+                + line.formatted("simulation-jobs-20"));
   }
 
   // ------------------------------------------------------------------ helpers
