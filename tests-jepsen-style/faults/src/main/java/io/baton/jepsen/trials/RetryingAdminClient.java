@@ -9,10 +9,13 @@ import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.JobRecord;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.ListJobsRequest;
+import io.baton.proto.v1.ListJobsResponse;
 import io.baton.proto.v1.Page;
 import io.baton.proto.v1.UpdateGroupRequest;
 import java.time.Duration;
@@ -113,6 +116,20 @@ public final class RetryingAdminClient implements AutoCloseable {
       next = page.getNextRevision();
     } while (next != 0);
     return events;
+  }
+
+  /** Returns the run records of all jobs. Each page is read linearizably. */
+  public List<JobRecord> jobs() {
+    List<JobRecord> jobs = new ArrayList<>();
+    String next = "";
+    do {
+      ListJobsRequest request =
+          ListJobsRequest.newBuilder().setPage(Page.newBuilder().setToken(next)).build();
+      ListJobsResponse page = client.read(false, stub -> stub.listJobs(request));
+      jobs.addAll(page.getJobsList());
+      next = page.getNext();
+    } while (!next.isEmpty());
+    return jobs;
   }
 
   /** Returns the underlying client, for other requests. */

@@ -22,6 +22,7 @@ import io.baton.jepsen.trials.member.FreezeTrial;
 import io.baton.jepsen.trials.member.LongStopTrial;
 import io.baton.jepsen.trials.member.ManualFailoverTrial;
 import io.baton.jepsen.trials.member.ManyAgentsTrial;
+import io.baton.jepsen.trials.member.ManyJobsTrial;
 import io.baton.jepsen.trials.member.ManyLocksTrial;
 import io.baton.jepsen.trials.member.NActiveTrial;
 import io.baton.jepsen.trials.member.PeerAgreementTrial;
@@ -52,6 +53,7 @@ public final class TrialsMain {
               entry("deposed-selfcheck", DeposedLeaderTrial::selfCheck),
               entry("many", ManyAgentsTrial::experiment),
               entry("locks", ManyLocksTrial::experiment),
+              entry("jobs", ManyJobsTrial::experiment),
               entry("wipe", DiskLossTrial::experiment),
               entry("full", DiskFullTrial::experiment),
               entry("restart", RestartTrial::experiment),
