@@ -157,6 +157,30 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <!-- Bound to no phase: scripts/job-faults runs it, for its Spring application. -->
+          <execution>
+            <id>job-faults</id>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>net.javacrumbs.shedlock</groupId>
+                  <artifactId>shedlock-core</artifactId>
+                  <version>${shedlock.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>net.javacrumbs.shedlock</groupId>
+                  <artifactId>shedlock-sql-support</artifactId>
+                  <version>${shedlock.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>net.javacrumbs.shedlock</groupId>
+                  <artifactId>shedlock-provider-jdbc-template</artifactId>
+                  <version>${shedlock.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.basedir}/../target/job-faults/lib</outputDirectory>
+            </configuration>
+          </execution>
           <!-- Bound to no phase: scripts/real-programs runs it, to start JUnit outside of Maven. -->
           <execution>
             <id>real-programs</id>

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A database server on the loopback interface, run from the system's packages. */
+/** A database server from the system's packages, by default on the loopback interface. */
 public final class DatabaseServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -79,11 +80,19 @@ public final class DatabaseServer implements AutoCloseable {
     int port = FreePorts.free(1).get(0);
     DatabaseServer server =
         switch (kind) {
-          case POSTGRESQL -> postgresql(directory, port);
+          case POSTGRESQL -> postgresql(directory, "127.0.0.1", port);
           case MARIADB -> mariadb(directory, port);
           case H2 -> h2(directory, port);
         };
     Await.until(kind + " to accept connections", TIMEOUT, server::acceptsConnections);
+    return server;
+  }
+
+  /** Starts PostgreSQL on an address of a private test network, whose hosts need no password. */
+  public static DatabaseServer startPostgresql(String host) throws InterruptedException {
+    Path directory = TemporaryDirectories.create("baton-database.");
+    DatabaseServer server = postgresql(directory, host, FreePorts.free(1).get(0));
+    Await.until(server + " to accept connections", TIMEOUT, server::acceptsConnections);
     return server;
   }
 
@@ -119,7 +128,8 @@ public final class DatabaseServer implements AutoCloseable {
 
   // ------------------------------------------------------------------ starting each database
 
-  private static DatabaseServer postgresql(Path directory, int port) throws InterruptedException {
+  private static DatabaseServer postgresql(Path directory, String host, int port)
+      throws InterruptedException {
     Path data = dataDirectory(directory, "data");
     run(
         List.of(
@@ -129,6 +139,12 @@ public final class DatabaseServer implements AutoCloseable {
             "--auth=trust",
             "--no-sync"),
         directory);
+    try {
+      Files.writeString(
+          data.resolve("pg_hba.conf"), "host all all samenet trust\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     ProcessBuilder command =
         builder(
             List.of(
@@ -140,9 +156,11 @@ public final class DatabaseServer implements AutoCloseable {
                 "-k",
                 data.toString(),
                 "-c",
-                "listen_addresses=127.0.0.1"),
+                "max_connections=300",
+                "-c",
+                "listen_addresses=" + host),
             directory);
-    String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=baton";
+    String url = "jdbc:postgresql://" + host + ":" + port + "/postgres?user=baton";
     return new DatabaseServer(Kind.POSTGRESQL, directory, url, command);
   }
 

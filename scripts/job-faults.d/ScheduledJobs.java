@@ -1,0 +1,23 @@
+package trial;
+
+import io.baton.spring.CurrentRun;
+import javax.sql.DataSource;
+import org.springframework.stereotype.Component;
+
+/** A template. The trial's class JobPrograms adds a method for each job. */
+@Component
+public class ScheduledJobs {
+  private final JobWork work;
+  private final ShedLockJobs shedLock;
+
+  public ScheduledJobs(DataSource database, ShedLockJobs shedLock) {
+    this.work = new JobWork(database);
+    this.shedLock = shedLock;
+  }
+
+  private void run() {
+    work.run(CurrentRun.get().name(), CurrentRun.get().dueTime());
+  }
+
+  // METHODS
+}
