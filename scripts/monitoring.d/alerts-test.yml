@@ -329,3 +329,13 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonJobInterrupted", group="lasting"}', value: 1}
       - {expr: *firing, eval_time: 17m}
+
+  - name: a group that is used only for jobs needs neither an active member nor a standby
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_slots{group="batch"}', values: 0x5}
+      - {series: 'baton_group_active_slots{group="batch"}', values: 0x5}
+      - {series: 'baton_group_standbys{group="batch"}', values: 0x5}
+      - {series: 'baton_group_paused{group="batch"}', values: 0x5}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 5m}

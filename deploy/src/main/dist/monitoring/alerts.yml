@@ -86,7 +86,10 @@ groups:
   - name: baton-groups
     rules:
       - alert: BatonGroupWithoutActive
-        expr: max by (cluster, group) (baton_group_active_slots) == 0 unless on (cluster, group) baton_group_paused == 1
+        # A group that is used only for jobs reports 0 slots.
+        expr: |
+          max by (cluster, group) (baton_group_active_slots) == 0
+          unless on (cluster, group) (baton_group_paused == 1 or baton_group_slots == 0)
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -104,7 +107,7 @@ groups:
           action: "Find the affected slots with: baton group describe {{ $labels.group }}"
 
       - alert: BatonNoStandby
-        expr: max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= baton_group_slots) == 0
+        expr: max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= (baton_group_slots > 0)) == 0
         for: 2m
         labels: {severity: warning}
         annotations:

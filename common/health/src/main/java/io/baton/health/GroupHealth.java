@@ -18,9 +18,12 @@ import java.util.List;
 public final class GroupHealth {
   private GroupHealth() {}
 
-  /** Returns whether the group has no active member. A group that is being deleted is not down. */
+  /**
+   * Returns whether the group has no active member. A group that is being deleted, or is used only
+   * for jobs, is not down.
+   */
   public static boolean isDown(Group group) {
-    return !group.getDeleting() && activeLeases(group).isEmpty();
+    return !group.getDeleting() && !group.getJobsOnly() && activeLeases(group).isEmpty();
   }
 
   /** Explains why a group is down, for a group in which no holder is starting. */
@@ -81,6 +84,9 @@ public final class GroupHealth {
 
   /** Returns the number of slots that should have an active member. */
   public static int desiredSlots(Group group) {
+    if (group.getJobsOnly()) {
+      return 0;
+    }
     return switch (group.getSpec().getMode()) {
       case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
       case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates();

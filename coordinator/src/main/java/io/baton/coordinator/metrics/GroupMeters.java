@@ -40,7 +40,7 @@ final class GroupMeters {
     meters.gauge(
         "baton_groups_without_active",
         "Groups that have no active member.",
-        () -> all.get().count(group -> group.active() == 0));
+        () -> all.get().count(GroupStats::lacksActive));
     meters.gauge(
         "baton_groups_without_standby",
         "Groups that have an active member, but no standby that could take over.",

@@ -20,9 +20,9 @@ import java.util.function.Function;
 /**
  * A snapshot of one group's statistics.
  *
- * @param slots the number of slots that should have an active member, and at least 1. In an
- *     all-active group, only leased slots count, whereas the CLI and the status page also count the
- *     members that could be granted one.
+ * @param slots the number of slots that should have an active member: 0 if the group is used only
+ *     for jobs, and otherwise at least 1. In an all-active group, only leased slots count, whereas
+ *     the CLI and the status page also count the members that could be granted one.
  * @param active the number of slots whose holder has reported that it is active
  * @param waiting the number of handovers that are waiting for a holder to finish its work
  * @param epoch the highest epoch of the current leases, or 0 if there is no lease
@@ -72,7 +72,9 @@ record GroupStats(
     GroupMode mode = info.spec().mode();
     return new GroupStats(
         info.name(),
-        Math.max(1, mode.hasSlotPerMember() ? held : info.spec().slots()),
+        state.isJobsOnly(group)
+            ? 0
+            : Math.max(1, mode.hasSlotPerMember() ? held : info.spec().slots()),
         active,
         waiting,
         epoch,
@@ -83,6 +85,10 @@ record GroupStats(
         info.operating().pause() != null || state.cluster().pause() != null,
         info.operating().isFlapping(),
         failovers);
+  }
+
+  boolean lacksActive() {
+    return active == 0 && slots > 0;
   }
 
   int members() {

@@ -100,7 +100,7 @@ final class GroupStatsCollector {
   }
 
   private static Urgency urgency(GroupStats group, long nowMillis) {
-    if (group.active() == 0 && !group.paused()) {
+    if (group.lacksActive() && !group.paused()) {
       return Urgency.WITHOUT_ACTIVE;
     }
     if (group.flapping()) {

@@ -30,6 +30,7 @@ import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockEpoch;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberReadiness;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.model.StoredResponse;
@@ -314,6 +315,19 @@ public final class ClusterState {
   /** Returns the run records of all groups. */
   public JobTable jobs() {
     return jobs;
+  }
+
+  /**
+   * Returns whether a group is used only for jobs, and so needs no active member. An all-active
+   * group never qualifies, because its slots do not show whether a member was active before.
+   */
+  public boolean isJobsOnly(Group group) {
+    return jobs.count(group.info().name()).all() > 0
+        && !group.info().spec().mode().hasSlotPerMember()
+        && group.slots().values().stream()
+            .allMatch(slot -> slot.lease() == null && slot.handover() == null)
+        && group.members().values().stream()
+            .noneMatch(member -> member.readiness() == MemberReadiness.READY);
   }
 
   /** Returns the referenced claim, or null if its session no longer owns it. */

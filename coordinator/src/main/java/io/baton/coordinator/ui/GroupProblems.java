@@ -44,7 +44,7 @@ public final class GroupProblems {
     if (active < desired) {
       warn("only " + active + " of " + desired + " slots have an active member", "status");
     }
-    if (GroupHealth.standbys(group) == 0) {
+    if (!group.getJobsOnly() && GroupHealth.standbys(group) == 0) {
       warn("no standby could take over", "explain");
     }
     warnIfAny(

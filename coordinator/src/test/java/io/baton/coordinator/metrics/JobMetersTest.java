@@ -6,6 +6,7 @@ import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.JobCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobAttempt.Status;
@@ -97,6 +98,24 @@ final class JobMetersTest {
         .filteredOn(series -> series.startsWith("baton_group_jobs{"))
         .hasSize(GroupMeters.MAX_GROUPS)
         .contains("baton_group_jobs{group=recovered}");
+  }
+
+  @Test
+  void aGroupWithJobsNeedsAnActiveMemberOnlyOnceItHasHadOne() {
+    Member member = joinNewGroup("g");
+    assertThat(node.scrape()).containsEntry("baton_groups_without_active", 1.0);
+
+    run(member, "a", Status.SUCCEEDED);
+    assertThat(node.scrape())
+        .containsEntry("baton_groups_without_active", 0.0)
+        .containsEntry("baton_group_slots{group=g}", 0.0);
+
+    long session = node.join("g", "service", MemberReadiness.READY);
+    node.start("g", 0);
+    long renewal = Objects.requireNonNull(node.state().session(session)).renewalNumber();
+    long spec = Objects.requireNonNull(node.state().group("g")).info().specRevision();
+    node.accept(new LeaderCommand.Expire(session, "g", renewal, spec, 5_100));
+    assertThat(node.scrape()).containsEntry("baton_groups_without_active", 1.0);
   }
 
   private static RocksStore open(Path directory) throws IOException {

@@ -121,7 +121,8 @@ public final class ClusterStatusText {
       return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
     }
     if (group.getLeasesCount() == 0) {
-      return line.append("   no active member").toString();
+      return line.append(group.getJobsOnly() ? "   runs only jobs" : "   no active member")
+          .toString();
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
     if (actives.expectedHolders() > 1) {

@@ -130,7 +130,7 @@ final class ProblemFinder {
               + ". Try: baton "
               + hint
               + name);
-    } else if (lacksStandby(status, group)) {
+    } else if (!group.getJobsOnly() && lacksStandby(status, group)) {
       problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
     if (!down && actives.held() < actives.expectedHolders()) {

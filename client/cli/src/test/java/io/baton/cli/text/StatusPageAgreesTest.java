@@ -21,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -70,6 +71,12 @@ final class StatusPageAgreesTest {
     assertThat(seen)
         .containsExactly(
             HealthStatus.OK, HealthStatus.WARNING, HealthStatus.DOWN, HealthStatus.DELETING);
+  }
+
+  @Test
+  void aGroupThatRunsOnlyJobsIsHealthyWithoutMembers() {
+    assertThat(compare(Mode.MODE_ACTIVE_PASSIVE, group -> group.setJobsOnly(true), 0, 0, false))
+        .isEqualTo(HealthStatus.OK);
   }
 
   private static HealthStatus compare(

@@ -51,6 +51,7 @@ public final class StateCodec {
             .setDeleting(info.deleting())
             .setMembersPresent(group.members().size())
             .setMembersReady(countReady(group))
+            .setJobsOnly(view.state().isJobsOnly(group))
             .setCandidates(countCandidates(group));
     group.leases().forEach(lease -> wire.addLeases(leases.encode(group, lease)));
     wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
