@@ -228,7 +228,13 @@ public final class AgentCore {
   public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable onChange) {
     beginInput(at);
     LockClaim claim = member(group).claims().request(terms, onChange);
-    evaluate();
+    try {
+      evaluate();
+    } catch (RuntimeException | Error e) {
+      // The caller does not get the claim, so it could never release it.
+      member(group).claims().release(claim);
+      throw e;
+    }
     return claim;
   }
 
@@ -245,8 +251,11 @@ public final class AgentCore {
 
   /** Releases a lock, or stops waiting for it. */
   public void release(AgentInstant at, String group, LockClaim claim) {
-    beginInput(at);
-    member(group).claims().release(claim);
+    try {
+      beginInput(at);
+    } finally {
+      member(group).claims().release(claim);
+    }
     evaluate();
   }
 
