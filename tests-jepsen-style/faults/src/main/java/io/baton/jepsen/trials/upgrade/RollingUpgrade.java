@@ -112,8 +112,13 @@ final class RollingUpgrade {
     String downgraded = trialCluster.standbys().get(0).id();
     report.printDetail(downgraded + " is downgraded to the agent of " + old.name());
     replaceMember(downgraded, old);
-    LevelRaiseStep.run(trialCluster, old, current, report);
-    MixedHandovers.run(trialCluster, downgraded, old, current, report);
+    try (JobUpgradeSteps job = new JobUpgradeSteps(trialCluster, report)) {
+      job.checkRefused();
+      LevelRaiseStep.run(trialCluster, old, current, report);
+      job.checkRuns();
+      MixedHandovers.run(trialCluster, downgraded, old, current, report);
+      job.checkRecordSurvivesRestart();
+    }
   }
 
   // ------------------------------------------------------------------ coordinators
