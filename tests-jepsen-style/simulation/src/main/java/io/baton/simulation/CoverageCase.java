@@ -6,6 +6,9 @@ import io.baton.simulation.invariant.CallbacksArePaired;
 import io.baton.simulation.invariant.CloseReportsNoFalseStop;
 import io.baton.simulation.invariant.CommandsTakeEffectOnce;
 import io.baton.simulation.invariant.DelaysAreRespected;
+import io.baton.simulation.invariant.DueTimesAreAccountedFor;
+import io.baton.simulation.invariant.DueTimesAreNotFarAhead;
+import io.baton.simulation.invariant.DueTimesStartOnce;
 import io.baton.simulation.invariant.EnoughStayActive;
 import io.baton.simulation.invariant.EpochNeverDecreases;
 import io.baton.simulation.invariant.FenceHolds;
@@ -16,6 +19,7 @@ import io.baton.simulation.invariant.HostsDrainSequentially;
 import io.baton.simulation.invariant.Invariant;
 import io.baton.simulation.invariant.IsolatedLeaderStepsDown;
 import io.baton.simulation.invariant.LockHoldersFitPermits;
+import io.baton.simulation.invariant.LockWaitsForRemainingTime;
 import io.baton.simulation.invariant.NeverActiveTwiceUnderOneEpoch;
 import io.baton.simulation.invariant.NewLeaderGivesGrace;
 import io.baton.simulation.invariant.NewestStreamWins;
@@ -208,6 +212,20 @@ public enum CoverageCase {
   LOCK_SHARED(LockHoldersFitPermits.class, "lock shared by several holders within its permits"),
   LOCK_WAITED_FOR(LockHoldersFitPermits.class, "lock acquired after queueing"),
   LOCK_LOST(LockHoldersFitPermits.class, "lock already lost when it was released"),
+  LOCK_REVOKED(LockWaitsForRemainingTime.class, "lock released by an operator"),
+  LOCK_GRANTED_AFTER_REMAINING(
+      LockWaitsForRemainingTime.class,
+      "lock granted while a holder worked past its remaining time"),
+
+  JOB_STARTED(DueTimesStartOnce.class, "run started"),
+  JOB_RETRIED(DueTimesStartOnce.class, "run retried"),
+  JOB_WITHDRAWN(DueTimesStartOnce.class, "claim withdrawn before its run started"),
+  JOB_DELETED(DueTimesStartOnce.class, "run record deleted by an operator"),
+  JOB_FAILED(DueTimesAreAccountedFor.class, "run reported as failed"),
+  JOB_INTERRUPTED(DueTimesAreAccountedFor.class, "run reported as interrupted"),
+  JOB_MISSED(DueTimesAreAccountedFor.class, "due time reported as missed"),
+  JOB_FAR_AHEAD(DueTimesAreNotFarAhead.class, "request for a due time far ahead of the leader"),
+
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 
   private final Class<? extends Invariant> invariant;

@@ -179,10 +179,37 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
+  /**
+   * Like {@link #LOCKS}, with four agents in one group, scheduled jobs, skewed wall clocks and
+   * operators who release locks.
+   */
+  public static final Scenario JOBS =
+      new Scenario(
+          "--jobs",
+          3,
+          4,
+          1,
+          3_000,
+          DRIFT_BOUND_PERMILLE,
+          5_000,
+          false,
+          FaultMix.OPERATED,
+          GroupShapes.ANY,
+          0,
+          FeatureLevel.LATEST);
+
   /** Returns the scenario that a command-line option selects. */
   static Scenario of(String option) {
     for (Scenario each :
-        List.of(STORMY, AGENTS_WELL, AGENTS_UNHEARD, BEYOND_DRIFT, EVERY_MODE, LOCKS, HANDOVERS)) {
+        List.of(
+            STORMY,
+            AGENTS_WELL,
+            AGENTS_UNHEARD,
+            BEYOND_DRIFT,
+            EVERY_MODE,
+            LOCKS,
+            HANDOVERS,
+            JOBS)) {
       if (each.option.equals(option)) {
         return each;
       }
@@ -201,9 +228,9 @@ public record Scenario(
   /** Returns a copy that excludes releases newer than the given feature level. */
   Scenario withLevel(int maxLevel) {
     int minLevel =
-        usesLocks()
-            ? FeatureLevel.SECOND
-            : isHandoverScenario() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+        isHandoverScenario() || usesJobs()
+            ? FeatureLevel.THIRD
+            : usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
     if (maxLevel < minLevel || maxLevel > FeatureLevel.LATEST) {
       throw new IllegalArgumentException(
           "this scenario needs a level from %d to %d, not %d"
@@ -252,7 +279,11 @@ public record Scenario(
   }
 
   public boolean usesLocks() {
-    return option.equals(LOCKS.option);
+    return option.equals(LOCKS.option) || usesJobs();
+  }
+
+  public boolean usesJobs() {
+    return option.equals(JOBS.option);
   }
 
   public boolean isHandoverScenario() {

@@ -20,6 +20,7 @@ import io.baton.simulation.invariant.ReplicasAgree;
 import io.baton.simulation.invariant.RevisionHasNoGaps;
 import io.baton.simulation.invariant.SharesAreFair;
 import io.baton.simulation.invariant.WatchesMatchHistory;
+import io.baton.simulation.node.JobWorkload;
 import io.baton.simulation.node.SeededHistory;
 import io.baton.simulation.node.SimAdministrator;
 import io.baton.simulation.node.SimAgent;
@@ -33,6 +34,7 @@ import io.baton.simulation.platform.DriftingClock;
 import io.baton.simulation.platform.SimLinks;
 import io.baton.simulation.platform.SimNetwork;
 import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.platform.WallClocks;
 import io.baton.simulation.tracking.ExpectedGrants;
 import io.baton.simulation.tracking.ReleaseTracker;
 import java.util.ArrayList;
@@ -80,6 +82,8 @@ public final class SimulatedCluster {
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
   private final RollingUpgrades upgrades;
+  private final WallClocks wallClocks;
+  private final JobWorkload jobs;
   private long historySeen;
   private boolean settling;
 
@@ -91,6 +95,8 @@ public final class SimulatedCluster {
     this.upgrades = new RollingUpgrades(this, scenario, seed);
     int nodes = scenario.coordinators() + 2 * scenario.agents();
     this.links = new SimLinks(scheduler, random, nodes, scenario.hasAgentFaults());
+    this.wallClocks = new WallClocks(scheduler, nodes);
+    this.jobs = new JobWorkload(this, scenario.usesJobs());
     this.network = new SimNetwork(this);
     this.raft = new SimRaft(this);
     this.faults = new FaultInjector(this, scenario.hasAgentFaults());
@@ -109,6 +115,7 @@ public final class SimulatedCluster {
     invariants.addAll(operator.invariants());
     invariants.addAll(
         List.of(upgrades.invariant(), replicas, newestStream, revisions, watches, locks));
+    invariants.addAll(jobs.invariants());
     this.historySeen = history.newest();
   }
 
@@ -162,6 +169,7 @@ public final class SimulatedCluster {
    * Runs the schedule, lets the cluster settle without faults, and checks that it has recovered.
    */
   void run(FaultSchedule schedule) {
+    jobs.begin(schedule.endMillis());
     coordinators.forEach(SimCoordinator::begin);
     operator.begin();
     if (scenario.shapes() == GroupShapes.ANY) {
@@ -172,14 +180,16 @@ public final class SimulatedCluster {
     faults.scheduleAll(schedule);
     upgrades.begin();
     schedulePeriodicCheck();
-    long end = schedule.endMillis() * SimScheduler.MILLI;
-    scheduler.runUntil(end);
+    scheduler.runUntil(schedule.endMillis() * SimScheduler.MILLI);
     upgrades.stop();
     faults.stop();
     settling = true;
+    jobs.runWithoutFaults();
+    long end = scheduler.now();
     scheduler.runUntil(end + SETTLE_NANOS - CATCH_UP_NANOS);
     long finalRevision = history.newest();
     scheduler.runUntil(end + SETTLE_NANOS);
+    jobs.tracker().checkAtEnd();
     operator.checkAtEnd(finalRevision);
     coordinators.forEach(each -> replicas.checkAtEnd(each, finalRevision));
     checkInvariants();
@@ -188,6 +198,14 @@ public final class SimulatedCluster {
 
   public SimScheduler scheduler() {
     return scheduler;
+  }
+
+  public WallClocks wallClocks() {
+    return wallClocks;
+  }
+
+  public JobWorkload jobs() {
+    return jobs;
   }
 
   public InFlightLimit rounds() {
@@ -374,6 +392,7 @@ public final class SimulatedCluster {
     while (historySeen < history.newest()) {
       HistoryEvent event = history.event(++historySeen);
       observer.onEvent(Objects.requireNonNull(event), coordinator);
+      jobs.tracker().onEvent(event);
     }
     if (first) {
       faults.onEntryApplied();
@@ -383,6 +402,7 @@ public final class SimulatedCluster {
   public void onAgentStep(SimAgent agent) {
     observer.onAgentStep(agent);
     locks.check(agent, this);
+    jobs.onAgentStep(agent);
     checkInvariants();
   }
 

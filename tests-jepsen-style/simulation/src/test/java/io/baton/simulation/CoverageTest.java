@@ -31,6 +31,7 @@ final class CoverageTest {
       coverage.add(Simulation.run(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 3; seed++) {
+      coverage.add(Simulation.run(Scenario.JOBS, seed, SimulationTrace.OFF).coverage());
       coverage.add(Simulation.run(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 20; seed++) {

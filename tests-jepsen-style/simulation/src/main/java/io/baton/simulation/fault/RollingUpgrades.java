@@ -86,7 +86,9 @@ public final class RollingUpgrades {
         switch (plan) {
           case OLD -> FeatureLevel.FIRST;
           case NEW ->
-              scenario.isHandoverScenario() ? newest : randomLevel(newest, FeatureLevel.SECOND);
+              scenario.isHandoverScenario() || scenario.usesJobs()
+                  ? newest
+                  : randomLevel(newest, FeatureLevel.SECOND);
           case UPGRADED ->
               hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
         };

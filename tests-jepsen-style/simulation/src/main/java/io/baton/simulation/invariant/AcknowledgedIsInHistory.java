@@ -3,6 +3,8 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.JobCommand;
+import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.command.RequestId;
@@ -83,6 +85,10 @@ public final class AcknowledgedIsInHistory extends Invariant {
       return Set.of(HistoryEvent.Type.LEASE_REVOKED);
     } else if (command instanceof OperatorCommand.AbortHandover) {
       return Set.of(HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
+    } else if (command instanceof LockCommand.RevokeLock) {
+      return Set.of(HistoryEvent.Type.LOCK_REVOKED);
+    } else if (command instanceof JobCommand.DeleteJob) {
+      return Set.of(HistoryEvent.Type.JOB_DELETED);
     }
     return Set.of();
   }

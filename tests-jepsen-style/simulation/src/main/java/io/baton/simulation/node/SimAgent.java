@@ -208,6 +208,7 @@ public final class SimAgent implements SimMachine {
     if (cluster.wantsLocks()) {
       locks.keepClaiming();
     }
+    cluster.jobs().onAgentStarted(this);
   }
 
   private AgentInstant currentInstant() {
@@ -445,10 +446,10 @@ public final class SimAgent implements SimMachine {
     runStep(process, () -> core.setProgress(currentInstant(), setup.group, progress));
   }
 
-  void claim(LockClaim.Terms terms, Consumer<LockClaim> onClaimed) {
+  void claim(LockClaim.Terms terms, Runnable onChange, Consumer<LockClaim> onClaimed) {
     runStep(
         process,
-        () -> onClaimed.accept(core.claim(currentInstant(), setup.group, terms, () -> {})));
+        () -> onClaimed.accept(core.claim(currentInstant(), setup.group, terms, onChange)));
   }
 
   void release(LockClaim claim) {

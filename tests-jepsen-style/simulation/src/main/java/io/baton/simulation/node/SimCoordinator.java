@@ -144,7 +144,7 @@ public final class SimCoordinator implements SimMachine {
         new CoordinatorCore.Ports(
             proposer,
             clock::nanos,
-            () -> scheduler.now() / SimScheduler.MILLI,
+            () -> cluster.wallClocks().millis(index),
             new SimLog(),
             store,
             this::bootstrapCommands,
@@ -251,6 +251,9 @@ public final class SimCoordinator implements SimMachine {
       core.applied(entry.term(), entry.index(), round);
       cluster.observer().onRoundApplied(this, round);
       cluster.onEntryApplied(this, first, before);
+      if (first) {
+        cluster.jobs().afterFirstApply(round, state);
+      }
     }
     if (applied == readyIndex) {
       core.ready(readyTerm);

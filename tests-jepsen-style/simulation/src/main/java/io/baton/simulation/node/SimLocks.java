@@ -40,13 +40,33 @@ public final class SimLocks {
         : claims.stream().filter(claim -> claim.isValidAt(clock.nanos())).toList();
   }
 
+  /** Returns whether the process is alive and has not released the claim. */
+  public boolean isInUse(LockClaim claim) {
+    return process.alive() && claims.contains(claim);
+  }
+
+  /** Returns the true time at which the claim's remaining time runs out. */
+  public long trueEndOf(LockClaim claim) {
+    return clock.trueTimeOf(clock.nanos() + claim.remainingNanos(clock.nanos()));
+  }
+
+  /** Makes a claim visible to the invariants until it is released. */
+  void track(LockClaim claim) {
+    claims.add(claim);
+  }
+
+  void release(LockClaim claim) {
+    claims.remove(claim);
+    agent.release(claim);
+  }
+
   /** Requests locks periodically until the faults end or the process dies. */
   void keepClaiming() {
     runAfter(
         cluster.random().nextInt(1_500),
         () -> {
-          if (claims.size() < MAX_CLAIMS) {
-            agent.claim(terms(), this::onClaimed);
+          if (claims.stream().filter(claim -> claim.terms().job() == null).count() < MAX_CLAIMS) {
+            agent.claim(terms(), () -> {}, this::onClaimed);
           }
           if (cluster.wantsLocks()) {
             keepClaiming();
@@ -67,7 +87,7 @@ public final class SimLocks {
 
   /** Tracks a new claim and schedules its release. Some locks are held for longer than a TTL. */
   private void onClaimed(LockClaim claim) {
-    claims.add(claim);
+    track(claim);
     runAfter(
         cluster.random().nextInt(cluster.random().nextInt(4) == 0 ? 12_000 : 2_000),
         () -> {
@@ -78,8 +98,7 @@ public final class SimLocks {
               claim.wasHeld()
                   && claim.terms().atMostNanos() == Long.MAX_VALUE
                   && !claim.isValidAt(clock.nanos()));
-          claims.remove(claim);
-          agent.release(claim);
+          release(claim);
         });
   }
 

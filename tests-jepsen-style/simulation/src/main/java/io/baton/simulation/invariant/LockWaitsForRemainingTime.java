@@ -1,0 +1,63 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimAgent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks the guarantee of {@code HeldLock.remaining()}: until that time has passed or the service
+ * has released the lock, the holder counts against the lock's permits. This also holds after an
+ * operator's release has made the claim invalid.
+ */
+public final class LockWaitsForRemainingTime extends Invariant {
+  private final Map<LockClaim, Holder> holders = new LinkedHashMap<>();
+
+  /** A holder, and the latest true time that {@code remaining()} has ever reached. */
+  private record Holder(SimAgent agent, LockClaim claim, long untilNanos) {}
+
+  /** Checks an agent that has just processed an input. */
+  public void check(SimAgent agent, SimulatedCluster cluster) {
+    for (LockClaim claim : agent.locks().validClaims()) {
+      Holder previous = holders.get(claim);
+      Holder current = new Holder(agent, claim, agent.locks().trueEndOf(claim));
+      if (previous == null || previous.untilNanos() < current.untilNanos()) {
+        holders.put(claim, current);
+      }
+      if (previous == null) {
+        checkGrant(current, cluster);
+      }
+    }
+  }
+
+  private void checkGrant(Holder granted, SimulatedCluster cluster) {
+    holders.values().removeIf(each -> !each.agent().locks().isInUse(each.claim()));
+    String group = granted.agent().group();
+    String name = granted.claim().terms().name();
+    List<Holder> working =
+        holders.values().stream()
+            .filter(
+                each ->
+                    each.agent().group().equals(group) && each.claim().terms().name().equals(name))
+            .toList();
+    List<LockClaim> covered =
+        working.stream()
+            .filter(each -> each.untilNanos() > cluster.scheduler().now())
+            .map(Holder::claim)
+            .toList();
+    cluster.recordCase(CoverageCase.LOCK_GRANTED_AFTER_REMAINING, covered.size() < working.size());
+    if (cluster.guaranteesOneHolder(group)
+        && covered.stream().anyMatch(each -> each.terms().permits() < covered.size())) {
+      recordViolation(
+          "%s got %s of %s within another holder's remaining time; the epochs are %s"
+              .formatted(
+                  granted.agent().id(),
+                  name,
+                  group,
+                  covered.stream().map(LockClaim::epoch).toList()));
+    }
+  }
+}
