@@ -163,7 +163,7 @@ final class ShellJobsIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await().pollInSameThread().atMost(Duration.ofSeconds(120)).until(condition);
+    await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(condition);
   }
 
   private String query(String line) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.baton.cli.command.sidecar;
 
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.cli.command.CliContext;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
@@ -23,8 +24,12 @@ import picocli.CommandLine.Option;
       "baton lock GROUP NAME -- COMMAND...",
       "Exits with the command's exit code, with 5 if the lock is taken, and with 7 if the lock was"
           + " lost while the command ran."
-    })
+    },
+    footer = {"", "Waits at least --timeout (default: 30s) for a coordinator to respond."})
 public final class LockCommand extends LockingSubcommand {
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+  private static final long RETRY_MILLIS = 200;
+
   @Option(
       names = "--wait",
       paramLabel = "DURATION",
@@ -51,10 +56,26 @@ public final class LockCommand extends LockingSubcommand {
 
   private int runLocked(CommandMember member, LockRequest request)
       throws IOException, InterruptedException {
-    try (HeldLock lock = member.agent().locks().acquire(request).orElseThrow(this::taken)) {
+    try (HeldLock lock = acquire(member, request)) {
       Map<String, String> variables =
           Map.of("BATON_LOCK", name, "BATON_EPOCH", Long.toString(lock.epoch()));
       return exitCode(member.command().run(variables, lock::remaining));
+    }
+  }
+
+  /** Retries, because a new process on a busy machine may connect later than the agent allows. */
+  private HeldLock acquire(CommandMember member, LockRequest request) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    for (LockRequest next = request; ; next = request.waitTimeout(Duration.ZERO)) {
+      try {
+        return member.agent().locks().acquire(next).orElseThrow(this::taken);
+      } catch (LocksUnavailableException e) {
+        Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
+        if (waited.compareTo(context.timeoutOr(RESPONSE_TIMEOUT)) >= 0
+            || member.awaitShutdown(RETRY_MILLIS)) {
+          throw e;
+        }
+      }
     }
   }
 

@@ -133,7 +133,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
         JobWarnings.redirectTo(
             warning -> {
               if (!problems.failIfUnsupported(warning)) {
-                onJobWarning(warning);
+                onJobWarning(CommandMember.clarify(warning));
               }
             });
     try (warnings) {
@@ -142,7 +142,7 @@ abstract class LockingSubcommand implements Callable<Integer> {
       context.notice(String.valueOf(e.getMessage()));
       return CANNOT_EXECUTE;
     } catch (JobsUnavailableException | LocksUnavailableException | InterruptedException e) {
-      String message = String.valueOf(e.getMessage());
+      String message = CommandMember.clarify(String.valueOf(e.getMessage()));
       CommandFailure failure =
           problems.failure().orElse(new CommandFailure(MemberProblems.exitCode(message), message));
       return ExitStatus.killedBy(member.shutdownSignal().orElseThrow(() -> failure)).shellCode();

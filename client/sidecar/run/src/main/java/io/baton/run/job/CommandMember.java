@@ -90,6 +90,14 @@ public final class CommandMember implements AutoCloseable {
         () -> observer.accept(agent.problem().filter(text -> !text.endsWith(NOTE)).orElse("")));
   }
 
+  /**
+   * Corrects the agent's reason for a failed request. If the agent knows of no other problem, it
+   * cites the member's readiness, which does not affect locks.
+   */
+  public static String clarify(String message) {
+    return message.replaceFirst("group \\S+: " + NOTE, "no coordinator has responded");
+  }
+
   private void everySecond(Runnable task) {
     var unused = timers.scheduleWithFixedDelay(task, 0, 1, TimeUnit.SECONDS);
   }
@@ -129,6 +137,14 @@ public final class CommandMember implements AutoCloseable {
   /** Blocks until a signal requests a shutdown, or {@link #leave} is called. */
   public void awaitShutdown() {
     leaving.join();
+  }
+
+  /** Like {@link #awaitShutdown()}, but returns false if the timeout expires first. */
+  public boolean awaitShutdown(long timeoutMillis) {
+    return leaving
+        .thenApply(nothing -> true)
+        .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
+        .join();
   }
 
   private CompletableFuture<Void> closeAgent() {
