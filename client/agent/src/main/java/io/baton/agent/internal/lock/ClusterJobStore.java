@@ -7,9 +7,16 @@ import io.baton.agent.internal.protocol.JobStatus;
 import io.baton.agent.internal.protocol.LockClaim;
 import io.baton.agent.internal.runtime.AgentEngine;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** Sends job requests to the coordinators, each as a request for the lock of the job's name. */
 public final class ClusterJobStore implements JobStore {
+  /**
+   * The shortest wait for a response. During a long outage, requests would otherwise fail at once,
+   * and the retries of thousands of jobs would compete with the reconnect for the engine's lock.
+   */
+  private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final AgentEngine engine;
   private final String group;
 
@@ -27,7 +34,9 @@ public final class ClusterJobStore implements JobStore {
     LockClaim claim = grant.claim();
     boolean granted = false;
     try {
-      grant.awaitResponse(each -> each.phase() != LockClaim.Phase.OPEN, System.nanoTime());
+      long startNanos = System.nanoTime();
+      grant.await(ClusterJobStore::hasResponse, MIN_WAIT_NANOS, startNanos);
+      grant.awaitResponse(ClusterJobStore::hasResponse, startNanos);
       LockClaim.Phase phase = claim.phase();
       JobStatus status = claim.jobStatus();
       LockClaim.Refusal refusal = claim.refusal();
@@ -50,6 +59,10 @@ public final class ClusterJobStore implements JobStore {
         grant.releaseAsync();
       }
     }
+  }
+
+  private static boolean hasResponse(LockClaim claim) {
+    return claim.phase() != LockClaim.Phase.OPEN;
   }
 
   @Override
