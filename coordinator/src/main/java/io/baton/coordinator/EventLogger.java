@@ -70,7 +70,9 @@ final class EventLogger implements EventJournal {
     fields.values().removeIf(""::equals);
     event.details().forEach(fields::putIfAbsent);
     fields.put("actor", event.actor().name());
-    fields.put("reason", event.actor().reason());
+    if (!event.actor().reason().isEmpty()) {
+      fields.put("reason", event.actor().reason());
+    }
     fields.put("at", event.atMillis() == 0 ? "" : LogTimestamps.format(event.atMillis()));
     fields.values().removeIf(""::equals);
     return fields;

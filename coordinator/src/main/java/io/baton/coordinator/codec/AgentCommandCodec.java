@@ -23,7 +23,8 @@ record AgentCommandCodec(LogRequest.Builder request)
 
   @Override
   public LogRequest.Builder openSession(AgentCommand.OpenSession command) {
-    return request.setOpenSession(OpenSessionCommand.newBuilder().setAgent(command.agent()));
+    return request.setOpenSession(
+        OpenSessionCommand.newBuilder().setAgent(command.agent()).setAccount(command.account()));
   }
 
   @Override
@@ -149,7 +150,9 @@ record AgentCommandCodec(LogRequest.Builder request)
   /** Returns the request's agent command, or null if it has another kind of command. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
-      case OPEN_SESSION -> new AgentCommand.OpenSession(request.getOpenSession().getAgent());
+      case OPEN_SESSION ->
+          new AgentCommand.OpenSession(
+              request.getOpenSession().getAgent(), request.getOpenSession().getAccount());
       case CLOSE_SESSION -> new AgentCommand.CloseSession(request.getCloseSession().getSession());
       case JOIN -> join(request.getJoin());
       case LEAVE -> {

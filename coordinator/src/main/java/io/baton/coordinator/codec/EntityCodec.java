@@ -347,6 +347,7 @@ public final class EntityCodec {
         SessionImage.newBuilder()
             .setId(session.id())
             .setAgent(session.agent())
+            .setAccount(session.account())
             .setRenewalNumber(session.renewalNumber())
             .setSuperseded(session.superseded());
     session
@@ -359,6 +360,11 @@ public final class EntityCodec {
     TreeMap<String, ReplicationProgress> progress = new TreeMap<>();
     image.getProgressList().forEach(p -> progress.put(p.getGroup(), SharedTypeCodec.decode(p)));
     return new SessionInfo(
-        image.getId(), image.getAgent(), image.getRenewalNumber(), image.getSuperseded(), progress);
+        image.getId(),
+        image.getAgent(),
+        image.getRenewalNumber(),
+        image.getSuperseded(),
+        progress,
+        image.getAccount());
   }
 }

@@ -82,6 +82,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     return ClaimImage.newBuilder()
         .setGroup(claim.group())
         .setName(claim.name())
+        .setAccount(claim.account())
         .setEpoch(claim.epoch())
         .setSession(claim.session())
         .setNumber(claim.number())
@@ -130,6 +131,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
           case PHASE_REVOKED -> LockClaimState.Phase.REVOKED;
           case PHASE_UNSPECIFIED, UNRECOGNIZED ->
               throw new CorruptDataException("stored lock claim has an unknown phase");
-        });
+        },
+        image.getAccount());
   }
 }

@@ -50,7 +50,13 @@ enum ConfigKey {
   MOST_RATE("limits.rate", Integer.toString(ClientLimits.DEFAULT.rate())),
   MOST_SESSIONS("limits.sessions", Integer.toString(ClientLimits.DEFAULT.sessions())),
   MOST_GROUPS("limits.groups", Integer.toString(ClientLimits.DEFAULT.groups())),
-  MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members()));
+  MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members())),
+  SESSIONS_PER_ACCOUNT(
+      "limits.sessions-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.sessions())),
+  LOCKS_PER_ACCOUNT(
+      "limits.locks-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.locks())),
+  JOBS_PER_ACCOUNT(
+      "limits.jobs-per-account", Integer.toString(ClientLimits.PerAccount.DEFAULT.jobs()));
 
   /** The key of the list of coordinators. */
   static final String COORDINATORS = "coordinators";

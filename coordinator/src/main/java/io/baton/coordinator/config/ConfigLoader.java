@@ -94,7 +94,11 @@ public final class ConfigLoader {
             limit(ConfigKey.MOST_RATE),
             limit(ConfigKey.MOST_SESSIONS),
             limit(ConfigKey.MOST_GROUPS),
-            limit(ConfigKey.MOST_MEMBERS));
+            limit(ConfigKey.MOST_MEMBERS),
+            new ClientLimits.PerAccount(
+                limit(ConfigKey.SESSIONS_PER_ACCOUNT),
+                limit(ConfigKey.LOCKS_PER_ACCOUNT),
+                limit(ConfigKey.JOBS_PER_ACCOUNT)));
     if (!values.listsCoordinators() && mistakes.none()) {
       mistakes.add(sources.fileName(), "coordinators: the list is missing");
     }

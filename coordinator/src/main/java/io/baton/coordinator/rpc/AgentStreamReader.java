@@ -11,6 +11,9 @@ import io.baton.coordinator.service.OpenRequest;
 import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.service.ToAgent;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.spec.InputValidation;
 import io.baton.proto.v1.AgentMessage;
@@ -121,7 +124,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private void open(OpenRequest open) {
     if (!ended) {
       resumedSession = open.session();
-      connection = api.open(open, outbound);
+      connection = api.open(open.withAccount(authorizer.account()), outbound);
       call.request(1);
     }
   }
@@ -133,8 +136,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
 
   private Runnable messageTask(FromAgent message) {
     return () -> {
-      Optional<StatusRuntimeException> denied =
-          authorizer.checkSession(Math.max(resumedSession, outbound.session()));
+      Optional<StatusRuntimeException> denied = authorizer.checkSession(session());
       if (denied.isPresent()) {
         failStream(denied.get());
       } else if (connection != null) {
@@ -145,8 +147,8 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   }
 
   /**
-   * Passes a message to the connection. A join that is invalid or not authorized is rejected here,
-   * so that it is never stored in the Raft log.
+   * Passes a message to the connection. A join that is invalid or not authorized, or a request over
+   * its quota, is rejected here, so that it is never stored in the Raft log.
    */
   private void forward(CoordinatorApi.AgentConnection target, FromAgent message) {
     if (message instanceof FromAgent.Join join) {
@@ -158,6 +160,24 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
         return;
       }
     }
+    if (message instanceof FromAgent.Acquire lock && rejectIfOverQuota(lock, null)) {
+      return;
+    }
+    if (message instanceof FromAgent.RequestJob job
+        && rejectIfOverQuota(job.lock(), job.action())) {
+      return;
+    }
     target.received(message);
+  }
+
+  private boolean rejectIfOverQuota(FromAgent.Acquire lock, JobCommand.@Nullable Action action) {
+    Optional<Outcome.Rejected> refused = authorizer.checkAcquire(session(), lock, action);
+    ClaimRef ref = new ClaimRef(session(), lock.group(), lock.number());
+    refused.ifPresent(why -> outbound.send(new ToAgent.ClaimState(ref, null, why)));
+    return refused.isPresent();
+  }
+
+  private long session() {
+    return Math.max(resumedSession, outbound.session());
   }
 }

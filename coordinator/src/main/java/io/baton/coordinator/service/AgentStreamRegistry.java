@@ -14,6 +14,7 @@ import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.model.ChangeCause;
 import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -89,15 +90,18 @@ final class AgentStreamRegistry {
     }
     highestStreamNumbers.put(open.agentId(), open.streamNumber());
     if (open.session() == 0) {
-      openSession(connection);
+      openSession(connection, open.account());
     } else {
       resume(connection);
     }
     return connection;
   }
 
-  private void openSession(AgentConnection connection) {
-    CommandRequest request = CommandRequest.of(new AgentCommand.OpenSession(connection.agentId()));
+  private void openSession(AgentConnection connection, String account) {
+    boolean storesAccounts = core.state().cluster().featureLevel() >= FeatureLevel.THIRD;
+    CommandRequest request =
+        CommandRequest.of(
+            new AgentCommand.OpenSession(connection.agentId(), storesAccounts ? account : ""));
     core.propose(
         List.of(request),
         List.of(

@@ -7,5 +7,17 @@ package io.baton.coordinator.service;
  * @param session the session to resume, or 0 to open a new one
  * @param clusterId the id of the cluster that the agent expects, or an empty string if it accepts
  *     any
+ * @param account the account whose quota the new session counts against, or empty if there is none
  */
-public record OpenRequest(String agentId, long streamNumber, long session, String clusterId) {}
+public record OpenRequest(
+    String agentId, long streamNumber, long session, String clusterId, String account) {
+  /** Creates the request as the agent sent it. An agent does not choose its account. */
+  public OpenRequest(String agentId, long streamNumber, long session, String clusterId) {
+    this(agentId, streamNumber, session, clusterId, "");
+  }
+
+  /** Returns a copy with the account of the authenticated caller. */
+  public OpenRequest withAccount(String name) {
+    return new OpenRequest(agentId, streamNumber, session, clusterId, name);
+  }
+}

@@ -76,7 +76,7 @@ final class RequestSize {
       return witness.groups().toString().length();
     }
     if (command instanceof AgentCommand.OpenSession open) {
-      return open.agent().length();
+      return open.agent().length() + open.account().length();
     }
     if (command instanceof AgentCommand.Lapsed lapsed) {
       return lapsed.detail().length();

@@ -61,6 +61,7 @@ public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
   private final TreeMap<String, Group> groups = new TreeMap<>();
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
+  private final AccountUsage sessionUsage = new AccountUsage();
   private final ResponseCache responses = new ResponseCache();
   private final TreeMap<Entity.Key, PendingDelay> pendingDelays = new TreeMap<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
@@ -277,6 +278,11 @@ public final class ClusterState {
     return Collections.unmodifiableCollection(sessions.values());
   }
 
+  /** Returns the number of sessions by account. */
+  public AccountUsage sessionUsage() {
+    return sessionUsage;
+  }
+
   /** Returns all pending delays in key order. */
   public Collection<PendingDelay> pendingDelays() {
     return Collections.unmodifiableCollection(pendingDelays.values());
@@ -431,10 +437,14 @@ public final class ClusterState {
 
   void put(Session session) {
     sessions.put(session.id(), session);
+    sessionUsage.add(session.account(), 1);
   }
 
   void removeSession(long id) {
-    sessions.remove(id);
+    Session removed = sessions.remove(id);
+    if (removed != null) {
+      sessionUsage.add(removed.account(), -1);
+    }
   }
 
   ResponseCache responses() {

@@ -25,6 +25,7 @@ public final class JobTable {
               .thenComparing(JobState::group)
               .thenComparing(JobState::name));
   private final TreeMap<String, Count> counts = new TreeMap<>();
+  private final AccountUsage usage = new AccountUsage();
   private int size;
 
   /** The number of records in a group: in total, by the outcome of the latest run, and overdue. */
@@ -43,6 +44,11 @@ public final class JobTable {
   }
 
   JobTable() {}
+
+  /** Returns the number of records by account. */
+  public AccountUsage usage() {
+    return usage;
+  }
 
   /** Returns the number of records in the cluster. */
   public int size() {
@@ -121,6 +127,7 @@ public final class JobTable {
 
   private void adjustCounts(JobState job, int delta) {
     size += delta;
+    usage.add(job.account(), delta);
     Count updated = count(job.group()).plus(job, delta);
     counts.compute(job.group(), (group, any) -> updated.all() == 0 ? null : updated);
   }

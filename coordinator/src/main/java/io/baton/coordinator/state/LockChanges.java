@@ -44,7 +44,8 @@ final class LockChanges {
             command.permits(),
             command.restMillis(),
             0,
-            LockClaimState.Phase.WAITING);
+            LockClaimState.Phase.WAITING,
+            state.requireSession(command.session()).account());
     put(event.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
     state.requireSession(claim.session()).claim(claim);
   }

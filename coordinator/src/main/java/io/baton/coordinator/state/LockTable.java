@@ -18,6 +18,7 @@ public final class LockTable {
   private final TreeMap<String, TreeMap<String, TreeMap<Long, LockClaimState>>> queues =
       new TreeMap<>();
   private final TreeMap<String, Count> counts = new TreeMap<>();
+  private final AccountUsage usage = new AccountUsage();
   private LockEpoch epoch = LockEpoch.NONE;
 
   /**
@@ -30,12 +31,18 @@ public final class LockTable {
 
   LockTable() {}
 
+  /** Returns the number of claims, in any phase, by account. */
+  public AccountUsage usage() {
+    return usage;
+  }
+
   public Count count(String group) {
     return counts.getOrDefault(group, new Count(0, 0));
   }
 
   private void count(@Nullable LockClaimState claim, int delta) {
     if (claim != null) {
+      usage.add(claim.account(), delta);
       Count previous = count(claim.group());
       Count updated =
           new Count(previous.all() + delta, previous.owned() + (claim.session() == 0 ? 0 : delta));

@@ -34,7 +34,7 @@ final class MemberChanges {
   }
 
   void sessionOpened(MemberEvent.SessionOpened event) {
-    Session session = new Session(state.revision(), event.agent());
+    Session session = new Session(state.revision(), event.agent(), event.account());
     state.put(session);
     changes.touch(SessionInfo.keyOf(session.id()));
   }

@@ -17,7 +17,7 @@ public sealed interface MemberEvent extends Event {
     applyTo(applier.members());
   }
 
-  record SessionOpened(String agent) implements MemberEvent {
+  record SessionOpened(String agent, String account) implements MemberEvent {
     @Override
     public HistoryEventBuilder toHistoryEvent(ClusterState before) {
       return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_OPENED)

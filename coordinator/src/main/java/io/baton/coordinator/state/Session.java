@@ -17,6 +17,7 @@ import java.util.TreeSet;
 public final class Session {
   private final long id;
   private final String agent;
+  private final String account;
   private final TreeMap<String, String> memberships = new TreeMap<>();
   private final TreeMap<String, TreeSet<Integer>> slots = new TreeMap<>();
   private final TreeMap<String, ReplicationProgress> progress = new TreeMap<>();
@@ -24,9 +25,10 @@ public final class Session {
   private long renewalNumber;
   private boolean superseded;
 
-  Session(long id, String agent) {
+  Session(long id, String agent, String account) {
     this.id = id;
     this.agent = agent;
+    this.account = account;
   }
 
   /**
@@ -40,6 +42,13 @@ public final class Session {
   /** Returns the id that the agent reported for itself. */
   public String agent() {
     return agent;
+  }
+
+  /**
+   * Returns the account whose quotas apply to this session, or an empty string if there is none.
+   */
+  public String account() {
+    return account;
   }
 
   /** Returns the number of the last applied renewal. */
@@ -107,7 +116,7 @@ public final class Session {
   }
 
   SessionInfo info() {
-    return new SessionInfo(id, agent, renewalNumber, superseded, progress);
+    return new SessionInfo(id, agent, renewalNumber, superseded, progress, account);
   }
 
   long renew() {

@@ -81,7 +81,7 @@ final class StateImage {
           } else if (entity instanceof GroupInfo info) {
             state.put(new Group(info));
           } else if (entity instanceof SessionInfo info) {
-            Session session = new Session(info.id(), info.agent());
+            Session session = new Session(info.id(), info.agent(), info.account());
             session.restore(info);
             state.put(session);
           } else if (entity instanceof PendingDelay delay) {

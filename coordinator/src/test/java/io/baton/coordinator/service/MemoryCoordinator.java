@@ -22,6 +22,7 @@ final class MemoryCoordinator {
   MemoryLog log = new MemoryLog();
   CoordinatorCore node;
   boolean readOnly;
+  long wallMillis = 1_000;
 
   /** Whether the process is paused. It then gets no ticks and applies no entries. */
   boolean paused;
@@ -54,7 +55,7 @@ final class MemoryCoordinator {
         new CoordinatorCore.Ports(
             proposer,
             ticker,
-            () -> 1_000,
+            () -> wallMillis,
             log,
             store,
             MemoryCoordinator::bootstrapCommands,

@@ -65,6 +65,16 @@ public final class StateFixture {
     return result;
   }
 
+  /** Returns the time of the next round. Each round takes a second. */
+  long nextMillis() {
+    return 1_000 * (rounds + 1);
+  }
+
+  /** Makes the next round happen at the given time, which must be a whole second. */
+  void setNextMillis(long millis) {
+    rounds = millis / 1_000 - 1;
+  }
+
   Outcome send(Command command) {
     return round(List.of(), CommandRequest.of(command)).outcomes().get(0);
   }

@@ -10,6 +10,7 @@ import io.baton.coordinator.service.RollbackDetector;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
@@ -21,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authorizes the requests on one agent's session stream, so that an agent can act only as the
- * members that its account allows. It also enforces the limits on sessions and members. Owned by
- * the core thread.
+ * members that its account allows. It also enforces the limits on sessions and members, and the
+ * quotas of accounts. Owned by the core thread.
  */
 public final class SessionAuthorizer {
   private final CoordinatorApi api;
   private final AuthInterceptor auth;
   private final Caller caller;
+  private final AccountQuotas quotas;
   private @Nullable AccessControl checkedAccess;
   private long checkedSession;
   private String lastAudited = "";
@@ -36,6 +38,12 @@ public final class SessionAuthorizer {
     this.api = api;
     this.auth = auth;
     this.caller = caller;
+    this.quotas = new AccountQuotas(auth.limits().perAccount());
+  }
+
+  /** Returns the name of the caller's account, or an empty string if it has none. */
+  public String account() {
+    return caller.account(auth.access()).map(Account::name).orElse("");
   }
 
   /**
@@ -53,7 +61,34 @@ public final class SessionAuthorizer {
               "open a session",
               GrpcErrors.detail(ClientQuotas.limitReached("sessions", max, "sessions"))));
     }
-    return checkSession(open.session());
+    Optional<Outcome.Rejected> overQuota =
+        open.session() == 0
+            ? LocalRead.of(
+                api, view -> quotas.checkSession(view.state(), account()), Optional.empty())
+            : Optional.empty();
+    return overQuota
+        .map(why -> auth.reject(caller, "open a session", GrpcErrors.detail(why)))
+        .or(() -> checkSession(open.session()));
+  }
+
+  /**
+   * Checks a lock or job request against the quotas of the session's account.
+   *
+   * @param action the action of a job request, or null for a plain lock
+   * @return the rejection, or empty if the request is within the quotas
+   */
+  public Optional<Outcome.Rejected> checkAcquire(
+      long session, FromAgent.Acquire lock, JobCommand.@Nullable Action action) {
+    Optional<Outcome.Rejected> why =
+        LocalRead.of(
+            api,
+            view -> quotas.checkAcquire(view.state(), session, lock, action),
+            Optional.empty());
+    if (why.isPresent()) {
+      var unused =
+          auth.reject(caller, "add a lock or job to " + lock.group(), GrpcErrors.detail(why.get()));
+    }
+    return why;
   }
 
   /**

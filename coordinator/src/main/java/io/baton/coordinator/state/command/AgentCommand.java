@@ -20,8 +20,22 @@ public sealed interface AgentCommand extends Command {
     return accept(handlers.agents());
   }
 
-  /** Opens a session. */
-  record OpenSession(String agent) implements AgentCommand {
+  /**
+   * Opens a session.
+   *
+   * @param account the account whose quotas apply to the session, or empty if there is none
+   */
+  record OpenSession(String agent, String account) implements AgentCommand {
+    /** Creates the command for a session without an account. */
+    public OpenSession(String agent) {
+      this(agent, "");
+    }
+
+    @Override
+    public int neededLevel() {
+      return account.isEmpty() ? FeatureLevel.FIRST : FeatureLevel.THIRD;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.openSession(this);

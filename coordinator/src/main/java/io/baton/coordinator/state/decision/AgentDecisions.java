@@ -42,7 +42,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   public Decision openSession(AgentCommand.OpenSession command) {
     return Decision.accept(
         new Outcome.Opened(state.revision() + 1),
-        List.of(new MemberEvent.SessionOpened(command.agent())));
+        List.of(new MemberEvent.SessionOpened(command.agent(), command.account())));
   }
 
   @Override

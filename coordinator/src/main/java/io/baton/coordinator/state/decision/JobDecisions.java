@@ -69,7 +69,8 @@ public final class JobDecisions implements JobCommand.Handler<Decision> {
     if (state.jobs().size() >= StateLimits.MAX_JOBS) {
       return limitExceeded("a cluster", StateLimits.MAX_JOBS);
     }
-    return change(JobState.empty(member.group(), command.lock().name(), ""), command, member);
+    String account = state.requireSession(member.session()).account();
+    return change(JobState.empty(member.group(), command.lock().name(), account), command, member);
   }
 
   private Decision change(JobState job, JobCommand.RequestJob command, Member member) {

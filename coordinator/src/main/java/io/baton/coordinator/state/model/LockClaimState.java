@@ -13,6 +13,7 @@ package io.baton.coordinator.state.model;
  *     in phase {@code RESTING}, the duration of that phase
  * @param restEndMillis the wall-clock time at which the minimum hold time should end, or 0 while
  *     the claim is waiting
+ * @param account the account whose quota the claim counts against, or empty if there is none
  */
 public record LockClaimState(
     String group,
@@ -23,7 +24,8 @@ public record LockClaimState(
     int permits,
     long restMillis,
     long restEndMillis,
-    Phase phase)
+    Phase phase,
+    String account)
     implements Entity {
   /** The phases of a claim, in order. A claim can be removed in any phase. */
   public enum Phase {
@@ -38,6 +40,20 @@ public record LockClaimState(
      * place until the holder's deadline has certainly passed.
      */
     REVOKED
+  }
+
+  /** Creates a claim that counts against no account. */
+  public LockClaimState(
+      String group,
+      String name,
+      long epoch,
+      long session,
+      long number,
+      int permits,
+      long restMillis,
+      long restEndMillis,
+      Phase phase) {
+    this(group, name, epoch, session, number, permits, restMillis, restEndMillis, phase, "");
   }
 
   @Override
@@ -55,15 +71,18 @@ public record LockClaimState(
         permits,
         restMillis,
         atMillis + restMillis,
-        Phase.HELD);
+        Phase.HELD,
+        account);
   }
 
   public LockClaimState inMinHold(long millis, long endMillis) {
-    return new LockClaimState(group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING);
+    return new LockClaimState(
+        group, name, epoch, 0, 0, permits, millis, endMillis, Phase.RESTING, account);
   }
 
   public LockClaimState revoked() {
-    return new LockClaimState(group, name, epoch, session, number, permits, 0, 0, Phase.REVOKED);
+    return new LockClaimState(
+        group, name, epoch, session, number, permits, 0, 0, Phase.REVOKED, account);
   }
 
   /** Returns whether the claim is among the claims of its session. */

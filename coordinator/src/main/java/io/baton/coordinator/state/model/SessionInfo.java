@@ -12,13 +12,15 @@ import java.util.TreeMap;
  *     until its leases have ended
  * @param progress the replication progress of the session's members by group, for those that have
  *     reported it
+ * @param account the account whose quota the session counts against, or empty if there is none
  */
 public record SessionInfo(
     long id,
     String agent,
     long renewalNumber,
     boolean superseded,
-    Map<String, ReplicationProgress> progress)
+    Map<String, ReplicationProgress> progress,
+    String account)
     implements Entity {
   public SessionInfo {
     progress = Collections.unmodifiableSortedMap(new TreeMap<>(progress));

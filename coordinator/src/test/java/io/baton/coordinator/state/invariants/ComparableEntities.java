@@ -16,7 +16,13 @@ final class ComparableEntities {
 
   private static Entity withoutRenewalNumber(Entity entity) {
     return entity instanceof SessionInfo session
-        ? new SessionInfo(session.id(), session.agent(), 0, session.superseded(), new TreeMap<>())
+        ? new SessionInfo(
+            session.id(),
+            session.agent(),
+            0,
+            session.superseded(),
+            new TreeMap<>(),
+            session.account())
         : entity;
   }
 }

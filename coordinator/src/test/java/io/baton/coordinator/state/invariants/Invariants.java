@@ -8,6 +8,7 @@ final class Invariants implements Invariant {
       List.of(
           new OneHolderPerSlot(),
           new LocksRespectPermits(),
+          new RunsHoldTheirLocks(),
           new OnlyPeersAreGranted(),
           new EpochNeverDecreases(),
           new RevisionHasNoGaps(),

@@ -82,6 +82,10 @@ final class LikelyCommand {
           Collections.nCopies(
               releaseWeight, () -> LikelyReleaseCommand.draw(state, dice, leases())));
     }
+    if (state.cluster().featureLevel() >= FeatureLevel.THIRD && !members().isEmpty()) {
+      choices.addAll(
+          Collections.nCopies(4, () -> LikelyJobCommand.draw(state, dice, dice.pick(members()))));
+    }
     if (!state.agreements().isEmpty() && !state.sessions().isEmpty()) {
       choices.addAll(List.of(this::agreementCommand, this::agreementCommand));
     }
@@ -217,10 +221,12 @@ final class LikelyCommand {
         dice.oneIn(3) ? 0 : dice.maybeOffByOne(agreement.epoch()));
   }
 
+  private List<Member> members() {
+    return state.groups().values().stream().flatMap(g -> g.members().values().stream()).toList();
+  }
+
   private Command memberCommand() {
-    List<Member> members =
-        state.groups().values().stream().flatMap(g -> g.members().values().stream()).toList();
-    Member member = dice.pick(members);
+    Member member = dice.pick(members());
     if (state.cluster().featureLevel() >= FeatureLevel.SECOND && dice.oneIn(2)) {
       return LikelyLockCommand.draw(state, dice, member);
     }

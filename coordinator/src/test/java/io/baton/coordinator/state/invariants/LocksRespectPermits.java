@@ -17,8 +17,8 @@ final class LocksRespectPermits implements Invariant {
     ClusterState state = step.after();
     for (LockClaimState claim : state.locks().claims()) {
       assertThat(state.group(claim.group())).isNotNull();
-      assertThat(state.claim(new ClaimRef(claim.session(), claim.group(), claim.number())))
-          .isEqualTo(claim.phase() == LockClaimState.Phase.RESTING ? null : claim);
+      ClaimRef ref = new ClaimRef(claim.session(), claim.group(), claim.number());
+      assertThat(claim.equals(state.claim(ref))).as("%s", claim).isEqualTo(claim.isAttached());
       check(List.copyOf(state.locks().queue(claim.group(), claim.name())));
     }
   }
