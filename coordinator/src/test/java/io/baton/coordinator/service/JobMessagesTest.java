@@ -8,7 +8,7 @@ import io.baton.coordinator.state.command.JobCommand;
 import io.baton.coordinator.state.command.JobCommand.Action;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.decision.JobDecisions;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobState;
 import io.baton.coordinator.state.model.JobTiming;
@@ -86,7 +86,7 @@ final class JobMessagesTest {
 
     next.wallMillis++;
     cluster.run(100);
-    assertThat(cluster.history(Type.JOB_MISSED)).hasSize(250);
+    assertThat(cluster.history(HistoryEvent.Type.JOB_MISSED)).hasSize(250);
     assertThat(cluster.proposed(JobCommand.MissJob.class)).isEqualTo(250);
     assertThat(next.log.proposed).allMatch(round -> round.requests().size() <= 100);
   }

@@ -7,7 +7,7 @@ import io.baton.coordinator.state.command.ClusterCommand;
 import io.baton.coordinator.state.command.Command;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.LockCommand;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.LockClaimState.Phase;
 import java.util.List;
@@ -44,7 +44,7 @@ final class LockRevocationTest {
     cluster.run(1_000, holder, waiter);
     cluster.accept(REVOKE);
     assertMovesAfter(4_050);
-    assertThat(cluster.history(Type.LOCK_REVOKED)).hasSize(1);
+    assertThat(cluster.history(HistoryEvent.Type.LOCK_REVOKED)).hasSize(1);
   }
 
   @Test

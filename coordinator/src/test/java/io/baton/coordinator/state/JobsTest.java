@@ -10,7 +10,6 @@ import io.baton.coordinator.state.command.JobCommand.Action;
 import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Outcome.Code;
 import io.baton.coordinator.state.model.HistoryEvent;
-import io.baton.coordinator.state.model.HistoryEvent.Type;
 import io.baton.coordinator.state.model.JobAttempt;
 import io.baton.coordinator.state.model.JobAttempt.Status;
 import io.baton.coordinator.state.model.JobState;
@@ -62,7 +61,7 @@ final class JobsTest {
   void aFailedRunIsRetriedOnlyWithinItsAttempts() {
     cluster.accept(claim(a, DUE, 0));
     finish(a, Status.FAILED, true);
-    assertThat(cluster.event(Type.JOB_FAILED).details())
+    assertThat(cluster.event(HistoryEvent.Type.JOB_FAILED).details())
         .isEqualTo(
             Map.of("job", NAME, "due_millis", Long.toString(DUE), "attempt", "1", "reason", "why"));
     assertThat(count()).isEqualTo(new JobTable.Count(1, 0, 1, 0, 0));
@@ -166,7 +165,7 @@ final class JobsTest {
     cluster.assertRejected(Code.PRECONDITION, "name", delete);
     finish(a, Status.FAILED, false);
     cluster.accept(delete);
-    assertThat(cluster.types()).containsExactly(Type.JOB_DELETED);
+    assertThat(cluster.types()).containsExactly(HistoryEvent.Type.JOB_DELETED);
     assertThat(count()).isEqualTo(JobTable.Count.NONE);
   }
 
@@ -175,7 +174,8 @@ final class JobsTest {
     cluster.accept(claim(a, DUE, 1));
     cluster.accept(new GroupCommand.DeleteGroup(GROUP, 0));
     cluster.accept(cluster.expiry(a, GROUP));
-    assertThat(cluster.types()).containsSubsequence(Type.JOB_INTERRUPTED, Type.GROUP_REMOVED);
+    assertThat(cluster.types())
+        .containsSubsequence(HistoryEvent.Type.JOB_INTERRUPTED, HistoryEvent.Type.GROUP_REMOVED);
     assertThat(cluster.state().jobs().all()).isEmpty();
   }
 
@@ -184,7 +184,7 @@ final class JobsTest {
     cluster.accept(claim(a, DUE, 1));
     StateFixture restored = new StateFixture(StateRestorer.seed(cluster.state()));
     restored.accept(new ClusterCommand.Restore("new", 1_000, List.of()));
-    assertThat(restored.types()).contains(Type.JOB_INTERRUPTED);
+    assertThat(restored.types()).contains(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(restored.state().jobs().count(GROUP)).isEqualTo(new JobTable.Count(1, 0, 0, 1, 0));
   }
 
@@ -256,14 +256,14 @@ final class JobsTest {
 
   private void assertInterrupts(Command command) {
     cluster.accept(command);
-    assertThat(cluster.types()).containsOnlyOnce(Type.JOB_INTERRUPTED);
+    assertThat(cluster.types()).containsOnlyOnce(HistoryEvent.Type.JOB_INTERRUPTED);
     assertThat(count()).isEqualTo(new JobTable.Count(1, 0, 0, 1, 0));
   }
 
   /** Returns the hour and the reason of each due time that the last round reported as missed. */
   private List<String> missed() {
     return cluster.events().stream()
-        .filter(event -> event.type() == Type.JOB_MISSED)
+        .filter(event -> event.type() == HistoryEvent.Type.JOB_MISSED)
         .map(HistoryEvent::details)
         .map(
             details ->
