@@ -364,6 +364,8 @@ class CodecTest {
     details.put("failovers", "3");
     details.put("level", "2");
     details.put("reason", "operator");
+    details.put("job", "report");
+    details.put("lock", "report");
     return new HistoryEvent(
         9,
         1_000,
