@@ -36,7 +36,25 @@ public final class SingleRunPlanner {
     this.startByMillis = following == DueTimes.NONE ? limit : Math.min(limit, following);
   }
 
+  /** Returns the next step at the given reading of the member's wall clock. */
   public JobStep next(long localMillis) {
+    JobStep step = stepForDueTime(localMillis);
+    JobStatus status = view.status();
+    if (step instanceof JobStep.Done
+        && status != null
+        && dueTimes != null
+        && !view.lastRequestWas(Action.REGISTER)
+        && !status.expected().schedule().equals(dueTimes.schedule().description())) {
+      // A rejected claim registers nothing, so the old schedule's next run would count as missed.
+      long nextMillis = dueTimes.after(Math.max(dueMillis, status.handledMillis()));
+      return new JobStep.Send(
+          new JobRequest(
+              Action.REGISTER, DueTimes.NONE, 0, dueTimes.registration(job, nextMillis)));
+    }
+    return step;
+  }
+
+  private JobStep stepForDueTime(long localMillis) {
     JobStatus status = view.status();
     if (status != null && status.lastRun().dueMillis() > dueMillis) {
       return new JobStep.Done(Status.SUPERSEDED);
