@@ -1,0 +1,79 @@
+package io.baton.agent.replication;
+
+import io.baton.agent.ActiveMember;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * A service whose active member is the primary, and whose passive members replicate its data.
+ *
+ * <pre>{@code
+ * Agent.builder()
+ *     .group("store") // has "replication: asynchronous" or "replication: synchronous"
+ *     .address("db1:7000")
+ *     .listener(store) // onActive promotes the service, and onPassive demotes it
+ *     .replicatedService(store)
+ *     .start();
+ * }</pre>
+ *
+ * <p>The service must start as a replica that accepts no writes. The agent reports its position,
+ * tells it which primary to follow, and maintains the in-sync set.
+ *
+ * <p>{@link #follow} runs on its own thread, concurrently with {@link #probe}. Apart from that, no
+ * two calls overlap, nor does any call overlap {@code onActive} or {@code onPassive}. The agent
+ * interrupts a call that is no longer needed, and waits for it to return. Every method except
+ * {@code follow} must limit its own duration.
+ */
+public interface ReplicatedService {
+  /**
+   * Observes the service. The result must not be cached, because failover decisions rely on it.
+   *
+   * @throws Exception if the service does not respond. A passive member is then no candidate. After
+   *     three consecutive failures, the member is UNHEALTHY
+   */
+  ReplicaStatus probe() throws Exception;
+
+  /**
+   * Makes the service a replica of the primary, and returns once it is replicating. Writes that the
+   * primary does not have must be gone by then, so rewinding and cloning belong here. The member is
+   * SYNCING meanwhile.
+   *
+   * <p>It is called for each new primary, and again if the replica stops following. The primary may
+   * have failed by then, so discard no data unless the primary responds.
+   *
+   * @throws Exception if the service cannot follow. The call is repeated with backoff
+   */
+  void follow(ActiveMember primary) throws Exception;
+
+  /**
+   * Demotes or kills a service that reports being a primary although its member holds no lease.
+   *
+   * @throws Exception if that fails. The call is repeated after the next probe
+   */
+  void demoteUnexpectedPrimary() throws Exception;
+
+  /**
+   * Sets the standbys that the primary replicates to. It is called before {@code onActive}, and
+   * then whenever one of the sets changes.
+   *
+   * @param standbys the member IDs of all known standbys, including absent ones, for which the
+   *     service may retain its log
+   * @param synchronous the standbys that must all have a write before the service acknowledges it.
+   *     This must be in effect when the method returns. Empty with asynchronous replication
+   * @throws Exception if the change may not be in effect. Either the old or the new set must be
+   */
+  default void setStandbys(Set<String> standbys, Set<String> synchronous) throws Exception {}
+
+  /**
+   * Returns whether {@link #setStandbys} enforces synchronous standbys. If not, the member is
+   * UNHEALTHY in a group with synchronous replication.
+   */
+  default boolean supportsSynchronousReplication() {
+    return false;
+  }
+
+  /** Returns the delay between probes. The agent probes more often during a handover. */
+  default Duration probeInterval() {
+    return Duration.ofSeconds(1);
+  }
+}
