@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# Sends requests with redis-cli, which reads the password from REDISCLI_AUTH. The action "check" provides BATON_REDIS_CLI,
+# BATON_REDIS_HOST and BATON_REDIS_PORT.
+
+readonly REQUEST_TIMEOUT_SECONDS=3
+readonly INFO=(INFO server persistence replication keyspace)
+
+declare -A info
+read -ra cli_options <<<"${BATON_REDIS_CLI_OPTIONS:-}"
+[[ -z ${BATON_REDIS_USER:-} ]] || cli_options+=(--user "$BATON_REDIS_USER")
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+
+# try_request WORD...: sets $reply, and on failure also $error. By itself, redis-cli waits forever for a frozen server,
+# and without -e, it exits with 0 after an error reply.
+try_request() {
+  local status=0
+  reply=$(LC_ALL=C exec timeout --foreground "$REQUEST_TIMEOUT_SECONDS" "$BATON_REDIS_CLI" "${cli_options[@]}" \
+    -h "$BATON_REDIS_HOST" -p "$BATON_REDIS_PORT" -e --raw "$@" 2>&1) || status=$?
+  ((status != 0)) || return 0
+  ((status != 124)) || reply="no response within $REQUEST_TIMEOUT_SECONDS s"
+  [[ $1 != -x ]] || shift
+  error="$1 failed on $BATON_REDIS_HOST:$BATON_REDIS_PORT: ${reply//$'\n'/ }"
+  [[ $reply != *NOAUTH* ]] || error+=" Set REDISCLI_AUTH, and BATON_REDIS_USER for an ACL user."
+  return 1
+}
+
+request() {
+  try_request "$@" || fail "$error"
+}
+
+# read_setting NAME: sets $reply to the setting's current value.
+read_setting() {
+  request CONFIG GET "$1"
+  reply=${reply#*"$1"}
+  reply=${reply#$'\n'}
+}
+
+# Fills $info from the reply to INFO.
+parse_info() {
+  local - line IFS=$'\r\n'
+  set -f
+  info=()
+  for line in $reply; do
+    [[ $line != ?*:* ]] || info[${line%%:*}]=${line#*:}
+  done
+  [[ -n ${info[run_id]:-} && -n ${info[role]:-} ]] ||
+    fail "unexpected reply to INFO from $BATON_REDIS_HOST:$BATON_REDIS_PORT: ${reply%%$'\n'*}"
+}
+
+read_info() {
+  request "${INFO[@]}"
+  parse_info
+}
+
+is_primary() { [[ ${info[role]} == master ]]; }
+is_loading() { [[ ${info[loading]} == 1 || ${info[async_loading]:-} == 1 ]]; }
+has_backlog() { [[ ${info[repl_backlog_active]} == 1 ]]; }
+has_keys() { [[ " ${!info[*]}" == *\ db[0-9]* ]]; }

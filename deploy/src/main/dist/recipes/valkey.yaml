@@ -1,0 +1,6 @@
+# The group for "baton run cache --recipe valkey". Create it with "baton apply -f valkey.yaml".
+
+group: ${GROUP:-cache}
+replication: asynchronous   # The only mode that this recipe supports.
+ttl: 10s                    # The failover time after the primary's machine fails.
+max-lag: 1048576            # A replica that is known to lack more bytes than this is not promoted automatically.
