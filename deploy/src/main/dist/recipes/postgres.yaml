@@ -1,0 +1,8 @@
+# A group for `baton run db --recipe postgres`. Create it with `baton apply -f postgres.yaml`.
+group: db
+replication: synchronous    # A failover loses no acknowledged commit. With asynchronous, commits are faster, and a
+                            # failover can lose the latest ones.
+max-lag: 1048576            # With asynchronous: a replica that is known to lack more bytes of WAL is not promoted.
+ttl: 10s
+promote-deadline: 5m        # A promotion first replays all the WAL that the replica has received.
+demote-deadline: 1m         # A demotion writes a shutdown checkpoint.
