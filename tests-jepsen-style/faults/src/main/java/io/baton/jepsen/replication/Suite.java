@@ -1,0 +1,38 @@
+package io.baton.jepsen.replication;
+
+import java.util.List;
+
+/**
+ * A database, the system to compare Baton with, and the cases to run.
+ *
+ * @param other the other system's name, in lower case
+ */
+record Suite(
+    Database database,
+    String other,
+    FailoverManager.Factory otherFactory,
+    List<Configuration> configurations,
+    List<Fault> faults) {
+  static final String BATON = "baton";
+
+  /** Returns the suite that a subcommand uses. */
+  static Suite of(String trial) {
+    return switch (trial) {
+      case "postgres" -> postgres(Configuration.ALL);
+      case "stale-standby" -> postgres(List.of(new Configuration(true, 2)));
+      case "random" -> postgres(List.of(new Configuration(true, 2), new Configuration(true, 3)));
+      default -> throw new IllegalArgumentException("unknown trial " + trial);
+    };
+  }
+
+  private static Suite postgres(List<Configuration> configurations) {
+    return new Suite(new Postgres(), "patroni", PatroniManager::new, configurations, Fault.COMMON);
+  }
+
+  FailoverManager.Factory factory(String system) {
+    return system.equals(BATON)
+        ? (testbed, name, configuration, machines) ->
+            new BatonManager(testbed, name, configuration, machines, database)
+        : otherFactory;
+  }
+}

@@ -1,0 +1,111 @@
+package io.baton.jepsen.replication;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.net.NamespaceNetwork;
+import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.trials.RetryingAdminClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the clusters of a run share: the network, three coordinators and etcd. The servers start on
+ * first use, and end with the PID namespace of the run. Thread-safe.
+ */
+final class Testbed {
+  static final int ETCD_PORT = 2379;
+
+  /** A directory in the private tmpfs that {@code scripts/database-faults} mounts. */
+  private static final Path DATA = Path.of("/run/database-faults");
+
+  private final Path output;
+  private final TestNetwork network;
+  private final List<String> coordinatorAddresses = new ArrayList<>();
+  private int machineCount;
+  private @Nullable LocalCluster coordinators;
+  private @Nullable Machine etcd;
+
+  Testbed(Path output) {
+    this.output = output;
+    this.network = new NamespaceNetwork(output);
+  }
+
+  /** Returns the directory for logs and results. */
+  Path output() {
+    return output;
+  }
+
+  /** Creates a machine that logs to {@code CLUSTER/NAME.log}. */
+  synchronized Machine newMachine(String cluster, String name) throws IOException {
+    Path log = Files.createDirectories(output.resolve(cluster)).resolve(name + ".log");
+    machineCount++;
+    Machine machine =
+        new Machine(
+            name, network.agent("m" + machineCount), DATA.resolve(cluster).resolve(name), log);
+    machine.reset();
+    return machine;
+  }
+
+  synchronized LocalCluster coordinators() throws InterruptedException {
+    if (coordinators == null) {
+      // Many JVMs start at once, which must not keep the coordinators from electing a leader.
+      ClusterPlan plan =
+          ClusterPlan.of(3)
+              .withFlags("--timing.election-timeout=1000ms..2000ms")
+              .withPlacement(ids -> ids.stream().map(this::placeCoordinator).toList());
+      coordinators = LocalCluster.started(plan, output.resolve("coordinators"));
+      coordinators.keepFiles();
+    }
+    return coordinators;
+  }
+
+  synchronized List<String> coordinatorAddresses() {
+    return List.copyOf(coordinatorAddresses);
+  }
+
+  /** Advertises the IP address, so that the machines need no hosts file. */
+  private ProcessLocation placeCoordinator(String id) {
+    ProcessLocation host = network.coordinator(id);
+    String address = host.bindHost();
+    coordinatorAddresses.add(address);
+    return new ProcessLocation(
+        address,
+        address,
+        address,
+        host.apiPort(),
+        host.httpPort(),
+        host.raftPort(),
+        host.prefix(),
+        Map.of(),
+        List.of());
+  }
+
+  synchronized Machine etcd() throws IOException {
+    if (etcd == null) {
+      etcd = newMachine("etcd", "etcd");
+      String url = "http://" + etcd.address() + ":" + ETCD_PORT;
+      etcd.boot(
+          List.of("etcd", "--listen-client-urls", url, "--advertise-client-urls", url), Map.of());
+    }
+    return etcd;
+  }
+
+  /** Saves the coordinators' history, if they were started. */
+  synchronized void saveHistory() throws IOException {
+    if (coordinators != null) {
+      try (RetryingAdminClient admin = new RetryingAdminClient(coordinators.endpoints())) {
+        Files.write(
+            output.resolve("events.log"),
+            admin.events(0).stream()
+                .map(event -> event.toString().replaceAll("\\s+", " "))
+                .toList());
+      }
+    }
+  }
+}
